@@ -7,6 +7,7 @@
 
 #include "base/typed_number.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 
 namespace flatline {
 namespace {
@@ -71,16 +72,6 @@ Problem bad_duration(std::string_view text, const std::string& why,
   return {{}, 0, {}, "\"" + std::string(text) + "\" " + why, std::move(expected), {}};
 }
 
-char lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
-std::string lower(std::string_view text) {
-  std::string out(text);
-  std::transform(out.begin(), out.end(), out.begin(), [](char c) { return lower(c); });
-  return out;
-}
-
 void skip_blanks(std::string_view& rest) {
   for (std::size_t blank = blank_length(rest); blank > 0; blank = blank_length(rest))
     rest.remove_prefix(blank);
@@ -140,7 +131,7 @@ Problem unknown_unit(std::string_view text, std::string_view number, std::string
   for (const TimeUnit& unit : kNames) {
     if (unit.name.size() > 3) names.push_back(std::string(unit.name) + "s");
   }
-  if (word.size() > 2) problem.suggestion = nearest_name(lower(word), names);
+  if (word.size() > 2) problem.suggestion = nearest_name(lower_case(word), names);
   return problem;
 }
 
@@ -171,11 +162,11 @@ Result<Duration> parse_clock(std::string_view text) {
 // "PT1M30S" of ISO 8601 as "1m30s". M is a month before the T, and a minute behind it.
 std::optional<std::string> without_iso(std::string_view text) {
   constexpr std::string_view kDates = "ymwd", kTimes = "hms", kNumbers = "0123456789.,";
-  if (text.size() < 3 || lower(text.front()) != 'p') return std::nullopt;
+  if (text.size() < 3 || small_letter(text.front()) != 'p') return std::nullopt;
   std::string out;
   bool has_times = false;
   for (char c : text.substr(1)) {
-    c = lower(c);
+    c = small_letter(c);
     if (c == 't' && !has_times) {
       has_times = true;
       continue;
@@ -193,7 +184,7 @@ std::optional<std::string> without_iso(std::string_view text) {
 
 std::optional<Duration> unit_named(std::string_view name) {
   if (name == "M") return std::nullopt;  // a minute or a month
-  const std::string small = lower(name);
+  const std::string small = lower_case(name);
   for (const TimeUnit& unit : kNames) {
     // "mins", but not "ss".
     const bool is_plural = unit.name.size() > 1 && !unit.name.ends_with('s') &&

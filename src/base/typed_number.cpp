@@ -5,16 +5,13 @@
 #include <vector>
 
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 
 namespace flatline {
 namespace {
 
 constexpr std::size_t kMostDigits = 18;
 constexpr std::size_t kGroup = 3;
-
-bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
 
 std::size_t digits_of(std::string_view text) {
   std::size_t count = 0;

@@ -11,6 +11,7 @@
 #include "check/finding.hpp"
 #include "check/words.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
@@ -36,8 +37,10 @@ std::vector<Shown> settings_of(const CheckRequest& request, const Setup& setup) 
   for (const systems::Parameter& one : setup.system.parameters()) {
     const auto names_it = [&](const std::string& text) { return text.starts_with(one.name + "="); };
     if (const config::Given* given = setup.block.find(one.name)) {
-      out.push_back({one.name, setup.unknown.empty() ? one.asked : given->value,
-                     given->file + ":" + std::to_string(given->line), !given->is_variable});
+      out.push_back(
+          {one.name, setup.unknown.empty() ? one.asked : given->value,
+           given->is_assumed ? "assumed" : given->file + ":" + std::to_string(given->line),
+           !given->is_variable});
     } else if (std::any_of(request.set.begin(), request.set.end(), names_it)) {
       out.push_back({one.name, one.asked, "--set"});
     } else if (one.is_setting || one.name == setup.system.dial().name) {
@@ -126,6 +129,11 @@ class CheckAnswer {
       out.push_back("Not in the file, so judged with the default" +
                     (release.empty() ? "" : " " + release) + ": " + joined(defaults, " and ") +
                     ".");
+    for (const config::Given& given : setup_.block.settings) {
+      if (given.is_assumed)
+        out.push_back("The file does not say how many " + given.name + " there are, so " +
+                      given.value + " are assumed; --set " + given.name + "=N gives the number.");
+    }
     if (findings_.size() > 1)
       out.push_back("Of " + std::to_string(findings_.size()) + " blocks, this is the weakest.");
     const auto add = [&](const std::vector<std::string>& more) {

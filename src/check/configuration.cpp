@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "check/whose.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/product.hpp"
@@ -141,6 +142,31 @@ void note_includes(const std::vector<config::Text>& texts, std::vector<std::stri
   }
 }
 
+// A setting with a slip in its name has the default, which its author does not expect.
+void note_slips(const std::vector<config::Text>& texts, const Reading& reading,
+                std::vector<std::string>& notes) {
+  constexpr std::size_t kShortest = 8,
+                        kLong = 16;  // Short names are a letter away from many words.
+  const std::vector<config::Block>& blocks = reading.found.blocks;
+  for (const config::Wanted& wanted : reading.system.wanted()) {
+    const auto has_it = [&](const config::Block& one) { return one.find(wanted.name) != nullptr; };
+    const std::string name = lower_case(wanted.name.substr(wanted.name.rfind('.') + 1));
+    if (name.size() < kShortest || std::any_of(blocks.begin(), blocks.end(), has_it)) continue;
+    const std::size_t most = name.size() < kLong ? 1 : 2;
+    const auto is_slip = [&](const config::Word& word) {
+      const std::string_view own = std::string_view(word.name).substr(word.name.rfind('.') + 1);
+      return own != name && own.size() <= name.size() + most && name.size() <= own.size() + most &&
+             edit_distance(own, name) <= most && !reading.system.has(word.text);
+    };
+    for (const config::Text& text : texts) {
+      const auto slip = std::find_if(text.words().begin(), text.words().end(), is_slip);
+      if (slip != text.words().end())
+        notes.push_back(text.file() + ":" + std::to_string(slip->line) + " has " + slip->text +
+                        ", which is not read. Did you mean " + wanted.name + "?");
+    }
+  }
+}
+
 // A profile decides where the settings stand.
 System with_profile(const System& product, const std::vector<std::string>& set) {
   for (const std::string& text : set) {
@@ -185,6 +211,7 @@ Configuration configuration_of(const std::vector<ConfigFile>& files,
   }
   out.notes.insert(out.notes.end(), reading->found.notes.begin(), reading->found.notes.end());
   note_includes(texts, out.notes);
+  note_slips(texts, *reading, out.notes);
   return out;
 }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "check/words.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 
 namespace flatline::study {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "flatline/base/words.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
@@ -99,13 +100,6 @@ std::string why_unsure(const CheckRequest& request, const Finding& finding,
 }
 
 }  // namespace
-
-std::string joined(const std::vector<std::string>& words, const std::string& last) {
-  std::string out;
-  for (std::size_t i = 0; i < words.size(); ++i)
-    out.append(i == 0 ? "" : i + 1 == words.size() ? last : ", ").append(words[i]);
-  return out;
-}
 
 config::Given line_of(const Finding& finding) {
   const Setup& setup = *finding.now.setup;

@@ -9,9 +9,6 @@
 
 namespace flatline::study {
 
-/// "a, b and c"; `last` is " and ".
-std::string joined(const std::vector<std::string>& words, const std::string& last);
-
 /// The line that a finding is about: of an unknown value, of the change, of the dial, or of any
 /// setting. Only `file` and `line` are set if the block has none.
 config::Given line_of(const Finding& finding);

@@ -8,6 +8,7 @@
 #include "config/syntaxes.hpp"
 #include "config/value.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {
@@ -290,7 +291,7 @@ class Search {
       for (std::size_t i = 0; i + 1 < words.size(); ++i) {
         const std::string& next = words[i + 1].text;
         const std::string release = next.substr(0, next.find_first_not_of("v0123456789."));
-        if (words[i].name.ends_with(lower(ending)) && words[i].assigns &&
+        if (words[i].name.ends_with(lower_case(ending)) && words[i].assigns &&
             release.starts_with("v1.") && release.back() != '.')
           surroundings_.set({"version", release, text.file(), words[i].line, false});
       }
@@ -342,7 +343,7 @@ const Given* Block::find(const std::string& setting) const {
 }
 
 bool is_marked(const Text& text, const Paths& words) {
-  const std::string name = lower(text.file().substr(text.file().rfind('/') + 1));
+  const std::string name = lower_case(text.file().substr(text.file().rfind('/') + 1));
   const auto is_in_name = [&](const std::string& word) {
     return name.find(word) != std::string::npos;
   };

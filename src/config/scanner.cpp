@@ -5,6 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "flatline/base/words.hpp"
+
 namespace flatline::config {
 namespace {
 
@@ -17,7 +19,7 @@ bool is_blank(char c) {
 std::string name_of(std::string_view word) {
   if (word.starts_with("-D")) word.remove_prefix(2);
   while (word.size() > 1 && word[0] == '-' && !is_digit(word[1])) word.remove_prefix(1);
-  return lower(word);
+  return lower_case(word);
 }
 
 class Scanner {

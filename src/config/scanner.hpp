@@ -5,13 +5,10 @@
 #include <string_view>
 #include <vector>
 
+#include "flatline/base/words.hpp"
 #include "flatline/config/text.hpp"
 
 namespace flatline::config {
-
-inline bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
 
 /// Whether the text begins with a directive of Helm that inserts a whole block.
 bool inserts_block(std::string_view text);

@@ -107,10 +107,11 @@ class SentinelReader {
     const auto votes = parse_count(quorum != nullptr ? quorum->value : "0");
     const std::int64_t needed = votes.ok() ? std::min(votes.value(), kMost) : 0;
     const std::int64_t known = std::min(master.others, kMost) + 1;
-    const std::int64_t all = std::min(kMost, known >= needed && known > 1 ? known : 2 * needed - 1);
+    const bool is_assumed = known < needed || known == 1;
+    const std::int64_t all = std::min(kMost, is_assumed ? 2 * needed - 1 : known);
     if (all > kFewest)
-      master.block.set(
-          {"sentinels", std::to_string(all), master.block.file, master.block.line, false});
+      master.block.set({"sentinels", std::to_string(all), master.block.file, master.block.line,
+                        false, 0, is_assumed});
   }
 
   const Text& text_;

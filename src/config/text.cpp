@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "config/scanner.hpp"
+#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {
@@ -21,14 +22,6 @@ bool begins_branch(std::string_view word) {
 }
 
 }  // namespace
-
-std::string lower(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  }
-  return out;
-}
 
 Result<Text> Text::read(std::string_view content, const std::string& file) {
   if (content.size() > kMostBytes)
@@ -88,7 +81,7 @@ std::string Text::paths_in(std::size_t scope) const {
 }
 
 bool Text::mentions(std::string_view path, std::size_t scope) const {
-  const std::string wanted = "." + lower(path) + (path.ends_with('_') ? "" : ".");
+  const std::string wanted = "." + lower_case(path) + (path.ends_with('_') ? "" : ".");
   if (paths_.find(wanted) == std::string::npos) return false;
   return scope == 0 || paths_in(scope).find(wanted) != std::string::npos;
 }
@@ -117,7 +110,7 @@ bool Text::ends_path(std::string_view name, std::size_t& scope, std::string_view
 }
 
 std::vector<Text::Match> Text::find(std::string_view path) const {
-  const std::string wanted = lower(path);
+  const std::string wanted = lower_case(path);
   std::vector<Match> out;
   const auto candidates = by_last_part_.find(last_part(wanted));
   if (candidates == by_last_part_.end()) return out;
@@ -129,7 +122,7 @@ std::vector<Text::Match> Text::find(std::string_view path) const {
 }
 
 std::vector<std::size_t> Text::blocks(std::string_view path) const {
-  const std::string wanted = lower(path);
+  const std::string wanted = lower_case(path);
   std::vector<std::size_t> out;
   for (std::size_t scope = 1; scope < scopes_.size(); ++scope) {
     std::size_t outer = scopes_[scope].parent;

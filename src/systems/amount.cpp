@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {
@@ -63,19 +64,12 @@ Result<double> parse_amount(const Fact& fact, std::string_view text) {
   }
   if (fact.unit == Unit::word) {
     const auto found = std::find(fact.words.begin(), fact.words.end(), text);
-    if (found == fact.words.end()) return refusal(text, listed(fact.words));
+    if (found == fact.words.end()) return refusal(text, joined(fact.words, " or "));
     return static_cast<double>(found - fact.words.begin());
   }
   const auto number = parse_share(text);
   if (!number.ok()) return refusal(text, "a number");
   return number.value();
-}
-
-std::string listed(const std::vector<std::string>& words) {
-  std::string out;
-  for (std::size_t i = 0; i < words.size(); ++i)
-    out += (i == 0 ? "" : i + 1 == words.size() ? " or " : ", ") + words[i];
-  return out;
 }
 
 std::string format_amount(const Fact& fact, double amount) {

@@ -131,8 +131,6 @@ Result<double> parse_amount(const Fact& fact, std::string_view text);
 std::string format_amount(const Fact& fact, double amount);
 /// As a scenario writes it.
 std::string scenario_text(const Fact& fact, double amount);
-/// "lan or wan"
-std::string listed(const std::vector<std::string>& words);
 /// The least difference between two amounts that the product can be given.
 double step_of(Unit unit);
 /// The nearest amount that the product can be given.

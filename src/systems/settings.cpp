@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/scenario/node.hpp"
 #include "systems/product.hpp"
 
@@ -87,7 +88,7 @@ std::string Settings::allowed(const Fact& fact) const {
 
 std::string Settings::range(std::size_t fact) const {
   const Fact& about = product_.facts[fact];
-  if (about.unit == Unit::word) return listed(about.words);
+  if (about.unit == Unit::word) return joined(about.words, " or ");
   const std::string inside = allowed(about);
   if (inside.empty()) return "any";
   return inside + (about.is_clamped ? "; others are silently brought back to that" : "");

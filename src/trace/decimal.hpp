@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "flatline/base/result.hpp"
+#include "flatline/base/words.hpp"
 
 namespace flatline::trace {
 
@@ -21,14 +22,6 @@ struct Unit {
 inline constexpr Unit kMilliseconds{6};
 inline constexpr Unit kSeconds{9};
 inline constexpr std::string_view kUnitsExpected = "one of ns us ms s";
-
-inline bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-/// A capital of ASCII as a small letter; anything else as it is.
-inline char small_letter(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
 
 /// "ns", "us", "ms" or "s"; nothing for anything else.
 std::optional<Unit> unit_of(std::string_view name);

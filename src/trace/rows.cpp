@@ -17,12 +17,6 @@ bool is_control(char c) {
   return (code < ' ' && c != '\t') || code == 0x7f;
 }
 
-std::string lower_case(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) c = small_letter(c);
-  return out;
-}
-
 // Why a field is no time, with what is likely meant.
 std::string field_problem(std::string_view field, DecimalStatus status, Unit unit) {
   std::string message = decimal_problem(field, status);

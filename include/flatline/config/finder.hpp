@@ -62,6 +62,7 @@ struct Given {
   int line = 0;
   bool is_variable = false;  ///< Something else fills it in.
   std::size_t branch = 0;    ///< Text::branch_of() its line.
+  bool is_assumed = false;   ///< The line only suggests it.
 };
 
 /// Settings that hold together.

@@ -72,6 +72,4 @@ class Text {
   std::string paths_;  // of the whole file
 };
 
-std::string lower(std::string_view text);
-
 }  // namespace flatline::config
