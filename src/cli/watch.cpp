@@ -34,7 +34,8 @@ void add_watch_options(po::options_description& options) {
   options.add_options()("metrics", takes("[HOST:]PORT"),
                         "answer Prometheus there (default host: 127.0.0.1)")(
       "off-after", takes("TIME"),
-      "if all senders are silent for longer, the log was off, and that time is left out (default: "
+      "if there are several senders and all are silent for longer, the log was off, and that time "
+      "is left out (default: "
       "10s, and at least 5 intervals)");
   add_plugin_option(options);
   add_column_options(options);

@@ -313,6 +313,12 @@ std::string remark_on(const trace::Repair& repair) {
          std::to_string(repair.first_line) + ")";
 }
 
+std::string remark_on(const trace::OtherWords& others) {
+  return "lines that tell of a heartbeat in other words than the first ones are left out (" +
+         std::to_string(others.count) + ", first in line " + std::to_string(others.first_line) +
+         "); grep can pick the lines that count";
+}
+
 std::vector<std::string> remarks_on(const TraceScan& scan) {
   std::vector<std::string> out;
   const auto say = [&](const std::string& text) { out.push_back(text); };
@@ -342,6 +348,7 @@ std::vector<std::string> remarks_on(const TraceScan& scan) {
         (scan.facts.numbered_by_rows ? ", and rows are numbered in their order" : ""));
   }
   for (const trace::Repair& repair : scan.facts.repairs) say(remark_on(repair));
+  if (scan.facts.other_words.count > 0) say(remark_on(scan.facts.other_words));
   for (const std::string& note : scan.facts.notes) say(note);
   return out;
 }

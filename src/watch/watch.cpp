@@ -207,12 +207,7 @@ class Watcher {
       warn("lines that cannot be read are left out (" + std::to_string(unreadable_) + "), first " +
                first_unreadable_,
            has_told_unreadable_);
-    if (facts.other_words.count > 0)
-      warn("lines that tell of a heartbeat in other words than the first ones are left out (" +
-               std::to_string(facts.other_words.count) + ", first in line " +
-               std::to_string(facts.other_words.first_line) +
-               "); grep can pick the lines that count",
-           has_told_other_words_);
+    if (facts.other_words.count > 0) warn(remark_on(facts.other_words), has_told_other_words_);
   }
 
   void warn(const std::string& text, bool& is_told) {

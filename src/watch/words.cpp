@@ -75,7 +75,7 @@ report::PageTable table_of(const Scoreboard& board, const WatchSummary& summary)
 std::string off_text(const Scoreboard& board) {
   return "The log was off " +
          (board.times_off() == 1 ? "once" : std::to_string(board.times_off()) + " times") +
-         ", for " + rough_duration(board.time_off()) + "; that time is left out.";
+         ", for " + rough_duration(board.time_off()) + "; that time is left out (see --off-after).";
 }
 
 std::string time_in_log(const Scoreboard& board, const WatchContext& context, LocalInstant at) {
@@ -116,7 +116,8 @@ std::string watch_table(const Scoreboard& board, const WatchContext& context) {
                    long_time(summary.longest_s) + ", may not have shown yet.");
   }
   if (!summary.has_limit)
-    said.emplace_back("With --at-most 1/month it says when a setting can promise that.");
+    said.emplace_back(
+        "Add --at-most 1/month to learn when a setting can promise so few false alarms.");
   for (const std::string& note : context.notes) said.push_back(harmless(capital(note)) + ".");
   page.tables.push_back(table_of(board, summary));
   return report::plain_text(page);

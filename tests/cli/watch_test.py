@@ -80,6 +80,19 @@ class Counts(WatchTest):
                 self.assertGreater(min(expected[:2]), 0)
                 self.assertEqual(alarms(self.objects(content, *options)[-1]), expected)
 
+    def test_the_same_as_replay_with_send_times(self):
+        draw = random.Random(3)
+        content = "seq,sent,received\n" + "".join(f"{i},{BEGIN + i}.0,{BEGIN + i + draw.random() / 2:.3f}\n"
+                                                  for i in range(9000) if draw.random() > 0.03)
+        for options in (["nfd_s", "--axis", "shift=400ms,1500ms"],
+                        ["nfd_u", "--set", "expected_delay=250ms", "--axis", "safety_margin=100ms,1s"],
+                        ["sfd", "--axis", "safety_margin=100ms,1s", "--set", "target_detection_time=2s", "--set",
+                         "target_mistake_rate=0.01", "--set", "target_query_accuracy=0.99", "--set", "step=50ms"]):
+            options = ["--interval", "1s", "--sent-column", "sent", "--detector", *options]
+            expected = self.replayed(content, *options)
+            self.assertGreater(min(expected), 0)
+            self.assertEqual(alarms(self.objects(content, *options)[-1]), expected)
+
     def test_an_object_for_each_minute_and_a_last_one(self):
         rows = beats(3, 330)
         told = self.objects(as_log(rows), *TIMEOUTS)

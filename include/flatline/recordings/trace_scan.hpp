@@ -88,5 +88,6 @@ void expect_silences(const std::string& path, const trace::TraceFacts& facts);
 std::vector<std::string> remarks_on(const TraceScan& scan);
 /// "repaired: ... (3, first in line 7)"
 std::string remark_on(const trace::Repair& repair);
+std::string remark_on(const trace::OtherWords& others);
 
 }  // namespace flatline::study
