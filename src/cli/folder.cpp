@@ -4,7 +4,9 @@
 #include <iostream>
 
 #include "cli/output.hpp"
+#include "flatline/results/begun.hpp"
 #include "flatline/shards/submit.hpp"
+#include "flatline/sweep/rows.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -23,6 +25,11 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan,
 void add_detection_option(boost::program_options::options_description& options) {
   options.add_options()(
       kNoDetection, "leave out detection.csv, the largest table; the report then lacks one chart");
+}
+
+bool left_out_detection(const sweep::Plan& plan, const results::ResultsFolder& folder) {
+  const auto begun = results::read_begun(folder.path());
+  return (begun && !begun->with_detection) || sweep::lacks_detection(plan, folder);
 }
 
 std::string command_line(const Command& command, const Arguments& arguments) {

@@ -11,6 +11,8 @@ namespace flatline::cli {
 /// The option that leaves the largest table out of a results folder.
 inline constexpr const char* kNoDetection = "no-detection-csv";
 void add_detection_option(boost::program_options::options_description& options);
+/// Whether some of the work in the folder was done with that option.
+bool left_out_detection(const sweep::Plan& plan, const results::ResultsFolder& folder);
 
 /// The command line as one would type it again.
 std::string command_line(const Command& command, const Arguments& arguments);

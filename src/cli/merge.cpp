@@ -94,7 +94,7 @@ int merge_command(const Command& command, const Arguments& arguments) {
   const auto taken = value_or_fail(folder.take(), kInputOutput);
   if (taken == results::ResultsFolder::Taken::complete)
     return show_stored(folder, plan, format, quiet);
-  const bool was_left_out = !begun->with_detection || sweep::lacks_detection(plan, folder);
+  const bool was_left_out = left_out_detection(plan, folder);
   plan.with_detection = !was_left_out && !values.contains(kNoDetection);
   const std::vector<std::size_t> missing = sweep::missing_worlds(plan, folder);
   if (!missing.empty() && (!values.contains("partial") || missing.size() == plan.worlds.size()))

@@ -232,13 +232,6 @@ void lengthen_runs(Loaded& loaded) {
   loaded.scenario.duration = *longer;
 }
 
-// Whether detection.csv is asked for now, and was not when this shard was done.
-bool asks_for_more(const sweep::Plan& plan, const results::ResultsFolder& folder) {
-  if (!plan.with_detection) return false;
-  const auto begun = results::read_begun(folder.path());
-  return (begun && !begun->with_detection) || sweep::lacks_detection(plan, folder);
-}
-
 int simulate(const RunRequest& request) {
   using Taken = results::ResultsFolder::Taken;
   Loaded loaded =
@@ -275,7 +268,7 @@ int simulate(const RunRequest& request) {
     if (!request.quiet) std::cerr << folder.path() << " already contains the whole result\n";
     return kOk;
   }
-  if (taken == Taken::delivered && !asks_for_more(plan, folder)) {
+  if (taken == Taken::delivered && !(plan.with_detection && left_out_detection(plan, folder))) {
     value_or_fail(sweep::keep_inputs(plan, folder), kInputOutput);
     return report_shard(request, folder.path(), "was done before");
   }
