@@ -5,6 +5,7 @@
 
 #include "build_info.hpp"
 #include "cli/command.hpp"
+#include "cli/deliver.hpp"
 #include "cli/estimate.hpp"
 #include "cli/folder.hpp"
 #include "cli/output.hpp"
@@ -23,6 +24,7 @@
 #include "flatline/study/product.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "flatline/sweep/timeline.hpp"
 
 namespace flatline::cli {
 
@@ -37,6 +39,7 @@ struct RunRequest {
   std::string out;
   std::string format;
   std::string record;
+  std::string levels;
   std::optional<results::Shard> shard;
   std::string command_line;          // of all shards
   std::vector<std::string> plugins;  // as they were named
@@ -58,6 +61,8 @@ void add_options(po::options_description& options, bool sweep) {
   if (!sweep) {
     options.add_options()("record", takes("FILE"),
                           "also write the heartbeats of the first pair as a recording")(
+        "levels", takes("FILE"),
+        "also write the level of suspicion of the first pair during timeline.csv, as CSV")(
         "until-decided",
         "simulate more replications until each target is met or missed, for about a minute of one "
         "core at most");
@@ -86,6 +91,8 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   request.simulation.overrides.axes = texts_of(values, "axis");
   request.out = option_or(values, "out");
   request.record = option_or(values, "record");
+  request.levels = option_or(values, "levels");
+  if (values.contains("levels")) require_place(request.levels, "--levels");
   request.until_decided = values.contains("until-decided");
   request.with_detection = !values.contains(kNoDetection);
   request.shard = shard_of(values);
@@ -123,6 +130,12 @@ void write_recording(const std::string& path, const sweep::World& world, bool qu
   if (quiet) return;
   std::cerr << "heartbeats of the first pair in " << path
             << (cut_short ? ", up to the first crash of either" : "") << "\n";
+}
+
+void write_levels(const std::string& path, const sweep::Plan& plan) {
+  const auto levels = sweep::simulated_levels(plan);
+  if (!levels) fail(kUsage, "--levels: " + text_of(levels.problems()));
+  value_or_fail(results::write_file(path, levels.value()), kInputOutput);
 }
 
 int report_shard(const RunRequest& request, const std::string& path, const std::string& what) {
@@ -256,6 +269,7 @@ int simulate(const RunRequest& request) {
     return kOk;
   }
   if (!request.record.empty()) write_recording(request.record, plan.world(0), request.quiet);
+  if (!request.levels.empty()) write_levels(request.levels, plan);
   if (request.until_decided) {
     const int code = run_until_decided(request, loaded, plan);
     print_notes(request, loaded);

@@ -11,7 +11,7 @@ namespace po = boost::program_options;
 std::optional<int> replay_again(const po::variables_map& values) {
   const auto stored = study::stored_replay(option_or(values, "scenario"));
   if (!stored) return std::nullopt;
-  for (const char* option : {"seed", "record", "shard", "dry-run"}) {
+  for (const char* option : {"seed", "record", "levels", "shard", "dry-run"}) {
     if (values.contains(option))
       fail(kUsage, std::string("--") + option + " is for simulations; this scenario replays " +
                        stored->front());

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <numeric>
 #include <optional>
-#include <set>
 
 #include "flatline/base/text.hpp"
 #include "flatline/qos/measures.hpp"
@@ -11,16 +10,12 @@
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/slice.hpp"
+#include "flatline/sweep/timeline.hpp"
 
 namespace flatline::sweep {
 namespace {
 
 constexpr std::size_t kDetectionPoints = 100;  // parts of the share per row of detection.csv
-constexpr std::size_t kTimelineSenders = 4;
-constexpr std::int64_t kTimelineBeats = 90;  // intervals shown
-constexpr std::size_t kTimelineEntries = 20'000;
-constexpr std::size_t kTimelineSettings = 8;
-constexpr std::int64_t kTimelineSearch = 2'000'000;  // heartbeats: less than half a second
 
 // Parts without detection.csv have numbers of their own, so that a run that needs it does them
 // again.
@@ -30,7 +25,6 @@ constexpr const char* kDetectionHeader =
     "cell,label,state,detection_time_ns,cumulative_ns,total_ns";
 constexpr const char* kMistakesHeader =
     "cell,label,state,monitored,monitor,start,end,cause,replication";
-constexpr const char* kTimelineHeader = "time_s,monitored,monitor,label,state,event";
 
 // A tally's sums of nanoseconds over many pairs may pass 63 bits; as text they stay exact.
 std::string wide_text(qos::Wide value) {
@@ -39,12 +33,6 @@ std::string wide_text(qos::Wide value) {
   for (; value > 0; value /= 10)
     digits.insert(digits.begin(), static_cast<char>('0' + static_cast<int>(value % 10)));
   return digits;
-}
-
-std::string csv_field(const std::string& text) {
-  results::Table table{{"x"}, {{text}}};
-  const std::string csv = results::write_csv(table);
-  return csv.substr(2, csv.size() - 3);
 }
 
 std::string without_header(const std::string& csv) {
@@ -89,6 +77,12 @@ results::TablePiece headers(const Plan& plan) {
 }
 
 }  // namespace
+
+std::string csv_field(const std::string& text) {
+  results::Table table{{"x"}, {{text}}};
+  const std::string csv = results::write_csv(table);
+  return csv.substr(2, csv.size() - 3);
+}
 
 std::vector<std::string> cell_columns(const Plan& plan) {
   std::vector<std::string> columns = parameter_columns(plan);
@@ -215,73 +209,6 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
 
 results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
   return measured(plan, world, judged_rows(world), qos::Measurer(tally, knowledge_of(world)));
-}
-
-Timeline timeline_of(const World& world) {
-  const scenario::Scenario& scenario = world.scenario;
-  Timeline timeline;
-  timeline.entries = kTimelineEntries;
-  std::set<std::size_t> shown;
-  for (const Cell& cell : world.cells) {
-    if (timeline.settings.size() == kTimelineSettings || !shown.insert(cell.detector).second) {
-      continue;
-    }
-    timeline.settings.push_back(cell.judged);
-    timeline.detectors.push_back(cell.detector);
-  }
-  timeline.length =
-      std::min(scenario.duration / kTimelineBeats, scenario.push.interval) * kTimelineBeats;
-  return timeline;
-}
-
-SimInstant Timeline::from(std::optional<SimInstant> trouble) const {
-  return {std::max<std::int64_t>(0, trouble.value_or(SimInstant{}).ns - length.ns / 4)};
-}
-
-std::string timeline_csv(const World& world, const std::vector<sim::TimelineEntry>& entries) {
-  std::string csv = std::string(kTimelineHeader) + "\n";
-  const Timeline timeline = timeline_of(world);
-  const scenario::Scenario& scenario = world.scenario;
-  const auto rows = sim::rows_of(timeline.settings, false);
-  const world::Cluster& cluster = scenario.world.cluster;
-  for (const sim::TimelineEntry& entry : entries) {
-    const bool verdict =
-        std::string_view(entry.event) == "suspect" || std::string_view(entry.event) == "trust";
-    const auto row = std::find_if(rows.begin(), rows.end(), [&](const sim::JudgedRow& each) {
-      return each.tallied == entry.row;
-    });
-    // Not all that members hold of each other has a row.
-    if (verdict && row == rows.end()) continue;
-    csv += format_number(static_cast<double>(entry.at.ns) * 1e-9, 12) + "," +
-           cluster.name(entry.monitored) + "," + cluster.name(entry.monitor) + ",";
-    if (verdict) {
-      const std::size_t detector = timeline.detectors[row->setting];
-      csv += csv_field(scenario.detectors[detector].label) + "," + std::string(name_of(row->state));
-    } else {
-      csv += ",";
-    }
-    csv += std::string(",") + entry.event + "\n";
-  }
-  return csv;
-}
-
-std::string simulated_timeline(const Plan& plan) {
-  const World world = plan.world(0);
-  const Timeline timeline = timeline_of(world);
-  const sim::PreparedWorld prepared(world.scenario, world.warm_up);
-  const protocol::PushSettings& push = world.scenario.push;
-  // Of those who act on each other more are shown, or who led might be missing.
-  const std::size_t most = world.scenario.team ? 2 * kTimelineSenders : kTimelineSenders;
-  const sim::Block block{0, 0, std::min(most, push.from.size())};
-  const auto pairs = static_cast<std::int64_t>(block.last * push.most_monitors());
-  const std::int64_t intervals = std::max<std::int64_t>(1, kTimelineSearch / pairs);
-  const Duration search = push.interval.ns < world.scenario.duration.ns / intervals
-                              ? push.interval * intervals
-                              : world.scenario.duration;
-  const auto trouble = sim::first_trouble(prepared, timeline.settings, block, search);
-  return timeline_csv(world,
-                      sim::record_timeline(prepared, timeline.settings, block, timeline.length,
-                                           timeline.entries, timeline.from(trouble)));
 }
 
 results::FinishedFiles files_of(const Plan& plan, const World& world, const qos::Tally& tally,
