@@ -19,6 +19,7 @@
 #include "flatline/study/product.hpp"
 #include "flatline/tune/alarms.hpp"
 #include "flatline/tune/judging.hpp"
+#include "flatline/tune/preview.hpp"
 #include "flatline/tune/recorded.hpp"
 
 namespace flatline::cli {
@@ -53,7 +54,8 @@ void add_options(po::options_description& options) {
       "for traces: the detector that judges the heartbeats (default: fixed_timeout); repeatable")(
       "axis", takes_many("KEY=VALUES"),
       "values to choose from: timeout=3s,5s,10s, timeout=1s:10s:500ms or timeout=log:1s:1m:64; "
-      "repeatable");
+      "repeatable")("preview",
+                    "for a product: only estimate from formulas, at once, how long it must wait");
   add_rules_option(options);
   add_simulation_options(options);
   add_shard_option(options);
@@ -234,12 +236,24 @@ study::Answer answer_on_alarms(const po::variables_map& values, std::vector<std:
   return answer;
 }
 
+// Formulas know a product's own troubles, and nothing else that tune takes.
+void require_plain_question(const po::variables_map& values) {
+  const Texts input = texts_of(values, "input");
+  if (!input.empty() && (input.size() > 1 || !study::is_system(input.front())))
+    fail(kUsage, "--preview is for a product without files; expected its name, such as etcd");
+  for (const char* option : {"seen", "false-alarm-costs", "search", "axis", "shard", "rules"}) {
+    if (values.contains(option))
+      fail(kUsage, "--" + std::string(option) + " needs the simulation; expected no --preview");
+  }
+}
+
 int tune_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_options(options);
   po::variables_map values;
   if (!parse(command, arguments, options, {"input..."}, values)) return kOk;
   const Delivery delivery = delivery_of(values);
+  if (values.contains("preview")) require_plain_question(values);
   RulesFile rules(values, {"input"});
   Simulation simulation = simulation_of(values);
   simulation.overrides.axes = texts_of(values, "axis");
@@ -254,6 +268,7 @@ int tune_command(const Command& command, const Arguments& arguments) {
   request.seen = seen_of(values);
   read_search(values, request);
   read_input(values, command, simulation.overrides, request);
+  if (values.contains("preview")) return deliver(study::preview(request), delivery);
   remark_on_rates(texts_of(values, "at-most"), request);
   if (request.system) {
     rules.make(*request.system, request.targets, request.nodes());
