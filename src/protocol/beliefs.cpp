@@ -15,10 +15,11 @@ auto place_of(Few& few, std::uint32_t member) {
 }  // namespace
 
 Beliefs::Beliefs(std::uint32_t members)
-    : subjects_(members, 0), most_of_few_(std::max<std::size_t>(8, members / 64)) {}
+    : subjects_(members, 0),
+      column_of_(members),
+      most_of_few_(std::max<std::size_t>(8, members / 64)) {}
 
-Claim Beliefs::differing(const Open& open, std::uint32_t member) const {
-  if (open.column != kNoColumn) return all_[cell_of(open, member)];
+Claim Beliefs::differing(const Open& open, std::uint32_t member) {
   const auto at = place_of(open.few, member);
   return at != open.few.end() && at->first == member ? at->second : open.common;
 }
@@ -31,8 +32,7 @@ void Beliefs::set(std::uint32_t member, std::uint32_t about, Claim claim) {
     open_.emplace_back().common = common;
     disputed_.push_back(about);
   }
-  open_of(about).column == kNoColumn ? set_among_few(about, member, claim)
-                                     : set_among_all(about, member, claim);
+  has_column(about) ? set_among_all(about, member, claim) : set_among_few(about, member, claim);
 }
 
 void Beliefs::set_among_few(std::uint32_t about, std::uint32_t member, Claim claim) {
@@ -46,7 +46,7 @@ void Beliefs::set_among_few(std::uint32_t about, std::uint32_t member, Claim cla
     at->second = claim;
   } else {
     open.few.insert(at, {member, claim});
-    if (open.few.size() > most_of_few_) spread(open);
+    if (open.few.size() > most_of_few_) spread(about);
   }
   // In a small team all may have come to hold something else.
   const auto same = [&](const auto& each) { return each.second == claim; };
@@ -58,16 +58,33 @@ void Beliefs::set_among_few(std::uint32_t about, std::uint32_t member, Claim cla
 
 void Beliefs::set_among_all(std::uint32_t about, std::uint32_t member, Claim claim) {
   Open& open = open_of(about);
-  Claim& held = all_[cell_of(open, member)];
+  const Claim held = of(member, about);
   if (held == claim) return;
   if (held == open.newest) --open.holding;
-  held = claim;
+  write_cell(about, member, claim);
   if (claim > open.newest) {
     open.newest = claim;
     open.holding = 0;
   }
   if (claim == open.newest) ++open.holding;
   if (open.holding + most_of_few_ / 2 >= subjects_.size()) settle(about);
+}
+
+void Beliefs::write_cell(std::uint32_t about, std::uint32_t member, Claim claim) {
+  std::uint8_t& cell = all_[cell_of(about, member)];
+  const std::uint32_t above = claim.word - column_of_[about].base;  // large if it is below
+  const bool was_there = cell == kAmongFew, is_far = above >= kAmongFew;
+  cell = is_far ? kAmongFew : static_cast<std::uint8_t>(above);
+  if (!was_there && !is_far) return;
+  auto& few = open_of(about).few;
+  const auto at = place_of(few, member);
+  if (!was_there) {
+    few.insert(at, {member, claim});
+  } else if (is_far) {
+    at->second = claim;
+  } else {
+    few.erase(at);
+  }
 }
 
 void Beliefs::close(std::uint32_t about) {
@@ -93,35 +110,37 @@ void Beliefs::widen() {
 }
 
 // Too many differ to be looked for one by one.
-void Beliefs::spread(Open& open) {
+void Beliefs::spread(std::uint32_t about) {
+  Open& open = open_of(about);
   if (free_columns_.empty()) widen();
-  open.column = free_columns_.back();
+  column_of_[about] = {free_columns_.back(), Claim(open.common.revision(), Belief::alive).word};
   free_columns_.pop_back();
   for (std::uint32_t member = 0; member < subjects_.size(); ++member)
-    all_[cell_of(open, member)] = open.common;
+    all_[cell_of(about, member)] = static_cast<std::uint8_t>(open.common.belief());
   open.newest = open.common;
   open.holding = static_cast<std::uint32_t>(subjects_.size() - open.few.size());
   if (open.holding == 0) open.newest = Claim();
-  for (const auto& [member, claim] : open.few) {
-    all_[cell_of(open, member)] = claim;
+  for (const auto& [member, claim] : std::exchange(open.few, {})) {
+    write_cell(about, member, claim);
     if (claim > open.newest) {
       open.newest = claim;
       open.holding = 0;
     }
     if (claim == open.newest) ++open.holding;
   }
-  open.few.clear();
 }
 
 // Nearly all hold the newest claim: it is the common one from now on.
 void Beliefs::settle(std::uint32_t about) {
   Open& open = open_of(about);
-  open.common = open.newest;
+  decltype(open.few) few;
   for (std::uint32_t member = 0; member < subjects_.size(); ++member) {
-    const Claim claim = all_[cell_of(open, member)];
-    if (claim != open.newest) open.few.emplace_back(member, claim);
+    const Claim claim = of(member, about);
+    if (claim != open.newest) few.emplace_back(member, claim);
   }
-  free_columns_.push_back(std::exchange(open.column, kNoColumn));
+  open.common = open.newest;
+  open.few = std::move(few);
+  free_columns_.push_back(std::exchange(column_of_[about].place, kNoColumn));
   if (open.few.empty()) close(about);
 }
 

@@ -5,6 +5,8 @@ namespace flatline::protocol {
 Roster::Roster(const std::vector<NodeId>& members, std::uint32_t nodes)
     : beliefs(static_cast<std::uint32_t>(members.size())),
       order(static_cast<std::uint32_t>(members.size())),
+      suspicion_rows(members.size()),
+      news_store(members.size()),
       size_(static_cast<std::uint32_t>(members.size())),
       first_(members.front().value) {
   for (std::uint32_t i = 0; i < size_; ++i)

@@ -40,6 +40,8 @@ struct Roster {
 
   Beliefs beliefs;
   ShuffledOrder order;
+  Suspicions::Rows suspicion_rows;
+  News::Store news_store;
 
  private:
   std::uint32_t size_, first_;
@@ -55,7 +57,10 @@ detect::DetectorInfo verdicts_of(std::string name, std::vector<State> states = {
 
 class Member : public NodeProgram {
  protected:
-  Member(Roster& roster, NodeId self) : roster_(&roster), self_(roster.number_of(self)) {}
+  Member(Roster& roster, NodeId self)
+      : roster_(&roster),
+        self_(roster.number_of(self)),
+        seldom_(std::make_unique<Seldom>(roster)) {}
 
   /// Opens the draws, and forgets what was held before a crash.
   void begin(Context& context);
@@ -65,6 +70,9 @@ class Member : public NodeProgram {
   [[nodiscard]] Claim held(std::uint32_t about) const { return roster_->beliefs.of(self_, about); }
   /// Believes it from now on.
   void hold(Context& context, std::uint32_t about, Claim claim);
+
+  /// Passes it on from now on.
+  void tell(const Item& item) { news_.add(item, roster_->news_store); }
 
   /// 64 bits that no other call has seen.
   std::uint64_t draw(const Context& context) { return seldom_->draws.next(context); }
@@ -114,6 +122,12 @@ class Member : public NodeProgram {
     return roster_->size() > kInCache &&
            payload.size() > sizeof(HeadWords) + kFewItems * sizeof(Item);
   }
+  /// Begins to fetch what hearing any news reads first.
+  void expect_news() const {
+    prefetch(seldom_.get());
+    prefetch(&seldom_->draws);
+    news_.expect();
+  }
   Suspicions& suspicions() { return seldom_->suspicions; }
   /// Has `timer` fire when the first suspicion is due.
   void wait_for_suspicions(Context& context, TimerId timer) {
@@ -132,6 +146,7 @@ class Member : public NodeProgram {
 
   // What most probes do without: of a hundred thousand members each should be small.
   struct Seldom {
+    explicit Seldom(Roster& roster) : suspicions(roster.suspicion_rows) {}
     Suspicions suspicions;
     OwnDraws draws;
     std::vector<std::uint32_t> chosen;
@@ -144,7 +159,7 @@ class Member : public NodeProgram {
   std::uint32_t next_ = 0;
   ShuffledOrder::Walk walk_;
   std::uint32_t key_ = 0;  // of the order
-  std::unique_ptr<Seldom> seldom_ = std::make_unique<Seldom>();
+  std::unique_ptr<Seldom> seldom_;
 
  protected:
   News news_;

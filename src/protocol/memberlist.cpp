@@ -1,11 +1,9 @@
 #include "flatline/protocol/memberlist.hpp"
 
 #include <algorithm>
-#include <array>
 #include <boost/container/static_vector.hpp>
 
-#include "flatline/base/number_map.hpp"
-#include "flatline/base/prefetch.hpp"
+#include "flatline/base/pair_map.hpp"
 #include "protocol/member.hpp"
 
 namespace flatline::protocol {
@@ -22,18 +20,25 @@ constexpr std::int64_t kItemBytes = 48, kStateBytes = 72;  // a piece of news, a
 /// Numbers of probes that are made for others.
 constexpr std::uint32_t kForOthers = 1u << 31;
 
+struct DeadMember {
+  std::uint32_t about = 0;
+  bool reaped = false;
+  LocalInstant since{};
+};
+
 struct MemberlistTeam {
   MemberlistTeam(const MemberlistSettings& all, std::uint32_t nodes)
-      : settings(all), roster(all.members, nodes) {}
+      : settings(all), roster(all.members, nodes), dead_rows(roster.size()) {}
 
   MemberlistSettings settings;
   Roster roster;
+  PairMap<DeadMember>::Rows dead_rows;
 };
 
 class MemberlistMember : public Member {
  public:
   MemberlistMember(MemberlistTeam& team, NodeId self)
-      : Member(team.roster, self), settings_(&team.settings) {}
+      : Member(team.roster, self), settings_(&team.settings), dead_rows_(&team.dead_rows) {}
 
   void on_start(Context& context) override {
     begin(context);
@@ -69,24 +74,23 @@ class MemberlistMember : public Member {
     const Head head = read_head(payload);
     const std::uint32_t sender = number_of(from);
     const auto kind = static_cast<Kind>(head.kind);
+    const bool is_many = is_worth_fetching(payload);
+    if (is_many) {
+      expect_news();
+      read_items(payload, [&](const Item& item) { roster().beliefs.expect(self(), item.about); });
+    }
     answer(context, kind, sender, head);
     if (!has_items(payload)) [[likely]]
       return;
     const bool is_state = kind == Kind::state || kind == Kind::reply;
-    if (!is_state && is_worth_fetching(payload)) return hear_many(context, payload);
-    read_items(payload,
-               [&](const Item& item) { is_state ? merge(context, item) : hear(context, item); });
+    if (is_many) return hear_many(context, payload, is_state);
+    read_items(payload, [&](const Item& item) { hear(context, is_state ? merged(item) : item); });
   }
 
  private:
   struct Relay {
     std::uint32_t number = 0, asked_by = 0, their_number = 0;
     LocalInstant due{};
-  };
-  struct Dead {
-    std::uint32_t about = 0;
-    bool reaped = false;
-    LocalInstant since{};
   };
 
   [[nodiscard]] Duration exchange_interval() const {
@@ -220,35 +224,45 @@ class MemberlistMember : public Member {
 
   // --- Beliefs -------------------------------------------------------------------------------
 
-  // What a large team holds is in no cache: fetched for all items at once, it is waited for once.
+  // What a large team holds is in no cache: fetched for many items at once, it is waited for once.
+  void hear_many(Context& context, std::span<const std::byte> payload, bool is_state) {
+    boost::container::static_vector<Item, Letter::kMostItems> items;
+    read_items(payload, [&](const Item& item) {
+      if (!is_state && item.claim.belief() == Belief::suspect) suspicions().expect(item.about);
+      items.push_back(is_state ? merged(item) : item);
+      if (items.size() < items.capacity()) return;
+      hear_fetched(context, {items.data(), items.size()});
+      items.clear();
+    });
+    hear_fetched(context, {items.data(), items.size()});
+  }
+
   // No two items of a letter are about the same member, so none changes what another one meets.
-  void hear_many(Context& context, std::span<const std::byte> payload) {
-    read_items(payload, [&](const Item& item) {
-      roster().beliefs.expect(self(), item.about);
-      suspicions().expect(item.about);
-    });
-    std::array<const Suspicion*, Letter::kMostItems> met;
-    std::size_t count = 0;
-    read_items(payload, [&](const Item& item) {
-      const Suspicion* const suspicion = met[count++] = suspicions().find(item.about);
-      if (suspicion == nullptr) return;
-      prefetch(suspicion);
-      prefetch(&suspicion->expected);
-    });
-    boost::container::static_vector<Item, Letter::kMostItems> to_hear;
+  void hear_fetched(Context& context, std::span<Item> items) {
     boost::container::static_vector<std::uint32_t, Letter::kMostItems> changing;
-    count = 0;
-    read_items(payload, [&](const Item& item) {
-      const Suspicion* const suspicion = met[count++];
-      const bool is_shared = suspicion != nullptr && item.claim.belief() == Belief::suspect;
-      if (is_shared && !confirms(*suspicion, item.from)) return;
-      to_hear.push_back(item);
-      if (!is_shared && item.claim <= held(item.about)) return;
+    bool repeats_death = false, suspects = false;
+    for (const Item& item : items) {
+      const Claim known = held(item.about);
+      if (item.claim.revision() < known.revision()) continue;
+      const Belief said = item.claim.belief();
+      if (known.belief() == Belief::dead && said != Belief::alive) {
+        repeats_death = repeats_death || said == Belief::dead;
+        continue;
+      }
+      const bool is_shared = known.belief() == Belief::suspect && said == Belief::suspect;
+      if (is_shared ? !confirms(*suspicions().find(item.about), item.from) : item.claim <= known)
+        continue;
+      suspicions().expect(item.about);
+      suspects = suspects || said == Belief::suspect;
+      if (said != Belief::suspect) dead_.expect(item.about);
+      items[changing.size()] = item;
       changing.push_back(item.about);
-      if (item.claim.belief() != Belief::suspect) dead_.expect(item.about);
-    });
+    }
     if (!changing.empty()) news_.expect({changing.data(), changing.size()});
-    for (const Item& item : to_hear) hear(context, item);
+    if (suspects) suspicions().expect_due();
+    for (const Item& item : items.first(changing.size())) hear(context, item);
+    // All that hear() would have done about those.
+    if (repeats_death) wait_for_suspicions(context, kSuspecting);
   }
 
   void hear(Context& context, const Item& item) {
@@ -264,7 +278,8 @@ class MemberlistMember : public Member {
     wait_for_suspicions(context, kSuspecting);
     if (item.claim.belief() == Belief::dead && known.belief() == Belief::dead) return;
     forget_dead(item.about);
-    if (item.claim.belief() == Belief::dead) dead_.add({item.about, false, context.now()});
+    if (item.claim.belief() == Belief::dead)
+      dead_.add({item.about, false, context.now()}, *dead_rows_);
     hold(context, item.about, item.claim);
     spread(context, item);
   }
@@ -281,21 +296,23 @@ class MemberlistMember : public Member {
     const std::int64_t expected = expected_confirmations();
     const Duration min =
         suspicion_timeout(settings_->suspicion_mult, known(), settings_->probe_interval);
-    suspicions().add(
-        {item.about, now, now + (expected > 0 ? longest(min) : min), {item.from}, expected, min});
+    Suspicion& added = suspicions().add({.about = item.about,
+                                         .expected = static_cast<std::uint16_t>(expected),
+                                         .since = now,
+                                         .due = now + (expected > 0 ? longest(min) : min),
+                                         .min = min});
+    suspicions().share(added, item.from);
     wait_for_suspicions(context, kSuspecting);
   }
 
   // Whether somebody new shares a suspicion that needs to be shared by more.
-  static bool confirms(const Suspicion& suspicion, std::uint32_t from) {
-    const auto& heard = suspicion.heard_from;
-    return std::ssize(heard) <= suspicion.expected &&
-           std::find(heard.begin(), heard.end(), from) == heard.end();
+  bool confirms(const Suspicion& suspicion, std::uint32_t from) {
+    return suspicion.shared_by <= suspicion.expected && !suspicions().is_shared_by(suspicion, from);
   }
   bool confirm(Context& context, Suspicion& suspicion, std::uint32_t from) {
     if (!confirms(suspicion, from)) return false;
-    const std::int64_t confirmations = std::ssize(suspicion.heard_from);  // with this one
-    suspicion.heard_from.push_back(from);
+    const std::int64_t confirmations = suspicion.shared_by;  // with this one
+    suspicions().share(suspicion, from);
     const LocalInstant now = context.now();
     const Duration left =
         remaining_suspicion(confirmations, suspicion.expected, now - suspicion.since, suspicion.min,
@@ -321,21 +338,28 @@ class MemberlistMember : public Member {
   }
 
   void bury(Context& context) {
-    for (const std::uint32_t about : suspicions().overdue(context.now()))
+    expect_news();
+    const std::vector<std::uint32_t> overdue = suspicions().overdue(context.now());
+    for (const std::uint32_t about : overdue) {
+      roster().beliefs.expect(self(), about);
+      dead_.expect(about);
+    }
+    news_.expect(overdue);
+    for (const std::uint32_t about : overdue)
       hear(context, {about, Claim(held(about).revision(), Belief::dead), self()});
     wait_for_suspicions(context, kSuspecting);
   }
 
   // The dead of whom it has known for long are forgotten: the cluster is smaller.
   void reap(LocalInstant now) {
-    for (Dead& dead : dead_) {
-      if (dead.reaped || now - dead.since <= settings_->gossip_to_the_dead_time) continue;
+    dead_.for_each([&](DeadMember& dead) {
+      if (dead.reaped || now - dead.since <= settings_->gossip_to_the_dead_time) return;
       dead.reaped = true;
       ++reaped_;
-    }
+    });
   }
   void forget_dead(std::uint32_t about) {
-    Dead* const dead = dead_.find(about);
+    DeadMember* const dead = dead_.find(about);
     if (dead == nullptr) return;
     if (dead->reaped) --reaped_;
     dead_.erase(*dead);
@@ -344,7 +368,7 @@ class MemberlistMember : public Member {
   // --- Gossip and full exchanges -------------------------------------------------------------
 
   void spread(Context& context, const Item& item) {
-    news_.add(item);
+    tell(item);
     if (settings_->gossip_interval.ns == 0) return;
     const Duration interval = settings_->gossip_interval;
     const LocalInstant now = context.now();
@@ -355,10 +379,11 @@ class MemberlistMember : public Member {
   }
 
   void gossip(Context& context) {
+    expect_news();
     const LocalInstant now = context.now();
     const auto fits = [&](std::uint32_t m) {
       if (held(m).belief() != Belief::dead) return true;
-      const Dead* const dead = dead_.find(m);
+      const DeadMember* const dead = dead_.find(m);
       return dead != nullptr && now - dead->since <= settings_->gossip_to_the_dead_time;
     };
     for (const std::uint32_t to :
@@ -394,11 +419,11 @@ class MemberlistMember : public Member {
   }
 
   // A death learnt in an exchange counts only as a suspicion.
-  void merge(Context& context, Item item) {
+  [[nodiscard]] Item merged(Item item) const {
     if (item.claim.belief() == Belief::dead)
       item.claim = Claim(item.claim.revision(), Belief::suspect);
     item.from = self();
-    hear(context, item);
+    return item;
   }
 
   void send(Context& context, std::uint32_t to, const Head& head) {
@@ -431,7 +456,8 @@ class MemberlistMember : public Member {
 
   std::uint32_t relayed_ = 0, reaped_ = 0;
   std::vector<Relay> relays_;  // by rising due
-  NumberMap<Dead> dead_;
+  PairMap<DeadMember> dead_;
+  PairMap<DeadMember>::Rows* dead_rows_;
 };
 
 }  // namespace

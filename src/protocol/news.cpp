@@ -1,117 +1,210 @@
 #include "protocol/news.hpp"
 
+#include <boost/container/small_vector.hpp>
 #include <utility>
 #include <vector>
 
-#include "flatline/base/number_map.hpp"
+#include "flatline/base/pair_map.hpp"
 #include "flatline/base/prefetch.hpp"
 
 namespace flatline::protocol {
+namespace {
+
+template <typename T, std::size_t kExtent>
+void prefetch_all(std::span<T, kExtent> all) {
+  constexpr std::size_t kCacheLine = 64;
+  const auto bytes = std::as_bytes(all);
+  for (std::size_t at = 0; at < bytes.size(); at += kCacheLine) prefetch(&bytes[at]);
+  if (!bytes.empty()) prefetch(&bytes.back());
+}
+
+}  // namespace
 
 // A stack for each number of times, so that writing a letter touches only what it carries.
 class News::Many {
  public:
+  explicit Many(Store& store) : store_(&store) {}
+  Many(const Many&) = delete;
+  Many& operator=(const Many&) = delete;
+  ~Many() {
+    for (Stack& stack : stacks_) {
+      while (stack.top != nullptr) drop_top(stack);
+    }
+  }
+
   [[nodiscard]] std::size_t size() const { return latest_.size(); }
 
   /// It comes first among those that were passed on as often.
   void add(const Item& item, std::uint32_t times) {
-    const auto number = static_cast<std::uint32_t>(is_replaced_.size());
-    is_replaced_.push_back(false);
+    const std::uint32_t number = numbers_++;
+    if (number % kBits == 0) replaced_.push_back(0);
     if (Latest* const latest = latest_.find(item.about)) {
-      is_replaced_[std::exchange(latest->number, number)] = true;
+      const std::uint32_t old = std::exchange(latest->number, number);
+      replaced_[old / kBits] |= std::uint64_t{1} << old % kBits;
     } else {
-      latest_.add({item.about, number});
+      latest_.add({item.about, number}, store_->rows_);
     }
     if (stacks_.size() <= times) stacks_.resize(times + 1);
-    stacks_[times].push_back({item, number});
-    if (is_replaced_.size() > kSparse * (size() + kFew)) renumber();
+    const Piece piece{item, number};
+    push(stacks_[times], {&piece, 1});
+    if (numbers_ > kSparse * (size() + kFew)) renumber();
   }
 
-  void expect(std::span<const std::uint32_t> members) {
-    prefetch(stacks_.data());
+  void expect(std::span<const std::uint32_t> members) const {
     for (const std::uint32_t about : members) latest_.expect(about);
-    prefetch(stacks_[0].data() + stacks_[0].size());
-    for (const std::uint32_t about : members) prefetch(latest_.find(about));
+    expect_replaced();
+    expect_end(stacks_[0]);
   }
 
   /// REQUIRES: there are `count` items, and the letter has room for them.
   void write(Letter& letter, std::size_t count, std::uint32_t limit) {
     pass_on(letter, count);
     for (std::size_t times = limit; times < stacks_.size(); ++times) {
-      for (const Piece& piece : stacks_[times]) {
-        if (!is_replaced_[piece.number]) latest_.erase(*latest_.find(piece.item.about));
-      }
-      stacks_[times].clear();
+      drain(stacks_[times],
+            [&](const Piece& piece) { latest_.erase(*latest_.find(piece.item.about)); });
     }
   }
 
  private:
   static constexpr std::size_t kSparse = 4;  // numbers given for each that is still in use
-  struct Piece {
-    Item item;
-    std::uint32_t number = 0;
+  static constexpr std::uint32_t kBits = 64;
+  using Piece = Store::Piece;
+  using Chunk = Store::Chunk;
+  using Latest = Store::Latest;
+  // The last is passed on first. All chunks but the top are full, and none is empty.
+  struct Stack {
+    Chunk* top = nullptr;
+    Chunk* second = nullptr;  // known here, so that both are fetched together
+    std::uint32_t in_top = Chunk::kPieces;
   };
-  struct Latest {
-    std::uint32_t about = 0, number = 0;
-  };
-  using Stack = std::vector<Piece>;  // the last is passed on first
+
+  [[nodiscard]] bool is_replaced(const Piece& piece) const {
+    return (replaced_[piece.number / kBits] >> piece.number % kBits & 1) != 0;
+  }
+  void expect_replaced() const {
+    prefetch_all(std::span(replaced_).first(std::min<std::size_t>(replaced_.size(), 64)));
+  }
+  static void expect_end(const Stack& stack) {
+    if (stack.top != nullptr) prefetch(stack.top->pieces.data() + stack.in_top);
+  }
+  // What the next letter takes, if that is so many pieces.
+  void expect_tops(std::size_t count) const {
+    for (const Stack& stack : stacks_) {
+      if (stack.top == nullptr) continue;
+      if (count == 0) return expect_end(stack);
+      const std::size_t from_top = std::min<std::size_t>(count, stack.in_top);
+      prefetch_all(std::span(stack.top->pieces).first(stack.in_top).last(from_top));
+      count -= from_top;
+      if (count == 0 || stack.second == nullptr) continue;
+      prefetch_all(std::span(stack.second, 1));
+      count -= std::min<std::size_t>(count, Chunk::kPieces);
+    }
+  }
+
+  void push(Stack& stack, std::span<const Piece> pieces) {
+    while (!pieces.empty()) {
+      if (stack.in_top == Chunk::kPieces) {
+        Chunk* const chunk = store_->chunks_.take();
+        chunk->below = stack.top;
+        stack = {chunk, stack.top, 0};
+      }
+      const std::size_t count = std::min<std::size_t>(pieces.size(), Chunk::kPieces - stack.in_top);
+      std::copy_n(pieces.data(), count, stack.top->pieces.data() + stack.in_top);
+      stack.in_top += static_cast<std::uint32_t>(count);
+      pieces = pieces.subspan(count);
+    }
+  }
+  void drop_top(Stack& stack) {
+    Chunk* const top = stack.top;
+    stack = {stack.second, stack.second != nullptr ? stack.second->below : nullptr, Chunk::kPieces};
+    store_->chunks_.give_back(top);
+  }
+  // Empties it, and calls use(piece) for each that counts, from the top down.
+  template <typename Use>
+  void drain(Stack& stack, Use&& use) {
+    for (; stack.top != nullptr; drop_top(stack)) {
+      for (std::uint32_t i = stack.in_top; i-- > 0;) {
+        if (!is_replaced(stack.top->pieces[i])) use(stack.top->pieces[i]);
+      }
+    }
+  }
+  // Fills `room` from its end with pieces from the top. Returns how much of it stays free.
+  std::size_t pop(Stack& stack, std::span<Piece> room) {
+    std::size_t left = room.size();
+    while (left > 0 && stack.top != nullptr) {
+      const Chunk& top = *stack.top;
+      std::uint32_t in_top = stack.in_top;
+      // Without a branch, because nothing foretells which are replaced.
+      while (left > 0 && in_top > 0) {
+        const Piece& piece = top.pieces[--in_top];
+        room[left - 1] = piece;
+        left -= is_replaced(piece) ? 0u : 1u;
+      }
+      stack.in_top = in_top;
+      if (in_top == 0) drop_top(stack);
+    }
+    return left;
+  }
 
   void pass_on(Letter& letter, std::size_t count) {
-    std::uint32_t times = 0;
-    std::size_t kept = 0;  // of the last stack that is reached
-    for (; count > 0; ++times) {
-      const Stack& stack = stacks_[times];
-      for (kept = stack.size(); kept > 0 && count > 0;) {
-        const Piece& piece = stack[--kept];
-        if (is_replaced_[piece.number]) continue;
-        letter.add(piece.item);
-        --count;
-      }
-    }
-    if (times == stacks_.size()) stacks_.emplace_back();
-    // From the highest down, so that none moves twice.
-    for (; times-- > 0; kept = 0) {
+    expect_tops(count);
+    expect_replaced();
+    std::array<Piece, Letter::kMostItems>& passed = store_->passed_;
+    // What is taken from a stack goes onto the next one, after that one has given its share.
+    std::span<const Piece> moving;
+    std::size_t left = count;
+    for (std::size_t times = 0; left > 0 || !moving.empty(); ++times) {
+      if (times == stacks_.size()) stacks_.emplace_back();
       Stack& stack = stacks_[times];
-      for (std::size_t i = kept; i < stack.size(); ++i) {
-        if (!is_replaced_[stack[i].number]) stacks_[times + 1].push_back(stack[i]);
-      }
-      stack.resize(kept);
-      // The bulk moves through all stacks, and only one at a time needs room for it.
-      if (kept == 0 && stack.capacity() > kFew) stack = Stack();
+      if (stack.top == nullptr && moving.empty()) continue;
+      const std::size_t before = std::exchange(left, pop(stack, {passed.data(), left}));
+      push(stack, std::exchange(moving, {passed.data() + left, before - left}));
     }
+    letter.add_all(count, [&](std::size_t i) -> const Item& { return passed[count - 1 - i].item; });
   }
 
   // Where news comes faster than it is passed on, the bottom of a stack is never reached.
   void renumber() {
-    std::uint32_t number = 0;
+    numbers_ = 0;
+    std::vector<Piece> kept;
     for (Stack& stack : stacks_) {
-      std::erase_if(stack, [&](const Piece& piece) { return is_replaced_[piece.number]; });
-      for (Piece& piece : stack) piece.number = latest_.find(piece.item.about)->number = number++;
+      kept.clear();
+      drain(stack, [&](const Piece& piece) { kept.push_back(piece); });
+      std::reverse(kept.begin(), kept.end());
+      for (Piece& piece : kept) piece.number = latest_.find(piece.item.about)->number = numbers_++;
+      push(stack, kept);
     }
-    is_replaced_.assign(number, false);
+    replaced_.assign((numbers_ + kBits - 1) / kBits, 0);
   }
 
-  std::vector<Stack> stacks_;      // by times
-  std::vector<bool> is_replaced_;  // by number; such a piece stays in its stack until it is met
-  NumberMap<Latest> latest_;
+  Store* store_;
+  std::uint32_t numbers_ = 0;  // given so far
+  // A bit for each number; such a piece stays in its stack until it is met.
+  std::vector<std::uint64_t> replaced_;
+  PairMap<Latest> latest_;
+  boost::container::small_vector<Stack, 17> stacks_;  // by times
 };
 
 News::News() = default;
 News::~News() = default;
 
-void News::add(const Item& item) {
+void News::add(const Item& item, Store& store) {
   if (many_) return many_->add(item, 0);
   const auto old = std::find_if(few_.begin(), few_.end(),
                                 [&](const Kept& kept) { return kept.item.about == item.about; });
   if (old != few_.end()) few_.erase(old);
   few_.insert(few_.begin(), {item, 0});  // the newest first among equals
   if (few_.size() <= kFew) return;
-  many_ = std::make_unique<Many>();
+  many_ = std::make_unique<Many>(store);
   for (; !few_.empty(); few_.pop_back()) many_->add(few_.back().item, few_.back().times);
 }
 
 void News::expect(std::span<const std::uint32_t> members) {
   if (many_) many_->expect(members);
+}
+
+void News::expect_many() const {
+  prefetch_all(std::span(many_.get(), 1));
 }
 
 void News::write_many(Letter& letter, std::size_t room, std::uint32_t limit) {

@@ -11,6 +11,7 @@
 #include <memory>
 #include <span>
 
+#include "flatline/base/pool.hpp"
 #include "flatline/protocol/beliefs.hpp"
 
 namespace flatline::protocol {
@@ -49,6 +50,14 @@ class Letter {
     std::memcpy(bytes_.data() + size(), &item, sizeof item);
     ++items_;
   }
+  /// Adds item_at(0) to item_at(count - 1).
+  template <typename ItemAt>
+  void add_all(std::size_t count, ItemAt&& item_at) {
+    std::byte* const end = bytes_.data() + size();
+    for (std::size_t i = 0; i < count; ++i)
+      std::memcpy(end + i * sizeof(Item), &item_at(i), sizeof(Item));
+    items_ += count;
+  }
   [[nodiscard]] std::size_t items() const { return items_; }
   [[nodiscard]] std::span<const std::byte> bytes() const { return std::span(bytes_).first(size()); }
 
@@ -85,15 +94,45 @@ void read_items(std::span<const std::byte> payload, Use&& use) {
 
 class News {
  public:
+  /// The room that members of a team borrow while they have much to say.
+  class Store {
+   public:
+    explicit Store(std::size_t members) : rows_(members) {}
+
+   private:
+    friend class News;
+    struct Piece {
+      Item item;
+      std::uint32_t number = 0;
+    };
+    struct alignas(64) Chunk {
+      static constexpr std::uint32_t kPieces = 31;
+      Chunk* below = nullptr;
+      std::array<Piece, kPieces> pieces;
+    };
+    struct Latest {
+      std::uint32_t about = 0, number = 0;
+    };
+    Pool<Chunk> chunks_;
+    Pool<Latest> rows_;
+    std::array<Piece, Letter::kMostItems> passed_;  // of the letter that is being written
+  };
+
   News();
   ~News();
 
   [[nodiscard]] bool empty() const { return few_.empty() && !many_; }
 
-  /// Takes the place of what was to be said of the same member.
-  void add(const Item& item);
+  /// Takes the place of what was to be said of the same member. REQUIRES: always the same
+  /// `store`, which outlives this.
+  void add(const Item& item, Store& store);
   /// Begins to fetch from memory what adding news of these members reads.
   void expect(std::span<const std::uint32_t> members);
+
+  /// The same for what any use reads first.
+  void expect() const {
+    if (many_) expect_many();
+  }
 
   /// Writes up to `room` items into a letter. What was passed on `limit` times is dropped.
   void write(Letter& letter, std::size_t room, std::uint32_t limit) {
@@ -118,6 +157,7 @@ class News {
   };
   class Many;
   void write_many(Letter& letter, std::size_t room, std::uint32_t limit);
+  void expect_many() const;
   void restore_order(std::size_t passed);
 
   // Has all of it from when there are more than kFew until there is none.

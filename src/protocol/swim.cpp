@@ -114,7 +114,7 @@ class alignas(64) SwimMember : public Member {
            item.claim < held(self());
   }
   void remind(Context& context, std::uint32_t sender) {
-    news_.add({self(), held(self()), self()});
+    tell({self(), held(self()), self()});
     send(context, sender, {static_cast<std::uint8_t>(SwimKind::ack), 0, 0});
   }
 
@@ -152,15 +152,15 @@ class alignas(64) SwimMember : public Member {
       if (item.claim.belief() == Belief::alive || item.claim < known) return;
       const Claim contradiction(item.claim.revision() + 1, Belief::alive);
       hold(context, self(), contradiction);
-      news_.add({self(), contradiction, self()});
+      tell({self(), contradiction, self()});
       return;
     }
     if (item.claim <= known) return;
     hold(context, item.about, item.claim);
-    news_.add(item);
+    tell(item);
     suspicions().drop(item.about);
     if (item.claim.belief() == Belief::suspect)
-      suspicions().add({item.about, context.now(), context.now() + team_->suspicion, {}});
+      suspicions().add({.about = item.about, .due = context.now() + team_->suspicion});
     wait_for_suspicions(context, kSuspicions);
   }
 

@@ -28,6 +28,7 @@ qos::Tally Ledger::make_tally(const protocol::TeamSettings& team, std::size_t ba
 Ledger::Ledger(const protocol::TeamSettings& team, const world::Model& model,
                const world::Truth& truth, Books& books, Listener* listener)
     : whom_(team.whom()),
+      rows_(team.members.size()),
       members_(team.members.size()),
       number_of_(model.cluster.size(), kNobody),
       faults_(model, truth),
@@ -79,15 +80,55 @@ void Ledger::take(NodeId node, const protocol::Fact& fact, SimInstant now) {
 }
 
 void Ledger::hold(Member& by, std::uint32_t about, protocol::Belief belief, SimInstant now) {
+  if (!by.holds.empty() && hold_worse(by, about, belief, now)) return;
+  write_begun();
   Opinion* opinion = by.opinions.find(about);
   if (opinion == nullptr) {
     if (belief == protocol::Belief::alive) return;
-    opinion = &by.opinions.add({about, {}});
+    opinion = &by.opinions.add({about, {}}, rows_);
   }
   for (std::size_t level = 0; level < kLevels; ++level)
     believe(by, about, level, opinion->held[level], level < static_cast<std::size_t>(belief), now,
             true);
   if (belief == protocol::Belief::alive) by.opinions.erase(*opinion);
+  if (!by.holds.empty()) {
+    for (std::size_t level = 0; level < kLevels; ++level)
+      by.holds[about * kLevels + level] = level < static_cast<std::size_t>(belief);
+  } else if (by.opinions.size() > kMostBegun + members_.size() / 64) {
+    by.holds.resize(members_.size() * kLevels);
+    by.opinions.for_each([&](const Opinion& each) {
+      for (std::size_t level = 0; level < kLevels; ++level)
+        by.holds[each.about * kLevels + level] = each.held[level].holds;
+    });
+  }
+}
+
+// What only adds to an opinion need not wait until that has come from memory. False: it takes
+// something back, and nothing was done.
+bool Ledger::hold_worse(Member& by, std::uint32_t about, protocol::Belief belief, SimInstant now) {
+  const auto levels = static_cast<std::uint32_t>(belief);
+  if (levels < kLevels && by.holds[about * kLevels + levels]) return false;
+  if (begun_.size() >= kMostBegun) write_begun();
+  by.opinions.expect(about);
+  for (std::uint32_t level = 0; level < levels; ++level) {
+    auto holds = by.holds[about * kLevels + level];
+    if (holds) continue;
+    holds = true;
+    begun_.push_back({&by, about, level, {}});
+    believe(by, about, level, begun_.back().held, true, now, true);
+  }
+  return true;
+}
+
+// Comes before any opinion is read.
+void Ledger::write_begun() {
+  for (const Begun& begun : begun_) {
+    Opinions& opinions = begun.by->opinions;
+    Opinion* opinion = opinions.find(begun.about);
+    if (opinion == nullptr) opinion = &opinions.add({begun.about, {}}, rows_);
+    opinion->held[begun.level] = begun.held;
+  }
+  begun_.clear();
 }
 
 void Ledger::believe(Member& by, std::uint32_t about, std::size_t level, Held& held, bool holds,
@@ -200,6 +241,7 @@ void Ledger::begin_batch(SimInstant now) {
 
 // Whatever anybody holds of the member counts no more.
 void Ledger::close_mistakes(Member& about, SimInstant now, bool trusts) {
+  write_begun();
   const std::uint32_t number = number_of_[about.id.value];
   for (Member& each : members_) {
     Opinion* const opinion = each.opinions.find(number);
@@ -231,12 +273,12 @@ void Ledger::crash(NodeId node, SimInstant now) {
   count_up(dead, false);
   for (const std::uint32_t other : down_)
     members_[other].witnesses -= is_witness(dead, members_[other]) ? 1u : 0u;
-  dead.opinions.sort();
-  for (Opinion& opinion : dead.opinions) {
+  dead.opinions.for_each([&](Opinion& opinion) {
     for (std::size_t level = 0; level < kLevels; ++level)
       believe(dead, opinion.about, level, opinion.held[level], false, now, false);
-  }
+  });
   dead.opinions.clear();
+  dead.holds.clear();
   dead.up = false;
   dead.since = now;
   dead.witnesses = watching_;
@@ -251,6 +293,7 @@ void Ledger::crash(NodeId node, SimInstant now) {
 }
 
 void Ledger::recover(NodeId node, SimInstant now) {
+  write_begun();
   count_time(now);
   Member& back = member(node);
   settle_crash(back, true);
@@ -285,20 +328,42 @@ void Ledger::wake(NodeId node, SimInstant now) {
 }
 
 void Ledger::finish(SimInstant end) {
+  write_begun();
   begin_batch(end);
   count_time(end);
   count_leaders(end);
   for (const std::uint32_t number : down_) settle_crash(members_[number], false);
-  for (Member& by : members_) {
-    by.opinions.sort();
-    for (Opinion& opinion : by.opinions) {
-      for (std::size_t level = 0; level < kLevels; ++level)
-        close_mistake(level, opinion.held[level], members_[opinion.about], end, false);
-    }
-  }
+  close_opinions(end);
   for (Member& each : members_) {
     for (std::size_t state = 0; state < kStatesOfNode; ++state)
       close_mistake(kLevels + state, each.held[state], each, end, false);
+  }
+}
+
+// After a partition millions may be left, so the batches that they fill whole are booked together.
+void Ledger::close_opinions(SimInstant end) {
+  std::vector<std::array<std::int64_t, kLevels>> begun(books_->batches().per_replication());
+  const auto close = [&](std::size_t level, Held& held, const Member& about) {
+    if (!held.holds || !about.up || !about.watched) return;
+    if (held.mistake) end_mistake(level, held, about, end, false);
+    const SimInstant from = std::max({held.since, about.since, about.watched_since, SimInstant{0}});
+    if (from >= end || !books_->measured(from)) return;
+    const std::size_t batch = books_->batch_of(from);
+    books_->row(level).batches[batch].suspected_ns -= (from - books_->batch_begin()).ns;
+    ++begun[batch][level];
+  };
+  for (Member& by : members_) {
+    by.opinions.for_each([&](Opinion& opinion) {
+      for (std::size_t level = 0; level < kLevels; ++level)
+        close(level, opinion.held[level], members_[opinion.about]);
+    });
+  }
+  for (std::size_t level = 0; level < kLevels; ++level) {
+    qos::Wide standing = 0;
+    books_->split(SimInstant{0}, end, [&](std::size_t batch, std::int64_t ns) {
+      standing += begun[batch][level];
+      books_->row(level).batches[batch].suspected_ns += standing * ns;
+    });
   }
 }
 

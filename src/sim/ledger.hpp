@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "flatline/base/huge_pages.hpp"
-#include "flatline/base/number_map.hpp"
+#include "flatline/base/pair_map.hpp"
 #include "flatline/protocol/team.hpp"
 #include "flatline/qos/tally.hpp"
 #include "flatline/sim/run.hpp"
@@ -50,6 +50,7 @@ class Ledger {
  private:
   static constexpr std::size_t kLevels = 2;  // suspected, dead
   static constexpr std::size_t kStatesOfNode = kStates.size() - kLevels;
+  static constexpr std::size_t kMostBegun = 32;
   static constexpr std::uint32_t kNobody = UINT32_MAX;
 
   /// Since when something is held, and whether that began as a mistake.
@@ -65,7 +66,7 @@ class Ledger {
     std::array<Held, kLevels> held;
   };
   // Mostly of none or one: that one lies beside the member.
-  using Opinions = NumberMap<Opinion, boost::container::small_vector<Opinion, 1>>;
+  using Opinions = PairMap<Opinion, boost::container::small_vector<Opinion, 1>>;
   struct Member {
     NodeId id{};
     bool up = true;
@@ -86,6 +87,14 @@ class Ledger {
     std::uint32_t witnesses = 0;  // of its crash, that are still up
     std::array<Held, kStatesOfNode> held;
     Opinions opinions;
+    // By member and level, once it has many opinions: these few bytes are mostly in a cache.
+    std::vector<bool> holds;
+  };
+  /// Is held already, and has still to be written into an opinion.
+  struct Begun {
+    Member* by = nullptr;
+    std::uint32_t about = 0, level = 0;
+    Held held;
   };
 
   // Of a crash only those know who were up at the time: who came later never met the member.
@@ -97,6 +106,8 @@ class Ledger {
   }
   [[nodiscard]] Member& member(NodeId node) { return members_[number_of_[node.value]]; }
   void hold(Member& by, std::uint32_t about, protocol::Belief belief, SimInstant now);
+  bool hold_worse(Member& by, std::uint32_t about, protocol::Belief belief, SimInstant now);
+  void write_begun();
   void turn(std::size_t row, Held& held, Member& about, bool holds, SimInstant now,
             bool changes_mind, NodeId by);
   void believe(Member& member, std::uint32_t about, std::size_t level, Held& held, bool holds,
@@ -107,6 +118,7 @@ class Ledger {
   void end_mistake(std::size_t row, Held& held, const Member& about, SimInstant now, bool trusts);
   void close_mistake(std::size_t row, Held& held, const Member& about, SimInstant now, bool trusts);
   void close_mistakes(Member& about, SimInstant now, bool trusts);
+  void close_opinions(SimInstant end);
   void settle_crash(Member& dead, bool recovered);
   void settle_pair(const Member& dead, Member& witness, bool recovered);
   void book_crash(std::size_t row, const Held* held, SimInstant crash, bool recovered);
@@ -130,9 +142,11 @@ class Ledger {
   using Watched = protocol::TeamSettings::Watched;
 
   Watched whom_;
+  Opinions::Rows rows_;
   std::vector<Member, HugePages<Member>> members_;
   std::vector<std::uint32_t> number_of_;  // by NodeId
   std::vector<std::uint32_t> down_;       // members
+  std::vector<Begun> begun_;
   RecentFaults faults_;
   Books* books_;
   Listener* listener_;

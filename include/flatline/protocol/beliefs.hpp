@@ -39,13 +39,16 @@ class Beliefs {
   /// What `member` holds of `about`.
   [[nodiscard]] Claim of(std::uint32_t member, std::uint32_t about) const {
     const std::uint32_t word = subjects_[about];
-    return word < kOpen ? Claim::of_word(word) : differing(open_[word - kOpen], member);
+    if (word < kOpen) return Claim::of_word(word);
+    if (has_column(about)) {
+      const std::uint8_t cell = all_[cell_of(about, member)];
+      if (cell != kAmongFew) return Claim::of_word(column_of_[about].base + cell);
+    }
+    return differing(open_[word - kOpen], member);
   }
   /// Begins to fetch the same from memory.
   void expect(std::uint32_t member, std::uint32_t about) const {
-    const std::uint32_t word = subjects_[about];
-    if (word >= kOpen && open_[word - kOpen].column != kNoColumn)
-      prefetch(&all_[cell_of(open_[word - kOpen], member)]);
+    if (has_column(about)) prefetch(&all_[cell_of(about, member)]);
   }
   void set(std::uint32_t member, std::uint32_t about, Claim claim);
 
@@ -61,20 +64,30 @@ class Beliefs {
   struct Open {
     Claim common;
     std::vector<std::pair<std::uint32_t, Claim>> few;  // ascending
-    std::uint32_t column = kNoColumn;                  // in all_; none: few
     Claim newest;                                      // of all
     std::uint32_t holding = 0;                         // the newest
   };
 
-  [[nodiscard]] std::size_t cell_of(const Open& open, std::uint32_t member) const {
-    return std::size_t{member} * columns_ + open.column;
+  // Claims about one member lie close together, so a byte says how far above a base each is.
+  struct Column {
+    std::uint32_t place = kNoColumn;  // in all_; none while only few differ
+    std::uint32_t base = 0;
+  };
+  static constexpr std::uint8_t kAmongFew = UINT8_MAX;  // too far for a byte
+
+  [[nodiscard]] bool has_column(std::uint32_t about) const {
+    return column_of_[about].place != kNoColumn;
   }
-  [[nodiscard]] Claim differing(const Open& open, std::uint32_t member) const;
+  [[nodiscard]] std::size_t cell_of(std::uint32_t about, std::uint32_t member) const {
+    return std::size_t{member} * columns_ + column_of_[about].place;
+  }
+  [[nodiscard]] static Claim differing(const Open& open, std::uint32_t member);
   void widen();
+  void write_cell(std::uint32_t about, std::uint32_t member, Claim claim);
   void set_among_few(std::uint32_t about, std::uint32_t member, Claim claim);
   void set_among_all(std::uint32_t about, std::uint32_t member, Claim claim);
   void close(std::uint32_t about);
-  void spread(Open& open);
+  void spread(std::uint32_t about);
   void settle(std::uint32_t about);
   [[nodiscard]] Open& open_of(std::uint32_t about) { return open_[subjects_[about] - kOpen]; }
 
@@ -82,8 +95,9 @@ class Beliefs {
   std::vector<Open> open_;
   std::vector<std::uint32_t> disputed_;  // whom open_[i] is about
   // A row for each member, because a message has it look at many subjects at once.
-  std::vector<Claim, HugePages<Claim>> all_;
+  std::vector<std::uint8_t, HugePages<std::uint8_t>> all_;
   std::uint32_t columns_ = 0;
+  std::vector<Column> column_of_;  // by subject
   std::vector<std::uint32_t> free_columns_;
   std::size_t most_of_few_;
 };

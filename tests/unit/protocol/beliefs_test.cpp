@@ -28,9 +28,10 @@ TEST_CASE("beliefs: what is shared and what differs is what a table of all would
     constexpr std::uint32_t kSubjects = 3;
     for (int step = 0; step < 40'000; ++step) {
       const std::uint32_t member = dice() % members, about = dice() % kSubjects;
+      const std::uint32_t revisions = about == 0 ? 200 : 5;  // more than fit a byte, or few
       // Mostly what somebody else holds already, as news that spreads.
       const Claim claim = dice() % 50 == 0
-                              ? Claim(dice() % 5 + static_cast<std::uint32_t>(step) / 5000,
+                              ? Claim(dice() % revisions + static_cast<std::uint32_t>(step) / 5000,
                                       static_cast<Belief>(dice() % 3))
                               : std::max(table[member][about], table[dice() % members][about]);
       beliefs.set(member, about, claim);
@@ -43,7 +44,7 @@ TEST_CASE("beliefs: what is shared and what differs is what a table of all would
     }
     // Of whom all hold the same nobody disputes.
     for (std::uint32_t about = 0; about < kSubjects; ++about) {
-      for (std::uint32_t m = 0; m < members; ++m) beliefs.set(m, about, Claim(99, Belief::dead));
+      for (std::uint32_t m = 0; m < members; ++m) beliefs.set(m, about, Claim(299, Belief::dead));
     }
     CHECK(beliefs.disputed().empty());
   }

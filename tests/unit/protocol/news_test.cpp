@@ -15,13 +15,14 @@ namespace flatline::protocol {
 TEST_CASE("news: what was passed on least often comes first, among few and among many") {
   std::mt19937 draw(1);
   for (const std::uint32_t members : {5u, 40u, 300u}) {
+    News::Store store(members);
     News news;
     std::vector<std::pair<Item, std::uint32_t>> plain;
     for (std::uint32_t step = 0; step < 6000; ++step) {
       // Busy times and calm ones take turns, so that it fills and empties.
       if (step % 2000 < 1000 && draw() % 8 != 0) {
         const Item item{static_cast<std::uint32_t>(draw() % members), {}, step};
-        news.add(item);
+        news.add(item, store);
         std::erase_if(plain, [&](const auto& each) { return each.first.about == item.about; });
         plain.insert(plain.begin(), {item, 0});
         continue;
@@ -48,7 +49,8 @@ TEST_CASE("news: what was passed on least often comes first, among few and among
 TEST_CASE("suspicions: the first due is known, and the overdue come as they were suspected") {
   std::mt19937 draw(2);
   for (const std::uint32_t members : {3u, 200u}) {
-    Suspicions suspicions;
+    Suspicions::Rows rows(members);
+    Suspicions suspicions(rows);
     std::vector<std::pair<std::uint32_t, LocalInstant>> plain;
     for (int step = 0; step < 5000; ++step) {
       const auto about = static_cast<std::uint32_t>(draw() % members);
@@ -57,7 +59,7 @@ TEST_CASE("suspicions: the first due is known, and the overdue come as they were
                                       [&](const auto& each) { return each.first == about; });
       REQUIRE((suspicions.find(about) != nullptr) == (known != plain.end()));
       if (known == plain.end()) {
-        suspicions.add({about, {}, at, {}});
+        suspicions.add({.about = about, .due = at});
         plain.emplace_back(about, at);
       } else if (draw() % 2 == 0) {
         suspicions.set_due(*suspicions.find(about), at);
@@ -75,6 +77,20 @@ TEST_CASE("suspicions: the first due is known, and the overdue come as they were
       REQUIRE(suspicions.first_due().ns == first.ns);
       REQUIRE(suspicions.overdue(at) == overdue);
     }
+  }
+}
+
+TEST_CASE("suspicions: all who share one are known, however many, until it is dropped") {
+  Suspicions::Rows rows(1);
+  Suspicions suspicions(rows);
+  for (const std::uint32_t first : {0u, 10u}) {
+    Suspicion& suspicion = suspicions.add({});
+    for (std::uint32_t last = first; last < first + 20; ++last) {
+      suspicions.share(suspicion, last);
+      for (std::uint32_t member = 0; member < 30; ++member)
+        REQUIRE(suspicions.is_shared_by(suspicion, member) == (member >= first && member <= last));
+    }
+    suspicions.drop(0);
   }
 }
 
