@@ -18,6 +18,7 @@
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/tune/judging.hpp"
 #include "tune/alarm_settings.hpp"
+#include "tune/json_text.hpp"
 #include "tune/turned.hpp"
 
 namespace flatline::study {
@@ -396,7 +397,7 @@ Answer AlarmAnswer::write() {
          results::cell_of(one.figures.detection_mean.mean),
          results::cell_of(one.figures.detection_p99.mean), std::int64_t{i == chosen_}});
   }
-  answer.json = json(page.summary).dump(1, ' ', false, AlarmJson::error_handler_t::replace) + "\n";
+  answer.json = json_text(json(page.summary));
   answer.remarks = remarks_on(log_);
   for (std::string& remark : question_.now.remarks()) answer.remarks.push_back(std::move(remark));
   answer.targets_met = standing(chosen()) > 0;
@@ -440,7 +441,7 @@ Answer by_count(const AlarmTuneRequest& request, const trace::AlarmLog& log,
   json["alarms"] = {
       {"seen", count}, {"now", setting_of(question.now)}, {"remaining", AlarmJson::array()}};
   json["sentences"] = answer.page.summary;
-  answer.json = json.dump(1, ' ', false, AlarmJson::error_handler_t::replace) + "\n";
+  answer.json = json_text(std::move(json));
   for (std::string& remark : remarks_on(log)) answer.remarks.push_back(std::move(remark));
   return answer;
 }

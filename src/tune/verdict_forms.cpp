@@ -7,6 +7,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
+#include "tune/json_text.hpp"
 #include "tune/turned.hpp"
 #include "tune/usual_trouble.hpp"
 #include "tune/verdict.hpp"
@@ -119,7 +120,7 @@ std::string json_of(const TuneRequest& request, const Question& question, const 
   }
   out["simulated_node_seconds"] = worth_of(figures.monthly);
   out["sentences"] = sentences;
-  return out.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+  return json_text(std::move(out));
 }
 
 // `options`: those beside the chosen one, or all.
