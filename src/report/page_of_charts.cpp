@@ -21,9 +21,12 @@ std::string lead(const std::vector<std::string>& summary, std::size_t heading) {
   const auto last_detail = std::find_if(summary.rbegin(), summary.rend(), is_detail);
   // What follows the details of the heading has a place of its own on the page.
   const auto end = static_cast<std::size_t>(summary.rend() - last_detail);
+  // The last details are the figures of the answer, which stands out even if it is not the heading.
+  const auto answer = summary.rend() - std::find_if_not(last_detail, summary.rend(), is_detail);
   std::string out;
   for (std::size_t i = 0; i < (end > heading ? end : summary.size()); ++i) {
-    if (i != heading) out += "<p class=\"lead\">" + escaped(summary[i]) + "</p>\n";
+    const std::string css = i + 1 == static_cast<std::size_t>(answer) ? "lead answer" : "lead";
+    if (i != heading) out += "<p class=\"" + css + "\">" + escaped(summary[i]) + "</p>\n";
   }
   return out;
 }

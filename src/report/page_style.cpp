@@ -19,6 +19,7 @@ h3{font-size:1.05rem;margin:24px 0 4px}
 p{margin:0 0 10px}
 section>p,.lead{max-width:76ch}
 .lead{font-size:1.1rem}
+.lead.answer{font-size:1.35rem;line-height:1.3;font-weight:600;margin-top:18px}
 .kind{color:var(--accent);font-weight:600;font-size:.85rem;margin:0 0 4px}
 .facts,.role,footer,figcaption,caption{color:var(--soft)}
 .facts{margin:0;font-size:.9rem}
