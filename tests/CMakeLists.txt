@@ -47,6 +47,8 @@ endfunction()
 foreach(room IN LISTS flatline_rooms)
   flatline_test(unit/${room} LIBRARIES flatline_${room})
 endforeach()
+flatline_test(unit/web)
+target_include_directories(test_unit_web PRIVATE ${PROJECT_SOURCE_DIR}/cmake)
 # They replace operator new, which no other file may see.
 set_source_files_properties(unit/trace/memory_test.cpp unit/detect/allocation_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # The longest first, here and in the other folders, so that none of them is left to run alone at the end.

@@ -68,6 +68,15 @@ struct Command {
   X(version)                 \
   X(help)
 
+/// Those that this program offers: a page asks for few, and the others would lengthen its download.
+#ifdef __EMSCRIPTEN__
+#define FLATLINE_OFFERED_COMMANDS(X) X(tune) X(run) X(version) X(help)
+inline constexpr bool kInBrowser = true;
+#else
+#define FLATLINE_OFFERED_COMMANDS FLATLINE_COMMANDS
+inline constexpr bool kInBrowser = false;
+#endif
+
 namespace commands {
 #define FLATLINE_DECLARE(name) extern const Command name;
 FLATLINE_COMMANDS(FLATLINE_DECLARE)

@@ -16,7 +16,7 @@ namespace po = boost::program_options;
 namespace {
 
 #define FLATLINE_POINT_AT(name) &commands::name,
-constexpr std::array kCommands{FLATLINE_COMMANDS(FLATLINE_POINT_AT)};
+constexpr std::array kCommands{FLATLINE_OFFERED_COMMANDS(FLATLINE_POINT_AT)};
 #undef FLATLINE_POINT_AT
 
 constexpr std::array kExitCodes{

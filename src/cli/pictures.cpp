@@ -7,6 +7,8 @@
 #include <cerrno>
 #include <filesystem>
 
+#include "cli/command.hpp"
+
 extern char** environ;
 
 namespace flatline::cli {
@@ -16,6 +18,7 @@ constexpr const char* kConverter = "rsvg-convert";
 
 // Whether the converter was there and did it.
 bool convert(const std::string& from, const std::string& to) {
+  if (kInBrowser) return false;  // A browser starts no programs.
   const std::array<std::string, 6> words{kConverter,       "--zoom=2", "--format=png",
                                          "--output=" + to, from,       ""};
   std::array<char*, words.size()> arguments{};

@@ -247,6 +247,12 @@ void require_plain_question(const po::variables_map& values) {
   }
 }
 
+// The playground's worker looks for this file whenever the next step is announced.
+void write_draft(const study::Answer& answer) {
+  value_or_fail(results::write_file("/draft.html", report::chart_page_html(answer.page)),
+                kInputOutput);
+}
+
 int tune_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_options(options);
@@ -287,6 +293,7 @@ int tune_command(const Command& command, const Arguments& arguments) {
   request.on_look = [&](const std::string& what) { meter.begin(what); };
   request.execute =
       execute_options(simulation, engine_of(simulation, request.plans.front()), meter);
+  if (kInBrowser) request.on_draft = write_draft;
   std::optional<study::SharedWork> shared;
   if (const auto shard = shard_of(values)) {
     if (delivery.out.empty())

@@ -217,7 +217,9 @@ Result<std::monostate> PartLog::find_parts() {
     if (!start) return system_problem(path_, "cannot read", errno);
     whole_ = damaged_ == 0 && *start == end_of(plan_, places_.size());
     const auto header = header_of(*start);
-    if (!header || header->length > size - end_ - std::min(size - end_, header->size)) break;
+    if (!header ||
+        header->length > size - end_ - std::min<std::uint64_t>(size - end_, header->size))
+      break;
     const auto bytes = read_at(fd_, end_ + header->size, header->length);
     if (!bytes) return system_problem(path_, "cannot read", errno);
     const Place place{end_, header->size + header->length};

@@ -145,8 +145,8 @@ std::vector<sim::Block> blocks_of(const scenario::Scenario& scenario, const Stra
       const std::uint64_t replication = at / each, sender = at % each;
       const std::uint64_t last =
           std::min({(sender / size + 1) * size, each, sender + range.last - at});
-      blocks.push_back({static_cast<std::uint32_t>(replication), each == 1 ? 0 : sender,
-                        each == 1 ? senders : last});
+      blocks.push_back({static_cast<std::uint32_t>(replication), static_cast<std::size_t>(sender),
+                        each == 1 ? senders : static_cast<std::size_t>(last)});
       at += last - sender;
     }
   }

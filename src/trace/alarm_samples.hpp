@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "alarm_signs.hpp"
@@ -80,7 +81,11 @@ class SampleReader {
     std::string who;  ///< Looks at it, where several do.
     SampleMeaning meaning{};
     std::string metric;  ///< Series that have the same were asked for in the same way.
-    auto operator<=>(const Key&) const = default;
+    // The library of Debian's emscripten has no <=> for strings.
+    bool operator<(const Key& other) const {
+      return std::tie(node, who, meaning, metric) <
+             std::tie(other.node, other.who, other.meaning, other.metric);
+    }
   };
   void add(const Key& key, std::int64_t at_ms, double value);
   /// Times and values side by side, one of each for a sample.

@@ -37,8 +37,10 @@ bool exists(const std::string& path) {
 
 // Renames unless `to` is there. File systems that cannot do both in one step do them in two.
 int rename_to_new(const std::string& from, const std::string& to) {
+#ifdef RENAME_NOREPLACE
   if (renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE) == 0) return 0;
   if (errno != EINVAL && errno != ENOSYS) return errno;
+#endif
   if (exists(to)) return EEXIST;
   return rename(from.c_str(), to.c_str()) == 0 ? 0 : errno;
 }

@@ -334,6 +334,7 @@ Answer tune(const TuneRequest& asked) {
                                    : compare_choices(request, options);
   }
   const Verdict verdict = Tuner(request, question, options).decide();
+  if (request.on_draft) request.on_draft(answer_of(request, question, verdict, {}));
   return answer_of(request, question, verdict, strains_of(request, verdict, options));
 }
 

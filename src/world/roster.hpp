@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <compare>
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <vector>
 
@@ -41,7 +42,7 @@ class Roster {
     const auto [first, last] =
         std::equal_range(lines_.begin(), lines_.end(), Line{node.value},
                          [](const Line& a, const Line& b) { return a.node < b.node; });
-    return {first, last};
+    return {std::to_address(first), std::to_address(last)};
   }
 
  private:

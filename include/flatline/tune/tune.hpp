@@ -89,6 +89,8 @@ struct TuneRequest {
   std::vector<detect::Value> dial_values;  ///< Of a product's dial, if only these may be chosen.
   sweep::ExecuteOptions execute;
   std::function<void(const std::string&)> on_look;  ///< Before each round of simulations.
+  /// Gets the answer before what would break it is simulated, which often takes longest.
+  std::function<void(const Answer&)> on_draft = {};
 
   /// What all plans have in common stands in the first.
   [[nodiscard]] const scenario::Scenario& base() const { return plans.front().base; }

@@ -1,0 +1,69 @@
+# What the build with emscripten has in place of the machine's libraries. tools/playground fetches the sources.
+set(FLATLINE_WEB_SOURCES "" CACHE PATH "Holds zlib/ and program_options/, the sources of these libraries")
+
+# The compiler must see no other header of this machine, so it gets a folder of links.
+set(linked_headers ${PROJECT_BINARY_DIR}/headers)
+file(MAKE_DIRECTORY ${linked_headers})
+file(CREATE_LINK /usr/include/boost ${linked_headers}/boost SYMBOLIC)
+file(CREATE_LINK /usr/include/nlohmann ${linked_headers}/nlohmann SYMBOLIC)
+file(CREATE_LINK /usr/include/eigen3/Eigen ${linked_headers}/Eigen SYMBOLIC)
+foreach(library IN ITEMS Boost::headers Eigen3::Eigen nlohmann_json::nlohmann_json)
+  add_library(${library} INTERFACE IMPORTED)
+  target_include_directories(${library} INTERFACE ${linked_headers})
+endforeach()
+add_library(Threads::Threads INTERFACE IMPORTED)
+
+# Boost.Math adds its series in the same order as on x86-64 only with SSE2, which Eigen would take for an x86.
+add_compile_options(-fwasm-exceptions -msimd128 -msse2)
+target_compile_definitions(Eigen3::Eigen INTERFACE EIGEN_DONT_VECTORIZE)
+add_link_options(-fwasm-exceptions)
+
+enable_language(C)
+file(GLOB zlib_sources ${FLATLINE_WEB_SOURCES}/zlib/*.c)
+file(GLOB options_sources ${FLATLINE_WEB_SOURCES}/program_options/src/*.cpp)
+list(FILTER options_sources EXCLUDE REGEX winmain)
+add_library(web_zlib STATIC ${zlib_sources})
+add_library(web_options STATIC ${options_sources})
+set_target_properties(web_zlib web_options PROPERTIES UNITY_BUILD OFF COMPILE_OPTIONS "-fwasm-exceptions;-Oz;-w")
+target_compile_definitions(web_zlib PRIVATE HAVE_UNISTD_H)
+target_include_directories(web_zlib SYSTEM PUBLIC ${FLATLINE_WEB_SOURCES}/zlib)
+target_link_libraries(web_options PUBLIC Boost::headers)
+add_library(ZLIB::ZLIB ALIAS web_zlib)
+add_library(Boost::program_options ALIAS web_options)
+
+add_compile_options("SHELL:-include ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.hpp")
+
+function(optimise_for_the_web target level)
+  get_target_property(options ${target} COMPILE_OPTIONS)
+  list(FILTER options EXCLUDE REGEX ":-O.>$")
+  set_property(TARGET ${target} PROPERTY COMPILE_OPTIONS ${options} ${level})
+endfunction()
+
+# flatline_for_the_web(): makes the program one that a page loads, once all targets are there.
+function(flatline_for_the_web)
+  # The download should be small, so only the rooms in which a question spends its time are made fast.
+  set(fast_rooms base random detect engine world protocol qos sim)
+  get_property(rooms GLOBAL PROPERTY FLATLINE_ROOMS)
+  foreach(room IN LISTS rooms)
+    if(room IN_LIST fast_rooms)
+      optimise_for_the_web(flatline_${room} -O3)
+    else()
+      optimise_for_the_web(flatline_${room} -Os)
+    endif()
+  endforeach()
+  optimise_for_the_web(flatline -Oz)
+  # Sizes have 32 bits here, and each room is one file. The warnings about that would bury all others.
+  target_compile_options(flatline_build_flags INTERFACE -Wno-shorten-64-to-32 -Wno-sign-conversion -Wno-sign-compare
+                                                        -Wno-shadow)
+  # A browser has no sockets and starts no programs. cli/command.hpp lists the commands that remain.
+  list(REMOVE_ITEM rooms live watch evidence)
+  list(TRANSFORM rooms PREPEND flatline_)
+  set_property(TARGET flatline_all PROPERTY INTERFACE_LINK_LIBRARIES ${rooms})
+  get_target_property(sources flatline SOURCES)
+  list(FILTER sources EXCLUDE REGEX "/(record|watch|submit|compare|bound)\\.cpp$")
+  set_property(TARGET flatline PROPERTY SOURCES ${sources})
+  target_sources(flatline PRIVATE ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.cpp)
+  target_link_options(flatline PRIVATE -Os -sMODULARIZE=1 -sEXPORT_NAME=newFlatline -sINVOKE_RUN=0
+    -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=FS,callMain
+    -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sTOTAL_STACK=8MB -sINITIAL_MEMORY=32MB)
+endfunction()

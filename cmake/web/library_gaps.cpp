@@ -1,0 +1,20 @@
+#include "library_gaps.hpp"
+
+#include "number_text.hpp"
+
+#ifdef FLATLINE_LACKS_TO_CHARS
+std::to_chars_result std::to_chars(char* first, char* last, double value) {
+  return flatline::web::put(flatline::web::shortest(value), first, last);
+}
+
+std::to_chars_result std::to_chars(char* first, char* last, double value, chars_format format,
+                                   int precision) {
+  return flatline::web::put(flatline::web::printed(value, format, precision), first, last);
+}
+#endif
+
+#ifdef FLATLINE_LACKS_FROM_CHARS
+std::from_chars_result std::from_chars(const char* first, const char* last, double& value) {
+  return flatline::web::read(first, last, value);
+}
+#endif

@@ -1,0 +1,75 @@
+#pragma once
+// to_chars() and from_chars() for doubles, made of the C library's functions, which round
+// correctly. A test compares them with the standard library's.
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+#include <cstdio>
+#include <cstdlib>
+#include <limits>
+#include <string>
+#include <string_view>
+
+namespace flatline::web {
+
+inline std::string printed(double value, std::chars_format format, int precision) {
+  const auto print = [&](char* text, std::size_t size) {
+    if (format == std::chars_format::fixed)
+      return std::snprintf(text, size, "%.*f", precision, value);
+    if (format == std::chars_format::scientific)
+      return std::snprintf(text, size, "%.*e", precision, value);
+    return std::snprintf(text, size, "%.*g", precision, value);
+  };
+  std::array<char, 64> brief{};
+  const auto size = static_cast<std::size_t>(print(brief.data(), brief.size()));
+  if (size < brief.size()) return {brief.data(), size};
+  std::string text(size, ' ');
+  (void)print(text.data(), size + 1);
+  return text;
+}
+
+/// The fewest digits that read back as `value`, with an exponent if that is shorter.
+inline std::string shortest(double value) {
+  if (!std::isfinite(value)) return printed(value, std::chars_format::general, 1);
+  const auto reads_back = [&](const std::string& text) {
+    return std::strtod(text.c_str(), nullptr) == value;
+  };
+  int decimals = 0;
+  std::string text;
+  for (; decimals < std::numeric_limits<double>::max_digits10; ++decimals) {
+    text = printed(value, std::chars_format::scientific, decimals);
+    if (reads_back(text)) break;
+    // The gap above a power of two is twice the gap below, so the next larger digit may do.
+    char& last = text[text.find('e') - 1];
+    if (last != '9' && (++last, reads_back(text))) break;
+  }
+  const auto exponent = static_cast<int>(std::strtol(&text[text.find('e') + 1], nullptr, 10));
+  const std::string plain =
+      printed(value, std::chars_format::fixed, std::max(0, decimals - exponent));
+  return plain.size() <= text.size() ? plain : text;
+}
+
+inline std::to_chars_result put(const std::string& text, char* first, char* last) {
+  if (std::ssize(text) > last - first) return {last, std::errc::value_too_large};
+  return {std::copy(text.begin(), text.end(), first), std::errc()};
+}
+
+inline std::from_chars_result read(const char* first, const char* last, double& value) {
+  // strtod() also takes blanks, a plus sign and hexadecimal digits, and from_chars() does not.
+  const std::string_view all(first, static_cast<std::size_t>(last - first));
+  const std::string text(all.substr(0, all.find_first_not_of("0123456789.eE+-infatyINFATY")));
+  char* end = nullptr;
+  const double found = std::strtod(text.c_str(), &end);
+  const auto used = static_cast<std::size_t>(end - text.c_str());
+  if (used == 0 || text.front() == '+') return {first, std::errc::invalid_argument};
+  const std::string_view digits = all.substr(0, std::min(used, text.find_first_of("eE")));
+  const bool is_sized = digits.find_first_of("123456789") != std::string_view::npos;
+  if (is_sized && (found == 0 || std::isinf(found)))
+    return {first + used, std::errc::result_out_of_range};
+  value = found;
+  return {first + used, std::errc()};
+}
+
+}  // namespace flatline::web
