@@ -1,4 +1,4 @@
-# Shared by tools/test and tools/demo: what the build needs, and the build. To be sourced, from bash.
+# Shared by the scripts in tools: what the build needs, and the build. To be sourced, from bash.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
@@ -17,7 +17,9 @@ slurm_packages=(slurm-wlm munge)
 product_packages=(corosync default-jdk-headless erlang-base etcd-client etcd-server frr galera-4 haproxy iproute2
   keepalived mariadb-server nats-server patroni postgresql procps prometheus python3-etcd rabbitmq-server redis-server
   serf zookeeper)
-lint_commands=(clang-tidy:clang-tidy flake8:flake8 mypy:mypy shellcheck:shellcheck git:git)
+lint_commands=(clang-tidy:clang-tidy flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
+  eslint:eslint tsc:node-typescript)
+playground_commands=(emcmake:emscripten node:nodejs xz:xz-utils bzip2:bzip2)
 
 is_installed() { [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
 
@@ -52,9 +54,9 @@ install_stopped() (
   say "Debian enables new services for the next boot; systemctl disable turns off those that you do not want"
 )
 
-# prepare COMPILER [notebooks|slurm|products|lint]: makes sure that everything is there to build with COMPILER; with
-# "notebooks" also what executes the notebooks, with "slurm" a Slurm to test with, with "products" the products that
-# judge the lines to paste, with "lint" the linters.
+# prepare COMPILER [WISH]: makes sure that everything is there to build with COMPILER. The wish "notebooks" adds what
+# executes the notebooks, "slurm" a Slurm to test with, "products" the products that judge the lines to paste, "lint"
+# the linters, "playground" what builds the page, and "browser" Chromium.
 prepare() {
   local compiler=$1 wish=${2:-} missing=() pair name=unknown installer=install
   case $compiler in
@@ -69,6 +71,8 @@ prepare() {
       needed_libraries+=("${product_packages[@]}")
       installer=install_stopped
       ;;
+    playground) needed_commands+=("${playground_commands[@]}") ;;
+    browser) needed_commands+=(chromium:chromium) ;;
     lint) needed_commands+=("${lint_commands[@]}") ;;
   esac
   for pair in "${needed_commands[@]}"; do

@@ -13,6 +13,8 @@ import urllib.request
 
 PATIENCE_S = 60  # for a slow machine; nothing is measured by it
 NAMES = ("chromium", "chromium-browser", "google-chrome")
+OFFLINE = ("--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic",
+           "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
 
 
 def installed():
@@ -61,7 +63,8 @@ class Browser:
     def __init__(self, width, height, *arguments):
         self.folder = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
         self.process = subprocess.Popen(
-            [installed(), "--headless=new", "--no-sandbox", "--disable-gpu", "--no-first-run", "--hide-scrollbars",
+            [installed(), "--headless=new", "--disable-gpu", "--no-first-run", "--hide-scrollbars", *OFFLINE,
+             *(["--no-sandbox"] if os.geteuid() == 0 else []),  # It does not start as root otherwise.
              f"--window-size={width},{height}", f"--user-data-dir={self.folder.name}", "--remote-debugging-port=0",
              *arguments, "about:blank"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.events = []
@@ -105,8 +108,12 @@ class Browser:
             self.events.append(message)
 
     def open(self, path):
-        self.call("Page.navigate", url="file://" + os.path.realpath(path))
-        while not any(event.get("method") == "Page.loadEventFired" for event in self.events):
+        self.visit("file://" + os.path.realpath(path))
+
+    def visit(self, url):
+        earlier = len(self.events)
+        self.call("Page.navigate", url=url)
+        while not any(event.get("method") == "Page.loadEventFired" for event in self.events[earlier:]):
             self.events.append(json.loads(self.socket.receive()))
 
     def evaluate(self, script):

@@ -1,0 +1,264 @@
+// The first page: a question in a few fields, and the program's own page as its answer.
+
+import { byId, copyOnClick, offer, setText } from "./elements.js";
+import { load, run } from "./program.js";
+import { FIRST_QUESTION, OUT, addressOf, argumentsOf, commandOf, contentOf, pathOf, questionIn } from "./question.js";
+
+/** @typedef {import("./question.js").Question} Question */
+/** @typedef {import("./messages").Done} Done */
+
+const TYPING_MS = 300;
+const MOST_MB = 500;
+const PAGE = `${OUT}/report.html`;
+const DATA = `${OUT}/answer.json`;
+
+const product = byId("ask-product", HTMLSelectElement);
+const fields = {
+  nodes: byId("ask-nodes", HTMLInputElement),
+  within: byId("ask-within", HTMLInputElement),
+  atMost: byId("ask-at-most", HTMLInputElement),
+  options: byId("ask-options", HTMLInputElement),
+};
+const chooser = byId("ask-file", HTMLInputElement);
+const forget = byId("ask-forget", HTMLButtonElement);
+const command = byId("ask-command", HTMLElement);
+const status = byId("ask-status", HTMLElement);
+const progress = byId("ask-progress", HTMLProgressElement);
+const problem = byId("ask-problem", HTMLElement);
+const result = byId("result", HTMLElement);
+const remarks = byId("remarks", HTMLElement);
+const saving = byId("saving", HTMLElement);
+
+/**
+ * By name; null for a file that the address names and that has not been dropped again.
+ * @type {Map<string, File | null>}
+ */
+let files = new Map();
+/** The fields that hold the user's own values, and not those of the first question. */
+const typed = new Set();
+let running = new AbortController();
+let timer = 0;
+
+/** @returns {Question} */
+function question() {
+  return {
+    product: product.value,
+    nodes: fields.nodes.value.trim(),
+    within: fields.within.value.trim(),
+    atMost: fields.atMost.value.trim(),
+    options: fields.options.value.trim(),
+    files: [...files.keys()],
+  };
+}
+
+/**
+ * @param {"working" | "estimated" | "simulated" | "answered" | "waiting" | "failed"} state
+ * @param {string} text
+ */
+function tell(state, text) {
+  const isBusy = state === "working" || state === "estimated";
+  result.dataset.state = state;
+  result.setAttribute("aria-busy", String(isBusy));
+  progress.hidden = !isBusy && state !== "simulated";
+  progress.removeAttribute("value");
+  setText(status, state === "failed" ? "" : text);
+  setText(problem, state === "failed" ? text : "");
+  saving.hidden = true;
+  remarks.replaceChildren();
+  if (state === "failed" || state === "waiting") result.replaceChildren();
+}
+
+/** @param {string} page */
+function show(page) {
+  document.querySelectorAll("#tip").forEach(tip => tip.remove());
+  result.innerHTML = contentOf(page);
+  enlivenReport();
+}
+
+/**
+ * A draft lacks one section of text. Only these are replaced, so that the slider and the focus stay where they are.
+ * @param {string} page
+ */
+function complete(page) {
+  const TEXTS = "section[aria-labelledby^=text-]";
+  const whole = document.createElement("template");
+  whole.innerHTML = contentOf(page);
+  const old = result.querySelectorAll(TEXTS);
+  old[0].before(...whole.content.querySelectorAll(TEXTS));
+  old.forEach(section => section.remove());
+}
+
+/** The answer in a sentence, beside the fields: on a phone the page is far below them. */
+function inShort() {
+  const answer = result.querySelector(".answer");
+  if (answer) return `With the assumptions below: ${answer.textContent}`;
+  return (result.querySelector("h1") || result).textContent || "";
+}
+
+/** @param {Done} done */
+function showAnswer(done) {
+  if (!done.files[DATA]) throw new Error(done.error);
+  if (result.dataset.state === "simulated") complete(done.files[PAGE]);
+  else show(done.files[PAGE]);
+  tell("answered", inShort());
+  for (const remark of done.remarks.filter(line => !line.startsWith("page in ")))
+    remarks.appendChild(document.createElement("li")).textContent = remark;
+  offer(byId("save-page", HTMLAnchorElement), done.files[PAGE]);
+  offer(byId("save-data", HTMLAnchorElement), done.files[DATA]);
+  saving.hidden = false;
+}
+
+/** @param {import("./messages").Progress} news */
+function showProgress({ step, share, draft }) {
+  if (share !== undefined) progress.value = share;
+  if (result.dataset.state === "simulated") return;
+  if (draft) {
+    show(draft);
+    tell("simulated", inShort());
+    return;
+  }
+  if (step && !step.startsWith("flatline: ")) setText(status, `Simulating: ${step}`);
+}
+
+/**
+ * @param {string[]} words
+ * @param {AbortSignal} signal
+ */
+async function answer(words, signal) {
+  const given = [...files].flatMap(([name, file]) =>
+    file ? [{ path: pathOf(name), content: file, changed: file.lastModified }] : []);
+  if (given.reduce((sum, file) => sum + file.content.size, 0) > MOST_MB * 1e6)
+    throw new Error(`A page takes files of up to ${MOST_MB} MB in all. The command for the terminal takes more.`);
+  const request = { arguments: [...words, "--out", OUT], files: given, wanted: [PAGE, DATA] };
+  // Where the formulas refuse a question, the simulation says what is wrong with it, or answers it.
+  const rough = given.length > 0 ? null
+    : await run({ ...request, arguments: [...request.arguments, "--preview"] }, signal);
+  if (rough && rough.files[PAGE]) {
+    show(rough.files[PAGE]);
+    tell("estimated", "Simulating");
+  } else {
+    result.replaceChildren();
+  }
+  showAnswer(await run(request, signal, showProgress));
+}
+
+/** Shows what follows from the fields without the program, and returns its arguments. */
+function describe() {
+  const asked = question();
+  const option = product.selectedOptions[0];
+  fields.nodes.placeholder = (option && option.dataset.nodes) || "";
+  setText(byId("ask-files", HTMLElement), asked.files.join(", "));
+  forget.hidden = files.size === 0;
+  setText(command, "");
+  const words = argumentsOf(asked);
+  setText(command, commandOf(words));
+  return words;
+}
+
+async function ask() {
+  clearTimeout(timer);
+  running.abort();
+  running = new AbortController();
+  history.replaceState(null, "", addressOf(question()));
+  try {
+    const words = describe();
+    const missing = [...files.keys()].filter(name => !files.get(name));
+    if (missing.length > 0) {
+      tell("waiting", `This question rests on ${missing.join(", ")}. A link holds no files: drop or choose ` +
+        `${missing.length > 1 ? "them" : "it"} again.`);
+      return;
+    }
+    tell("working", files.size > 0 ? "Reading" : "Estimating");
+    await answer(words, running.signal);
+  } catch (error) {
+    tell("failed", /** @type {Error} */ (error).message);
+  }
+}
+
+function askSoon() {
+  running.abort();
+  tell("working", "");
+  clearTimeout(timer);
+  timer = setTimeout(ask, TYPING_MS);
+}
+
+/** @param {File[]} dropped */
+function take(dropped) {
+  if (dropped.length === 0) return;
+  // The files of a link may come one by one. Any other file begins a new question.
+  if (!dropped.every(file => files.get(file.name) === null)) files = new Map();
+  for (const file of dropped) {
+    let name = file.name;
+    for (let copy = 2; files.get(name) || name === OUT; copy++) name = `${copy}/${file.name}`;
+    files.set(name, file);
+  }
+  ask();
+}
+
+/** @param {Question} asked */
+function fill(asked) {
+  product.value = asked.product;
+  for (const name of /** @type {const} */ (["nodes", "within", "atMost", "options"])) fields[name].value = asked[name];
+  if (asked.options) byId("ask-more", HTMLDetailsElement).open = true;
+  files = new Map(asked.files.map(name => [name, files.get(name) || null]));
+}
+
+function followAddress() {
+  const asked = questionIn(location.hash) || FIRST_QUESTION;
+  fill(asked);
+  if (product.value === asked.product) {
+    ask();
+    return;
+  }
+  running.abort();
+  setText(command, "");
+  tell("failed", `The link names the product "${asked.product}", which flatline does not know. Choose one.`);
+}
+
+function listen() {
+  for (const field of Object.values(fields)) {
+    field.addEventListener("input", () => {
+      typed.add(field);
+      askSoon();
+    });
+  }
+  product.addEventListener("change", () => {
+    // The size and the time of one product's example would mislead with another.
+    for (const field of [fields.nodes, fields.within]) {
+      if (!typed.has(field)) field.value = "";
+    }
+    ask();
+  });
+  chooser.addEventListener("change", () => {
+    take(Array.from(chooser.files || []));
+    chooser.value = "";
+  });
+  forget.addEventListener("click", () => {
+    files = new Map();
+    chooser.focus();
+    ask();
+  });
+  byId("ask", HTMLFormElement).addEventListener("submit", event => event.preventDefault());
+  addEventListener("hashchange", followAddress);
+  addEventListener("dragover", event => event.preventDefault());
+  addEventListener("drop", event => {
+    if (!event.dataTransfer || event.dataTransfer.files.length === 0) return;
+    event.preventDefault();
+    take(Array.from(event.dataTransfer.files));
+  });
+  copyOnClick("copy-command", () => command.textContent || "");
+  copyOnClick("copy-link", () => new URL(addressOf(question()), location.href).href);
+}
+
+listen();
+const linked = questionIn(location.hash);
+if (linked && addressOf(linked) !== addressOf(FIRST_QUESTION)) {
+  result.replaceChildren();
+  followAddress();
+} else {
+  fill(FIRST_QUESTION);
+  describe();
+  enlivenReport();
+  tell("answered", inShort());
+  load().catch(() => {}); // The first question that needs the program says what went wrong.
+}

@@ -1,0 +1,101 @@
+// Puts the pages together, with the answer that the program itself gives to the first question.
+//   node assemble.js FOLDER_OF_THE_PROGRAM SITE
+
+import fs from "node:fs";
+import path from "node:path";
+import url from "node:url";
+import vm from "node:vm";
+import { FIRST_QUESTION, OUT, argumentsOf, commandOf, contentOf } from "./question.js";
+
+const [built, site] = process.argv.slice(2);
+const here = path.dirname(url.fileURLToPath(import.meta.url));
+const AS_THEY_ARE = ["ask.js", "board.js", "elements.js", "icon.svg", "lecture.js", "lesson.js", "playground.css",
+  "program.js", "question.js", "unpack.js", "worker.js"];
+
+const read = (/** @type {string[]} */ ...parts) => fs.readFileSync(path.join(...parts), "utf8");
+const write = (/** @type {string} */ name, /** @type {string} */ text) => fs.writeFileSync(path.join(site, name), text);
+const escaped = (/** @type {string} */ text) => text.replace(/[&<>"]/g, sign => `&#${sign.charCodeAt(0)};`);
+
+/** The program as the page will unpack it, which must be what was built. */
+function unpackedProgram() {
+  const unpack = vm.runInThisContext(`(() => { let onmessage; ${read(here, "unpack.js")}; return unpack; })()`);
+  const bytes = unpack(new Uint8Array(fs.readFileSync(path.join(site, "flatline.wasm.lzma"))));
+  if (!fs.readFileSync(path.join(built, "flatline.wasm")).equals(bytes))
+    throw new Error("unpack.js does not give back flatline.wasm");
+  return new WebAssembly.Module(bytes);
+}
+
+const program = unpackedProgram();
+
+/**
+ * Runs the page's own worker.
+ * @param {string[]} words
+ * @param {string[]} wanted
+ * @returns {Promise<import("./messages").Done>}
+ */
+function flatline(words, wanted = []) {
+  return new Promise((resolve, reject) => {
+    const worker = vm.createContext({ WebAssembly, TextDecoder, console, performance, location: { href: "" } });
+    worker.self = worker;
+    worker.onmessage = null;
+    worker.importScripts = (/** @type {string} */ file) => vm.runInContext(read(built, file), worker);
+    worker.postMessage = (/** @type {{ done?: import("./messages").Done, failure?: string }} */ { done, failure }) => {
+      if (done && done.code === 0) resolve(done);
+      else if (done || failure) reject(new Error(`${commandOf(words)}: ${done ? done.error : failure}`));
+    };
+    vm.runInContext(read(here, "worker.js"), worker);
+    worker.onmessage({ data: { module: program, arguments: words, files: [], wanted } });
+  });
+}
+
+async function productOptions() {
+  const products = [];
+  for (const file of fs.readdirSync(path.join(here, "../../scenarios/systems"))) {
+    const done = await flatline(["tune", path.basename(file, ".json"), "--preview", "--format", "json"]);
+    products.push(JSON.parse(done.out)[0]);
+  }
+  // People look for Kafka under K.
+  for (const one of products) one.title = one.title.replace(/^(Apache|Microsoft) /, "");
+  products.sort((a, b) => a.title.toLowerCase() < b.title.toLowerCase() ? -1 : 1);
+  return products.map(({ system, title, nodes }) => `<option value="${escaped(system)}" data-nodes="${nodes}"` +
+    `${system === FIRST_QUESTION.product ? " selected" : ""}>${escaped(title)}</option>`).join("\n");
+}
+
+/**
+ * @param {string} template
+ * @param {Record<string, string>} values
+ */
+function filled(template, values) {
+  return read(here, template).replace(/\{\{\w+\}\}/g, (/** @type {string} */ place) => values[place.slice(2, -2)]);
+}
+
+/**
+ * @param {string} page
+ * @param {string} name Of an element that stands once without attributes.
+ */
+function inside(page, name) {
+  return page.slice(page.lastIndexOf(`<${name}>`) + name.length + 2, page.lastIndexOf(`</${name}>`));
+}
+
+async function assemble() {
+  const words = argumentsOf(FIRST_QUESTION);
+  const report = `${OUT}/report.html`;
+  const page = (await flatline([...words, "--out", OUT], [report])).files[report];
+  const version = escaped((await flatline(["version"])).out.split("\n")[0]);
+  const { nodes, within, atMost } = FIRST_QUESTION;
+  const content = filled("ask.html", {
+    products: await productOptions(), nodes, within, atMost,
+    command: escaped(commandOf(words)), answer: contentOf(page),
+  });
+  write("index.html", filled("frame.html", { title: "Find your heartbeat setting", version, content }));
+  write("lecture.html", filled("frame.html", { title: "See it happen", version, content: read(here, "lecture.html") }));
+  write("report.css", inside(page, "style"));
+  write("report.js", `function enlivenReport() {\n${inside(page, "script")}\n}\n`);
+  write("flatline.js", read(built, "flatline.js"));
+  for (const name of AS_THEY_ARE) write(name, read(here, name));
+}
+
+assemble().catch(error => {
+  console.error(error.message);
+  process.exitCode = 1;
+});

@@ -1,0 +1,104 @@
+// A question in its three forms: the address, the program's arguments, and the command for a terminal.
+
+/**
+ * @typedef {object} Question
+ * @property {string} product Empty: the files say what judges.
+ * @property {string} nodes
+ * @property {string} within
+ * @property {string} atMost
+ * @property {string} options Further options of tune, as typed.
+ * @property {string[]} files Their names.
+ */
+
+/** @type {Question} */
+export const FIRST_QUESTION = {
+  product: "kubernetes", nodes: "100", within: "60s", atMost: "1/month", options: "", files: [],
+};
+
+/** The folder that the program writes its answer into. */
+export const OUT = "flatline-answer";
+
+const KEYS = /** @type {const} */ ([
+  ["product", "product"], ["nodes", "nodes"], ["within", "within"], ["atMost", "at-most"], ["options", "options"],
+]);
+
+// A link must not lead to a command that loads or overwrites a file. The others make no sense in a page.
+const TERMINAL_ONLY = /^(--(out|html|rules|plugin|shard|jobs|format|quiet|help|color|preview)(=|$)|-[jqh]|--$)/;
+
+/**
+ * The question stands behind the #, which a browser does not send to the server.
+ * @param {Question} question
+ */
+export function addressOf(question) {
+  const parts = new URLSearchParams();
+  for (const [field, key] of KEYS) {
+    if (question[field] || field === "product") parts.set(key, question[field]);
+  }
+  for (const name of question.files) parts.append("file", name);
+  return `#${parts.toString().replace(/%2F/g, "/")}`;
+}
+
+/**
+ * @param {string} hash
+ * @returns {Question | null} Null if the address holds none.
+ */
+export function questionIn(hash) {
+  const parts = new URLSearchParams(hash.slice(1));
+  if (!parts.has("product")) return null;
+  const question = { ...FIRST_QUESTION, files: parts.getAll("file") };
+  for (const [field, key] of KEYS) question[field] = parts.get(key) || "";
+  return question;
+}
+
+/**
+ * Splits at blanks, except within quotes.
+ * @param {string} text
+ */
+function wordsOf(text) {
+  const word = /(?:[^\s"']+|"[^"]*"|'[^']*')+/g;
+  if (/\S/.test(text.replace(word, ""))) throw new Error("More options: a quote is not closed.");
+  return (text.match(word) || []).map(one => one.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"));
+}
+
+/**
+ * A file's name must not look like an option.
+ * @param {string} name
+ */
+export function pathOf(name) {
+  return name.startsWith("-") ? `./${name}` : name;
+}
+
+/**
+ * Throws an Error for the user if the program cannot be asked this.
+ * @param {Question} question
+ */
+export function argumentsOf({ product, nodes, within, atMost, options, files }) {
+  if (!product && files.length === 0) throw new Error("Choose a product, or drop a file.");
+  const more = wordsOf(options);
+  const refused = more.find(word => TERMINAL_ONLY.test(word));
+  if (refused) throw new Error(`More options: ${refused} works only in a terminal.`);
+  const words = ["tune", ...files.map(pathOf)];
+  if (product) words.push(...(files.length > 0 ? ["--system", product] : [product]));
+  if (nodes) words.push("--set", `nodes=${nodes}`);
+  for (const [option, value] of [["--within", within], ["--at-most", atMost]]) {
+    if (value) words.push(...(value.startsWith("-") ? [`${option}=${value}`] : [option, value]));
+  }
+  return [...words, ...more];
+}
+
+/**
+ * @param {string[]} words
+ */
+export function commandOf(words) {
+  const plain = /^[\w%+,./:@-][\w%+,./:=@-]*$/;
+  const quoted = words.map(word => plain.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`);
+  return ["flatline", ...quoted].join(" ");
+}
+
+/**
+ * The answer within a page of the program. The program has escaped all text in it.
+ * @param {string} page
+ */
+export function contentOf(page) {
+  return page.slice(page.indexOf("<main>") + "<main>".length, page.lastIndexOf("<footer>"));
+}
