@@ -14,19 +14,19 @@ bool all_calm(const JudgeScratch& room, const Curve& curve, std::size_t n) {
   const auto shift = static_cast<std::uint64_t>(curve.shift[0]);
   const LocalInstant* const base = room.base[curve.line].data();
   const LocalInstant* const at = room.at.data();
-  // Signs gathered by "or", without a branch. Unsigned, because never() wraps to a sign, too.
-  std::uint64_t signs = static_cast<std::uint64_t>(base[0].ns);
+  // Signs gathered by "or", without a branch. Unsigned, because never() + 1 wraps to a sign, too.
+  std::uint64_t signs = static_cast<std::uint64_t>(base[0].ns) + 1;
   for (std::size_t t = 1; t <= n; ++t) {
     const auto now = static_cast<std::uint64_t>(at[t].ns);
     signs |= static_cast<std::uint64_t>(base[t - 1].ns) + shift - now;
     signs |= static_cast<std::uint64_t>(base[t].ns) + shift - 1 - now;
-    signs |= static_cast<std::uint64_t>(base[t].ns);
+    signs |= static_cast<std::uint64_t>(base[t].ns) + 1;
   }
   return signs >> 63 == 0;
 }
 
 // A heartbeat must be looked at by itself if a row was due before it came, or does not trust after
-// it.
+// it, or has no deadline before or after it.
 template <bool kSloped>
 void mark_curve(JudgeScratch& room, const Curve& curve, std::size_t n) {
   const Deadlines<kSloped> first(room, curve, 0);
@@ -34,7 +34,7 @@ void mark_curve(JudgeScratch& room, const Curve& curve, std::size_t n) {
   std::int64_t due = first[0];
   for (std::size_t t = 1; t <= n; ++t) {
     const std::int64_t now = at[t].ns, next = first[t];
-    if (due < now || next <= now || next == SimInstant::never().ns) room.step_at(t);
+    if (due < now || next <= now || std::max(due, next) == SimInstant::never().ns) room.step_at(t);
     due = next;
   }
 }
