@@ -79,7 +79,7 @@ class PageWriter {
       return "The scenario below has the first of the conditions; the figures above are the worst "
              "of all.";
     }
-    std::string out = "The scenario below gives the same figures again";
+    std::string out = "The scenario below gives the same figures within their intervals";
     if (verdict_.line.size() > 1) out += ", for this setting and, with --set, for any other";
     return out + (request_.origin.silences.empty()
                       ? "."

@@ -51,9 +51,12 @@ class Page(ProgramTest):
                 self.assertAlmostEqual(seconds(shown["within"]) / p99, 1, **close)
                 mean = re.search(r"; (.*) on average", shown["within-more"])[1]
                 self.assertAlmostEqual(seconds(mean) / row["detection_time_mean_s"], 1, **close)
-                monthly = 720 * row["mistake_rate_per_hour"]
-                self.assertAlmostEqual(number(shown["alarms"]) / monthly, 1, **close)
-                self.assertAlmostEqual(number(shown["cluster"]) / (3 * monthly), 1, **close)
+                # tune counts rare trouble by occurrence and run in whole worlds, so their intervals must overlap.
+                low, high = (number(end) for end in shown["alarms-more"].split(" to "))
+                self.assertLessEqual(low, 720 * row["mistake_rate_per_hour_hi"])
+                self.assertGreaterEqual(high, 720 * row["mistake_rate_per_hour_lo"])
+                self.assertTrue(low <= number(shown["alarms"]) <= high)
+                self.assertAlmostEqual(number(shown["cluster"]) / (3 * number(shown["alarms"])), 1, **close)
             self.assertEqual(page.complaints(), [])
 
     def test_the_page_is_small_asks_nobody_and_fits_a_phone(self):
