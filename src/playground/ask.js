@@ -9,6 +9,8 @@ import { FIRST_QUESTION, OUT, addressOf, argumentsOf, commandOf, contentOf, path
 
 const TYPING_MS = 300;
 const MOST_MB = 500;
+const KINDS = "The page reads logs of alarms, GC logs, ping, heartbeats and scenarios. For a configuration there is " +
+  "flatline check.";
 const PAGE = `${OUT}/report.html`;
 const DATA = `${OUT}/answer.json`;
 
@@ -34,7 +36,7 @@ const saving = byId("saving", HTMLElement);
  * @type {Map<string, File | null>}
  */
 let files = new Map();
-/** The fields that hold the user's own values, and not those of the first question. */
+/** The fields that hold the user's own values or those of a link, and not those of the first question. */
 const typed = new Set();
 let running = new AbortController();
 let timer = 0;
@@ -61,7 +63,7 @@ function tell(state, text) {
   result.setAttribute("aria-busy", String(isBusy));
   progress.hidden = !isBusy && state !== "simulated";
   progress.removeAttribute("value");
-  setText(status, state === "failed" ? "" : text);
+  setText(status, state !== "failed" ? text : files.size > 0 ? KINDS : "");
   setText(problem, state === "failed" ? text : "");
   saving.hidden = true;
   remarks.replaceChildren();
@@ -91,8 +93,9 @@ function complete(page) {
 /** The answer in a sentence, beside the fields: on a phone the page is far below them. */
 function inShort() {
   const answer = result.querySelector(".answer");
-  if (answer) return `With the assumptions below: ${answer.textContent}`;
-  return (result.querySelector("h1") || result).textContent || "";
+  if (answer) return `${answer.textContent} This rests on the assumptions below.`;
+  const heading = (result.querySelector("h1") || result).textContent || "";
+  return heading.endsWith(".") ? heading : "The answer is below.";
 }
 
 /** @param {Done} done */
@@ -185,6 +188,8 @@ function askSoon() {
 /** @param {File[]} dropped */
 function take(dropped) {
   if (dropped.length === 0) return;
+  // A visitor who has changed nothing has not said that the file is from the product of the example.
+  if (typed.size === 0) fill({ ...question(), product: "", nodes: "", within: "" });
   // The files of a link may come one by one. Any other file begins a new question.
   if (!dropped.every(file => files.get(file.name) === null)) files = new Map();
   for (const file of dropped) {
@@ -206,6 +211,7 @@ function fill(asked) {
 function followAddress() {
   const asked = questionIn(location.hash) || FIRST_QUESTION;
   fill(asked);
+  for (const field of [product, ...Object.values(fields)]) typed.add(field);
   if (product.value === asked.product) {
     ask();
     return;
@@ -223,6 +229,7 @@ function listen() {
     });
   }
   product.addEventListener("change", () => {
+    typed.add(product);
     // The size and the time of one product's example would mislead with another.
     for (const field of [fields.nodes, fields.within]) {
       if (!typed.has(field)) field.value = "";

@@ -13,7 +13,7 @@ const TOLD = {
   wake: "The pause is over.",
   crash: "The node stops.",
   recover: "The node starts again.",
-  partition: "The link loses all packets.",
+  partition: "The link begins to lose packets.",
   heal: "The link works again.",
   suspect: "suspects the node.",
   trust: "trusts the node again.",
@@ -41,7 +41,10 @@ let running = new AbortController();
 const past = () => actions.filter(action => action.at <= now);
 
 function showLog() {
-  const told = happenings.filter(one => one.at <= now && TOLD[one.event]);
+  const stops = lessons.spansOf(happenings, "crash", "recover");
+  const isMoot = (/** @type {lessons.Happening} */ { at, event }) =>
+    event === "wake" && stops.some(([begin, end]) => begin <= at && at < end);
+  const told = happenings.filter(one => one.at <= now && TOLD[one.event] && !isMoot(one));
   const lines = told.map(({ at, label, event }) =>
     `${at.toFixed(3)} s: ${label === lessons.FIXED ? "The fixed timeout " : label && "Phi "}${TOLD[event]}`);
   // A screen reader reads only the lines that are added.

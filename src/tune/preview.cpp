@@ -46,11 +46,9 @@ std::optional<double> wait_for(const std::function<double(double)>& forecast, do
 }
 
 std::string outlook(double wait_s, double within_s) {
-  // Most products need a tenth to a half more than the formulas say, and slow crashes more still.
-  constexpr double kDoubt = 2;
-  const std::string allowed = "the " + report::readable_time(within_s) + " that you allow.";
-  if (wait_s > within_s) return "That is more than " + allowed;
-  return (wait_s * kDoubt < within_s ? "That is well within " : "That is close to ") + allowed;
+  const std::string allowed = "the " + report::readable_time(within_s) + " that you allow";
+  if (wait_s > within_s) return "That is more than " + allowed + ".";
+  return "That is less than " + allowed + ", but the product may need longer.";
 }
 
 }  // namespace

@@ -26,7 +26,7 @@ class Preview(ProgramTest):
 
     def test_it_says_what_it_is_and_names_no_setting(self):
         for targets, sentence in ((["--within", "5s", "--at-most", "1/month"], "more than the 5 s"),
-                                  (["--within", "5m", "--at-most", "1/month"], "well within the 5 min"),
+                                  (["--within", "5m", "--at-most", "1/month"], "less than the 5 min"),
                                   (["--within", "3s"], "With a wait of 3 s")):
             told = " ".join(self.succeed("tune", "etcd", *targets, "--preview").out.split())
             self.assertIn(sentence, told)

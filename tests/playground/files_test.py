@@ -59,6 +59,13 @@ class Files(PageTest):
                 self.drop(*files)
                 self.assert_same_as_terminal()
 
+    def test_a_log_that_is_dropped_at_once_tells_its_own_product(self):
+        self.visit()
+        self.drop(self.write("lb.log", haproxy_log(spread(40))))
+        self.assert_same_as_terminal()
+        self.assertEqual(self.text("#ask-command"), "flatline tune lb.log --at-most 1/month")
+        self.assertIn("HAProxy", self.text("#result"))
+
     def test_fifty_megabytes(self):
         self.write("large.csv", table(1_450_000))
         self.assertGreater((self.folder / "large.csv").stat().st_size, 50e6)

@@ -91,6 +91,11 @@ class Desk(PageTest):
         self.assertEqual(len(answers), 1)
         self.assertIn("HAProxy", answers[0])
 
+    def test_the_values_of_a_link_outlast_another_product(self):
+        self.visit(product="nomad", nodes="20", within="90s")
+        self.set("ask-product", "kubernetes")
+        self.assertEqual(self.text("#ask-command"), "flatline tune kubernetes --set nodes=20 --within 90s")
+
     def test_a_wrong_field_takes_the_old_answer_away(self):
         self.visit()
         self.set("ask-within", "soon <b>")
