@@ -62,10 +62,12 @@ flatline_room(sim      USES base random detect engine world protocol qos scenari
 flatline_room(sweep    USES base random detect engine world protocol qos scenario sim results
               PRIVATE nlohmann_json::nlohmann_json Threads::Threads)
 flatline_room(report   USES base qos results                        PRIVATE nlohmann_json::nlohmann_json)
-flatline_room(study    USES base detect qos scenario systems trace sim results sweep report
+flatline_room(study    USES base random detect world qos oracle scenario systems trace sim results sweep report
               PRIVATE nlohmann_json::nlohmann_json)
+include(cmake/FlatlineCommit.cmake)
 # What users ask, a room for each kind of question.
-flatline_room(recordings USES base scenario systems trace fit sim results sweep report study PRIVATE nlohmann_json::nlohmann_json)
+flatline_room(recordings USES base detect qos scenario systems trace fit sim results sweep report study
+              PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(tune     USES base random world qos oracle scenario systems sim results sweep report study recordings
               PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(explain  USES base detect qos oracle scenario systems results sweep report study
@@ -75,7 +77,9 @@ flatline_room(shards   USES base results sweep report study           PRIVATE nl
 flatline_room(check    USES base qos scenario config systems trace sweep report study recordings tune
               PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(watch    USES base detect qos scenario trace live sim report study recordings PRIVATE nlohmann_json::nlohmann_json)
-set(question_rooms study recordings tune explain evidence shards check watch)
+flatline_room(paper    USES base world protocol qos oracle scenario sim results sweep report study recordings
+              PRIVATE nlohmann_json::nlohmann_json)
+set(question_rooms study recordings tune explain evidence shards check watch paper)
 foreach(room IN LISTS question_rooms)
   target_include_directories(flatline_${room} PRIVATE ${PROJECT_BINARY_DIR}/generated)  # the version
 endforeach()

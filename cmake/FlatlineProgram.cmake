@@ -33,7 +33,8 @@ foreach(folder site-functions vendor-completions)
   install(FILES ${manual}/_flatline DESTINATION ${share}/zsh/${folder} COMPONENT program)
 endforeach()
 install(FILES ${manual}/flatline.fish DESTINATION ${share}/fish/vendor_completions.d COMPONENT program)
-install(FILES ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/cmake/debian/copyright DESTINATION ${share}/doc/flatline COMPONENT program)
+install(FILES ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/CITATION.cff ${PROJECT_SOURCE_DIR}/cmake/debian/copyright
+        DESTINATION ${share}/doc/flatline COMPONENT program)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${manual}/docs DESTINATION ${share}/doc/flatline COMPONENT program)
 
 set(CPACK_GENERATOR DEB)

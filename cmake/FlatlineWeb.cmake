@@ -56,11 +56,11 @@ function(flatline_for_the_web)
   target_compile_options(flatline_build_flags INTERFACE -Wno-shorten-64-to-32 -Wno-sign-conversion -Wno-sign-compare
                                                         -Wno-shadow)
   # A browser has no sockets and starts no programs. cli/command.hpp lists the commands that remain.
-  list(REMOVE_ITEM rooms live watch evidence)
+  list(REMOVE_ITEM rooms live watch evidence paper)
   list(TRANSFORM rooms PREPEND flatline_)
   set_property(TARGET flatline_all PROPERTY INTERFACE_LINK_LIBRARIES ${rooms})
   get_target_property(sources flatline SOURCES)
-  list(FILTER sources EXCLUDE REGEX "/(record|watch|submit|compare|bound)\\.cpp$")
+  list(FILTER sources EXCLUDE REGEX "/(record|watch|submit|compare|bound|figure|verify)\\.cpp$")
   set_property(TARGET flatline PROPERTY SOURCES ${sources})
   target_sources(flatline PRIVATE ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.cpp)
   target_link_options(flatline PRIVATE -Os -sMODULARIZE=1 -sEXPORT_NAME=newFlatline -sINVOKE_RUN=0

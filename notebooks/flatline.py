@@ -10,7 +10,7 @@
 
 A row is a dict with the names of `flatline list measures`. What nobody knows is None. Where nothing was seen the value
 is None too, its 95 % bound stands in NAME_lo or NAME_hi, and the row's "none_seen" has its name.
-Only table() needs pandas, and only plot() needs matplotlib.
+Only table() and frame() need pandas, and only plot() needs matplotlib.
 """
 
 import csv
@@ -22,8 +22,14 @@ import re
 import shutil
 import subprocess
 import tempfile
+from decimal import Decimal
+from functools import cached_property
+from itertools import groupby
 from pathlib import Path
 from types import SimpleNamespace
+from typing import Callable, Optional
+
+Detector = Callable[[float, int], Optional[float]]
 
 ALARMS = "false_alarms_per_node_month"
 NOTICED = "detection_time_p99_s"
@@ -102,12 +108,33 @@ def sweep(scenario, out=None, **options):
     with tempfile.TemporaryDirectory(prefix="flatline-") as folder:
         kept = out or Path(folder) / "results"
         run("sweep", scenario, **options, out=kept, quiet=True)
-        return read(kept)
+        results = read(kept)
+        if not out:
+            results.detection = results.detection  # It is read now, while the folder is there.
+        return results
 
 
-def replay(trace, **options):
-    """What detectors would have said of recorded heartbeats: a row for each setting."""
-    return _from_json(json.loads(run("replay", trace, **options, quiet=True, format="json")))
+def replay(trace, *more_traces, **options):
+    """What detectors would have said of recorded heartbeats: a row for each setting, pooled over the traces."""
+    return _from_json(json.loads(run("replay", trace, *more_traces, **options, quiet=True, format="json")))
+
+
+def write_deadlines(path: str, traces: list[str], detector: Callable[[float], Detector], settings: list[float],
+                    **options: object) -> str:
+    """Runs a detector of your own on the traces, and writes the file for replay(..., deadlines=path).
+
+    detector(setting) makes a new one for each sender. That is called with the time in seconds and the number of each
+    heartbeat, and returns the time at which it will suspect, or None while it is learning."""
+    arrivals = csv.DictReader(io.StringIO(run("replay", *traces, arrivals=True, **options)))
+    with open(path, "w", encoding="utf-8") as file:
+        print("arrival_s", *(f"setting {setting:f}" for setting in settings), sep=",", file=file)
+        for _, rows in groupby(arrivals, key=lambda row: row["sender"]):
+            own, first = [detector(setting) for setting in settings], None
+            for row in rows:
+                first = Decimal(row["arrival_s"]) if first is None else first
+                now = float(Decimal(row["arrival_s"]) - first)  # A float is too coarse for a time since 1970.
+                print(now, *(one(now, int(row["seq"])) for one in own), sep=",", file=file)
+    return path
 
 
 def tune(*inputs, out=None, **options):
@@ -128,36 +155,61 @@ def read_answer(folder):
     return SimpleNamespace(**said, settings=read_rows(folder / "settings.csv"))
 
 
+class _Results(SimpleNamespace):
+    """detection.csv may have gigabytes, so it is read only for those who ask."""
+
+    @cached_property
+    def detection(self):
+        curves = {}
+        is_left_out = self.manifest.get("detection_sha256", "") is None
+        for point in [] if is_left_out else _each_row(self.folder / "detection.csv"):
+            curve = curves.setdefault((point["cell"], point["label"], point["state"]), [])
+            curve.append((point["detection_time_ns"] / 1e9, point["cumulative_ns"] / point["total_ns"]))
+        return curves
+
+
 def read(folder):
     """What `flatline run`, `sweep` or `replay` has left: `manifest`; `rows`, one for each setting and state; and
     `detection`: for (cell, label, state) the points (seconds since the crash, share of crashes noticed by then),
     or none after --no-detection-csv."""
-    folder = Path(folder)
+    folder = Path(folder).absolute()
     manifest = json.loads(_text(folder / "manifest.json"))
-    detection = {}
-    is_left_out = manifest.get("detection_sha256", "") is None
-    for point in [] if is_left_out else read_rows(folder / "detection.csv"):
-        curve = detection.setdefault((point["cell"], point["label"], point["state"]), [])
-        curve.append((point["detection_time_ns"] / 1e9, point["cumulative_ns"] / point["total_ns"]))
-    return SimpleNamespace(manifest=manifest, rows=read_rows(folder / "cells.csv"), detection=detection)
+    return _Results(folder=folder, manifest=manifest, rows=read_rows(folder / "cells.csv"))
+
+
+def frame(folder: str, name: str = "cells.csv") -> "pandas.DataFrame":  # noqa: F821
+    """A table of the folder as a pandas.DataFrame. For a large sweep this is much quicker than table(read().rows)."""
+    import pandas
+
+    return pandas.read_csv(_existing(Path(folder) / name), dtype=dict.fromkeys(TEXTS, str), keep_default_na=False,
+                           na_values=[""])
 
 
 def read_rows(path):
     """The rows of a table that flatline has written as CSV."""
-    lines = csv.DictReader(io.StringIO(_text(Path(path))))
-    rows = [{name: _value(name, text) for name, text in row.items()} for row in lines]
-    for row in rows:
-        bounds = {name: (row.get(name + "_lo"), row.get(name + "_hi")) for name in row if row[name] is None}
-        none_seen = [name for name, both in bounds.items() if both != (None, None)]
-        if none_seen:
-            row["none_seen"] = none_seen
-    return rows
+    return list(_each_row(Path(path)))
+
+
+def _each_row(path):
+    with _existing(path).open(encoding="utf-8", newline="") as file:
+        lines = csv.reader(file)
+        names = next(lines)
+        bounded = [name for name in names if name + "_lo" in names or name + "_hi" in names]
+        for line in lines:
+            row = {name: _value(name, text) for name, text in zip(names, line)}
+            none_seen = [name for name in bounded
+                         if row[name] is None and (row.get(name + "_lo"), row.get(name + "_hi")) != (None, None)]
+            yield {**row, "none_seen": none_seen} if none_seen else row
+
+
+def _existing(path):
+    if not path.is_file():
+        raise FileNotFoundError(f"{path.parent} has no {path.name}: flatline has not written it, or is not done")
+    return path
 
 
 def _text(path):
-    if not path.is_file():
-        raise FileNotFoundError(f"{path.parent} has no {path.name}: flatline has not written it, or is not done")
-    return path.read_text(encoding="utf-8")
+    return _existing(path).read_text(encoding="utf-8")
 
 
 def _value(name, text):
@@ -177,8 +229,10 @@ def table(rows):
     """The rows as a pandas.DataFrame, with NaN for None."""
     import pandas
 
-    return pandas.DataFrame([{name: math.nan if value is None else value for name, value in row.items()
-                              if name != "none_seen"} for row in rows])
+    rows = list(rows)
+    names = dict.fromkeys(name for row in rows for name in row if name != "none_seen")
+    return pandas.DataFrame({name: pandas.Series([math.nan if row.get(name) is None else row[name] for row in rows])
+                             for name in names})
 
 
 def named(rows):

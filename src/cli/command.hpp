@@ -55,6 +55,8 @@ struct Command {
   X(compare)                 \
   X(bound)                   \
   X(report)                  \
+  X(figure)                  \
+  X(verify)                  \
   X(inspect)                 \
   X(replay)                  \
   X(watch)                   \

@@ -56,11 +56,17 @@ int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan,
 int finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
                   const results::FinishedFiles& files, const study::MadeBy& made_by,
                   const std::string& format, bool quiet) {
-  const results::Manifest manifest = study::finish_folder(folder, plan, files, made_by);
+  study::finish_folder(folder, plan, files, made_by);
+  return show_new(folder, plan, format, quiet);
+}
+
+int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan,
+             const std::string& format, bool quiet) {
   const int code = print_stored(folder, plan, format, quiet);
   if (quiet) return code;
-  std::cerr << "results in " << folder.path() << " (" << made_by.engine
-            << (made_by.engine == study::kReplay ? "" : " engine") << ", digest "
+  const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
+  std::cerr << "results in " << folder.path() << " (" << manifest.engine
+            << (manifest.engine == study::kReplay ? "" : " engine") << ", digest "
             << manifest.digest.substr(0, 12) << "); for the report: flatline report "
             << study::for_shell(folder.path()) << "\n";
   return code;

@@ -27,5 +27,8 @@ int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan,
 int finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
                   const results::FinishedFiles& files, const study::MadeBy& made_by,
                   const std::string& format, bool quiet);
+/// The part of that after the files are written.
+int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan,
+             const std::string& format, bool quiet);
 
 }  // namespace flatline::cli

@@ -8,6 +8,7 @@
 #include "cli/simulation.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/explain/lists.hpp"
+#include "flatline/study/version.hpp"
 
 namespace flatline::cli {
 
@@ -76,10 +77,12 @@ int list_command(const Command& command, const Arguments& arguments) {
 
 int version_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
+  options.add_options()("cite", "also print an entry for BibTeX");
   po::variables_map values;
   if (!parse(command, arguments, options, {}, values)) return kOk;
   std::cout << "flatline " << FLATLINE_VERSION << "\ncompiler " << FLATLINE_COMPILER
-            << "\nbuild type " << FLATLINE_BUILD_TYPE << "\n";
+            << "\nbuild type " << FLATLINE_BUILD_TYPE << "\ncommit " << study::commit() << "\n";
+  if (values.contains("cite")) std::cout << "\n" << study::citation();
   return kOk;
 }
 
@@ -98,7 +101,8 @@ const Command commands::list{
     "list [detectors|distributions|measures|protocols|scenarios|systems] [options]",
     "  flatline list detectors\n  flatline list detectors --plugin ./libmine.so\n", list_command};
 
-const Command commands::version{"version", "print the version and how it was built", "version", "",
-                                version_command};
+const Command commands::version{
+    "version", "print the version, how it was built, and how to cite it", "version [options]",
+    "  flatline version --cite\n", version_command};
 
 }  // namespace flatline::cli

@@ -100,8 +100,9 @@ int merge_command(const Command& command, const Arguments& arguments) {
   if (!missing.empty() && (!values.contains("partial") || missing.size() == plan.worlds.size()))
     fail(kIncomplete, incomplete(path, missing.size(), plan.worlds.size()));
   value_or_fail(sweep::combine(plan, folder, missing), kInputOutput);
-  const int code = finish_folder(folder, plan, sweep::stored_files(plan, folder, missing),
-                                 {begun->engine, begun->command, missing}, format, quiet);
+  const int code = finish_folder(
+      folder, plan, sweep::stored_files(plan, folder, missing),
+      {begun->engine, begun->command, missing, digests_of(plan.base, plugins)}, format, quiet);
   if (!quiet && was_left_out && !values.contains(kNoDetection))
     std::cerr << "there is no detection.csv: the work was done with --" << kNoDetection << "\n";
   if (!quiet && !missing.empty())

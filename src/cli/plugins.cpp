@@ -41,17 +41,35 @@ const detect::DetectorInfo& detector_named(const std::string& name) {
                    "\ntry: flatline list detectors");
 }
 
+namespace {
+
+bool is_used(const LoadedPlugin& plugin, const scenario::Scenario& scenario,
+             std::uint64_t edition) {
+  const auto is_named = [&](const auto& entry) { return entry.info == plugin.info; };
+  return std::any_of(scenario.detectors.begin(), scenario.detectors.end(), is_named) ||
+         (edition > 1 &&
+          std::any_of(scenario.idle_detectors.begin(), scenario.idle_detectors.end(), is_named));
+}
+
+}  // namespace
+
 std::string version_of(const scenario::Scenario& scenario, const std::vector<LoadedPlugin>& plugins,
                        std::uint64_t edition) {
   std::string version = results::name_of_edition(edition);
   for (const LoadedPlugin& plugin : plugins) {
-    const auto is_named = [&](const auto& entry) { return entry.info == plugin.info; };
-    const bool used = std::any_of(scenario.detectors.begin(), scenario.detectors.end(), is_named) ||
-                      (edition > 1 && std::any_of(scenario.idle_detectors.begin(),
-                                                  scenario.idle_detectors.end(), is_named));
-    if (used) version += "\nplug-in " + plugin.info->name + " " + plugin.sha256;
+    if (is_used(plugin, scenario, edition))
+      version += "\nplug-in " + plugin.info->name + " " + plugin.sha256;
   }
   return version;
+}
+
+std::map<std::string, std::string> digests_of(const scenario::Scenario& scenario,
+                                              const std::vector<LoadedPlugin>& plugins) {
+  std::map<std::string, std::string> out;
+  for (const LoadedPlugin& plugin : plugins) {
+    if (is_used(plugin, scenario, results::kEdition)) out[plugin.info->name] = plugin.sha256;
+  }
+  return out;
 }
 
 study::DigestOf digest_of(const sweep::Plan& plan, const std::vector<LoadedPlugin>& plugins) {

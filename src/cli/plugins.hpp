@@ -33,6 +33,9 @@ const detect::DetectorInfo& detector_named(const std::string& name);
 /// scenario names. Results of another build of a plug-in are other results.
 std::string version_of(const scenario::Scenario& scenario, const std::vector<LoadedPlugin>& plugins,
                        std::uint64_t edition = results::kEdition);
+/// The SHA-256 of the same plug-ins, by their names.
+std::map<std::string, std::string> digests_of(const scenario::Scenario& scenario,
+                                              const std::vector<LoadedPlugin>& plugins);
 /// The digest of a plan in each edition. REQUIRES: the arguments outlive it.
 study::DigestOf digest_of(const sweep::Plan& plan, const std::vector<LoadedPlugin>& plugins);
 

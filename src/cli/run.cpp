@@ -233,7 +233,10 @@ int run_until_decided(const RunRequest& request, const Loaded& loaded, const swe
   for (std::size_t w = 0; w < done.worlds.size(); ++w)
     value_or_fail(sweep::keep_world(done.plan, folder, w, done.worlds[w]), kInputOutput);
   return finish_folder(folder, done.plan, sweep::stored_files(done.plan, folder),
-                       {name_of(engine_of(request.simulation, done.plan)), request.command_line},
+                       {name_of(engine_of(request.simulation, done.plan)),
+                        request.command_line,
+                        {},
+                        digests_of(done.plan.base, request.simulation.plugins)},
                        request.format, request.quiet);
 }
 
@@ -319,9 +322,12 @@ int simulate(const RunRequest& request) {
                            folder.path() + ", the same command continues from there");
   }
   if (request.shard) return report_shard(request, folder.path(), "is done");
-  const int code =
-      finish_folder(folder, plan, sweep::stored_files(plan, folder),
-                    {name_of(engine), request.command_line}, request.format, request.quiet);
+  const int code = finish_folder(folder, plan, sweep::stored_files(plan, folder),
+                                 {name_of(engine),
+                                  request.command_line,
+                                  {},
+                                  digests_of(plan.base, request.simulation.plugins)},
+                                 request.format, request.quiet);
   print_notes(request, loaded);
   return code;
 }

@@ -2,149 +2,19 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <limits>
 #include <memory>
-#include <set>
+#include <utility>
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/results/sha256.hpp"
+#include "flatline/sim/last_heartbeat.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
-#include "flatline/study/load.hpp"
+#include "recordings/given_detector.hpp"
 
 namespace flatline::study {
 namespace {
-
-using Texts = std::vector<std::string>;
-
-constexpr const char* kSource = "settings";  // names what the command line says, in problems
-constexpr const char* kInterval = "/watch/push/interval";
-
-// One sender and one monitor, with the detectors that are asked for. Interval and duration stand in
-// for what the trace will tell.
-scenario::Document document_of(const Texts& detectors) {
-  std::string entries;
-  for (const std::string& name : detectors)
-    entries += (entries.empty() ? "{\"" : ",{\"") + name + "\":{}}";
-  return value_or_fail(
-      scenario::Document::parse(
-          R"({"name":"replay","nodes":{"sender":1,"monitor":1},"watch":{"push":{"from":"sender",)"
-          R"("to":"monitor","interval":"1s"}},"detectors":[)" +
-              entries + R"(],"duration":"1h"})",
-          kSource),
-      kUsage);
-}
-
-// The document while settings are written into it.
-struct Written {
-  scenario::Document document;
-  Texts names;  // that can be set
-  std::set<std::string> places;
-};
-
-Texts names_of(const Texts& detectors) {
-  Texts names{"interval", "dead_after", "trust_after", "check_every", "pause", "hold"};
-  for (const std::string& name : detectors) {
-    for (const auto& parameter : detect::find_detector(name)->parameters) {
-      names.push_back(parameter.name);
-      names.push_back(name + "." + parameter.name);
-    }
-  }
-  return names;
-}
-
-bool can_be_set(const std::string& place) {
-  return place.starts_with("/detectors/") || place == kInterval;
-}
-
-// Whether a duration stands at a place that can be set.
-bool takes_duration(const std::string& place) {
-  const std::size_t slash = place.find_last_of('/');
-  const std::size_t before = place.find_last_of('/', slash - 1);
-  const std::string name = place.substr(slash + 1);
-  const auto* info = detect::find_detector(place.substr(before + 1, slash - before - 1));
-  if (info == nullptr) {
-    const Texts durations{"interval", "dead_after", "check_every", "pause", "hold"};
-    return std::find(durations.begin(), durations.end(), name) != durations.end();
-  }
-  return std::any_of(info->parameters.begin(), info->parameters.end(), [&](const auto& known) {
-    return known.name == name && known.type == detect::ParameterType::duration;
-  });
-}
-
-// An axis whose bare numbers are in `unit`, if that is given and durations stand there.
-std::string axis_in_unit(const std::string& text, const std::string& unit,
-                         const scenario::Document& document) {
-  const std::size_t equals = text.find('=');
-  if (unit.empty() || equals == std::string::npos) return text;
-  const auto places = document.places(text.substr(0, equals));
-  if (!places.ok() || !std::all_of(places.value().begin(), places.value().end(), takes_duration))
-    return text;
-  // The last of four parts, log:from:to:points, is a number of points.
-  const bool has_points = std::count(text.begin(), text.end(), ':') == 3;
-  std::string out = text.substr(0, equals + 1);
-  for (std::size_t at = equals + 1; at <= text.size();) {
-    const std::size_t end = std::min(text.find_first_of(",:", at), text.size());
-    const std::string value = text.substr(at, end - at);
-    out += value;
-    if (parse_number(value).ok() && !(has_points && end == text.size())) out += unit;
-    if (end < text.size()) out += text[end];
-    at = end + 1;
-  }
-  return out;
-}
-
-// Writes `value` wherever `key` stands. Only detectors and the nominal interval can be set: all
-// else is what the trace says. A bare number for a duration is in `unit`, if that is given.
-void write(Written& written, const std::string& key, const std::string& value,
-           const std::string& unit, const std::string& source) {
-  const auto places = written.document.places(key);
-  const bool is_known =
-      std::find(written.names.begin(), written.names.end(), key) != written.names.end();
-  if (!places.ok() && is_known) fail(kUsage, source + ": " + places.problems().front().text());
-  if (!places.ok() || !std::all_of(places.value().begin(), places.value().end(), can_be_set)) {
-    const std::string nearest = nearest_name(key, written.names);
-    fail(kUsage, source + ": no detector has a parameter \"" + key + "\"" +
-                     (nearest.empty() ? "; expected one, or interval"
-                                      : "; did you mean \"" + nearest + "\"?"));
-  }
-  for (const std::string& place : places.value()) {
-    const bool bare = !unit.empty() && takes_duration(place) && parse_number(value).ok();
-    written.document =
-        value_or_fail(written.document.with(place, bare ? value + unit : value, source), kUsage);
-    written.places.insert(place);
-  }
-}
-
-// Every parameter that must be given and is not.
-void require_parameters(const Written& written, const Texts& detectors) {
-  Problems missing;
-  for (std::size_t i = 0; i < detectors.size(); ++i) {
-    for (const auto& parameter : detect::find_detector(detectors[i])->parameters) {
-      if (parameter.default_value || parameter.optional) continue;
-      const std::string place =
-          "/detectors/" + std::to_string(i) + "/" + detectors[i] + "/" + parameter.name;
-      if (written.places.contains(place)) continue;
-      missing.push_back({{},
-                         0,
-                         {},
-                         detectors[i] + " needs --set " + parameter.name + "=VALUE (" +
-                             parameter.help + ") or --axis",
-                         {},
-                         {}});
-    }
-  }
-  if (!missing.empty()) fail(kUsage, missing);
-}
-
-Duration interval_of(const std::string& value, const std::string& unit, const std::string& source) {
-  const bool bare = !unit.empty() && parse_number(value).ok();
-  const auto interval = parse_duration(bare ? value + unit : value);
-  if (!interval.ok()) fail(kUsage, source + ": " + interval.problems().front().text());
-  if (interval.value().ns == 0) fail(kUsage, source + ": the interval must be above 0s");
-  return interval.value();
-}
 
 // Reads a trace from its beginning.
 class Reading {
@@ -173,16 +43,27 @@ class Reading {
   std::int64_t row_ = 0;
 };
 
-// Puts what the trace tells into the plan.
-void settle_plan(Judged& judged, const TraceInput& input, Duration duration, Duration interval) {
-  for (scenario::Scenario* scenario : {&judged.plan.base, &judged.world.scenario}) {
-    scenario->name = "replay of " + std::filesystem::path(input.path).filename().string();
-    scenario->why = "What these detectors would have done on the recorded heartbeats.";
-    scenario->duration = duration;
-    scenario->push.interval = interval;
-  }
-  judged.plan.resolved =
-      replay_json(judged.plan.base.name, judged.plan.base.why, judged.request, input);
+// The file's name, with that of its folder if another trace has it too.
+std::string trace_name(const std::vector<TraceInput>& inputs, std::size_t trace) {
+  const std::filesystem::path path(inputs[trace].path);
+  const auto has_name = [&](const TraceInput& other) {
+    return std::filesystem::path(other.path).filename() == path.filename();
+  };
+  const bool is_shared = std::count_if(inputs.begin(), inputs.end(), has_name) > 1;
+  return (is_shared ? path.parent_path().filename() / path.filename() : path.filename()).string();
+}
+
+std::string sender_name(const std::vector<TraceInput>& inputs, std::size_t trace,
+                        const TraceInput& sender) {
+  const std::string& own = sender.columns.target;
+  return trace_name(inputs, trace) + (own.empty() ? "" : ": " + own);
+}
+
+// With all nine decimals, which a double cannot hold of a time since 1970.
+std::string exact_seconds(LocalInstant at) {
+  constexpr std::int64_t kSecond = 1'000'000'000;
+  return (at.ns < 0 ? "-" : "") + std::to_string(std::abs(at.ns / kSecond)) + "." +
+         std::to_string(kSecond + std::abs(at.ns % kSecond)).substr(1);
 }
 
 [[noreturn]] void fail_cold(const TraceInput& input, const TraceScan& scan,
@@ -203,100 +84,95 @@ void settle_plan(Judged& judged, const TraceInput& input, Duration duration, Dur
                      parameter->name + "=N");
 }
 
-bool needs(const std::vector<sim::JudgedSetting>& settings, bool detect::DetectorInfo::*what) {
-  return std::any_of(settings.begin(), settings.end(),
-                     [&](const sim::JudgedSetting& one) { return one.info->*what; });
-}
-
 }  // namespace
 
-Duration interval_for(const std::vector<sim::JudgedSetting>& settings, Duration given,
-                      const trace::TraceFacts& facts) {
-  const Duration interval = given.ns > 0 ? given : facts.interval.value_or(Duration{});
-  if (needs(settings, &detect::DetectorInfo::needs_interval) && interval.ns == 0)
-    fail(kUsage, "a detector needs --interval DURATION: the sender's heartbeat interval");
-  return interval;
-}
-
-void refuse_send_times(const std::vector<sim::JudgedSetting>& settings) {
-  if (needs(settings, &detect::DetectorInfo::needs_sent_at))
-    fail(kUsage, "a detector needs the sender's time stamps: give --sent-column");
-}
-
-Judged judged_of(const ReplayRequest& request) {
-  require_different_axes(request.axes);
-  Written written{document_of(request.detectors), names_of(request.detectors), {}};
-  Judged judged;
-  judged.request = request;
-  for (const std::string& given : request.axes) {
-    const std::string text = axis_in_unit(given, request.unit, written.document);
-    const auto axis = value_or_fail(scenario::parse_axis(text), kUsage);
-    // A parameter that must be given is, by its axis.
-    write(written, axis.name, axis.values.front(), "", "--axis " + text);
-    written.document = value_or_fail(scenario::with_axis(written.document, text, "--axis"), kUsage);
-  }
-  for (const std::string& text : request.settings) {
-    const auto [key, value] = key_value(text, "--set");
-    if (key == "interval" || key == kInterval) {
-      judged.interval = interval_of(value, request.unit, "--set " + text);
+void write_arrivals(const std::vector<TraceInput>& inputs,
+                    const std::function<void(const std::string&)>& write) {
+  std::string header = "sender,seq,sent_s,arrival_s\n";
+  for (std::size_t trace = 0; trace < inputs.size(); ++trace) {
+    for (const TraceInput& sender : senders_of(inputs[trace])) {
+      const TraceScan found = scan(sender);
+      write(std::exchange(header, ""));
+      const std::string name = results::csv_field(sender_name(inputs, trace, sender));
+      Reading next(sender, found);
+      while (const auto arrival = value_or_fail(next(), kInvalid))
+        write(name + "," + std::to_string(arrival->seq) + "," +
+              (found.has_sent ? exact_seconds(arrival->sent_at) : "") + "," +
+              exact_seconds(arrival->at) + "\n");
     }
-    write(written, key, value, request.unit, "--set " + text);
   }
-  if (!request.interval.empty()) {
-    const std::string source = "--interval " + request.interval;
-    if (judged.interval.ns > 0) fail(kUsage, source + ": the interval is given twice");
-    judged.interval = interval_of(request.interval, request.unit, source);
-    write(written, kInterval, request.interval, request.unit, source);
-  }
-  require_parameters(written, request.detectors);
-  const auto with_place = [](auto result) {
-    if (result.ok()) return std::move(result).value();
-    Problems problems = result.problems();
-    for (Problem& problem : problems) problem.line = 0;  // there is no file to look into
-    fail(kUsage, problems);
-  };
-  const scenario::Scenario base = with_place(scenario::read_scenario(written.document, "", {}));
-  // All settings see the same pass over the trace.
-  judged.plan = with_place(sweep::make_plan(written.document, base, "", {}, true,
-                                            std::numeric_limits<std::size_t>::max()));
-  if (!judged.plan.world_axes.empty())
-    fail(kUsage, "--axis " + judged.plan.world_axes.front() + ": a trace has one interval");
-  judged.world = judged.plan.world(0);
-  return judged;
 }
 
-Replay::Replay(Judged judged, const TraceInput& input) : judged_(std::move(judged)), input_(input) {
+Replay::Replay(Judged judged, const TraceInput& input)
+    : Replay(std::move(judged), std::vector{input}) {}
+
+Replay::Replay(Judged judged, std::vector<TraceInput> inputs)
+    : judged_(std::move(judged)), inputs_(std::move(inputs)) {
   for (const sweep::Cell& cell : judged_.world.cells) settings_.push_back(cell.judged);
-  const std::vector<TraceInput> senders = senders_of(input_);
-  std::optional<Failure> first;
-  for (const TraceInput& sender : senders) {
-    try {
-      parts_.push_back(part_of(sender));
-    } catch (const Failure& failure) {
-      if (senders.size() == 1 || failure.code != kInvalid) throw;
-      if (!first) first = failure;
-      left_out_.push_back("left out: " + failure.message);
-    }
+  std::size_t senders = 0;
+  for (std::size_t trace = 0; trace < inputs_.size(); ++trace) add_parts(trace, senders);
+  for (const auto& given : judged_.given) given->require_all_matched();
+  for (const TraceInput& input : inputs_) digests_[input.path] = file_sha256(input.path);
+  for (const LabelledFile& file : judged_.request.deadlines)
+    digests_[file.path] = file_sha256(file.path);
+  for (scenario::Scenario* scenario : {&judged_.plan.base, &judged_.world.scenario}) {
+    scenario->name = "replay of " + trace_name(inputs_, 0);
+    if (inputs_.size() > 1)
+      scenario->name += " and " + std::to_string(inputs_.size() - 1) + " more";
+    scenario->why = "What these detectors would have done on the recorded heartbeats.";
+    fit_to(parts_, *scenario);
   }
-  if (parts_.empty()) throw Failure(*first);
-  Duration longest{};
-  for (const Part& part : parts_) longest = std::max(longest, part.span.last - part.span.zero);
-  const Part& one = parts_.front();
-  settle_plan(
-      judged_, input_, longest + nanoseconds(1),
-      one.interval.ns > 0 ? one.interval : std::max(nanoseconds(1), one.scan.mean_interval()));
+  judged_.plan.resolved =
+      replay_json(judged_.plan.base.name, judged_.plan.base.why, judged_.request, inputs_);
 }
 
-Replay::Part Replay::part_of(const TraceInput& input) const {
-  Part out{input, scan(input)};
-  expect_silences(input, out.scan);
-  out.interval = interval_for(settings_, judged_.interval, out.scan.facts);
-  if (!out.scan.has_sent) refuse_send_times(settings_);
+void Replay::fit_to(std::span<const Part> parts, scenario::Scenario& scenario) {
+  Duration longest{};
+  for (const Part& part : parts) longest = std::max(longest, part.span.last - part.span.zero);
+  const Part& one = parts.front();
+  scenario.duration = longest + nanoseconds(1);
+  scenario.push.interval =
+      one.interval.ns > 0 ? one.interval : std::max(nanoseconds(1), one.scan.mean_interval());
+}
+
+// A sender that cannot be judged is left out, if its trace has another.
+void Replay::add_parts(std::size_t trace, std::size_t& senders) {
+  std::optional<Failure> first;
+  for (const TraceInput& sender : senders_of(inputs_[trace])) {
+    const auto tried = [&](const std::function<void()>& step) {
+      try {
+        step();
+        return true;
+      } catch (const Failure& failure) {
+        if (failure.code != kInvalid) throw;
+        if (!first) first = failure;
+        left_out_.push_back("left out: " + failure.message);
+        return false;
+      }
+    };
+    Part part{sender, {}};
+    if (!tried([&] { part.scan = scan(sender); })) continue;
+    part.trace = trace;
+    part.sender = senders++;
+    for (const auto& given : judged_.given)
+      given->match(sender_name(inputs_, trace, sender), part.arrivals());
+    if (tried([&] { find_span(part); })) parts_.push_back(std::move(part));
+  }
+  if (parts_.empty() || parts_.back().trace != trace) throw Failure(*first);
+}
+
+void Replay::find_span(Part& part) const {
+  expect_silences(part.input, part.scan);
+  part.interval = interval_for(settings_, judged_.interval, part.scan.facts);
+  if (!part.scan.has_sent) refuse_send_times(settings_);
   const auto zero =
-      value_or_fail(sim::filled_at(settings_, out.interval, out.arrivals()), kInvalid);
-  if (!zero || *zero >= out.scan.last) fail_cold(input, out.scan, settings_);
-  out.span = {out.scan.first, *zero, out.scan.last};
-  return out;
+      value_or_fail(sim::filled_at(settings_, part.interval, part.arrivals()), kInvalid);
+  if (!zero || *zero >= part.scan.last) fail_cold(part.input, part.scan, settings_);
+  part.span = {part.scan.first, *zero, part.scan.last};
+}
+
+void Replay::turn_to(const Part& part) const {
+  for (const auto& given : judged_.given) given->turn_to(part.sender);
 }
 
 // REQUIRES: this outlives the result.
@@ -305,8 +181,10 @@ sim::Arrivals Replay::Part::arrivals() const {
 }
 
 std::string Replay::identity(const std::string& version) const {
-  return results::sha256_hex(judged_.plan.sha256(version) + file_sha256(input_.path) +
-                             input_.clocks);
+  std::string text = judged_.plan.sha256(version);
+  for (const TraceInput& input : inputs_) text += digests_.at(input.path) + input.clocks;
+  for (const LabelledFile& file : judged_.request.deadlines) text += digests_.at(file.path);
+  return results::sha256_hex(text);
 }
 
 std::vector<std::string> Replay::remarks() const {
@@ -320,27 +198,76 @@ std::vector<std::string> Replay::remarks() const {
   std::string read = report::readable_count(static_cast<double>(arrivals)) + " arrivals over " +
                      rough_duration(longest);
   if (parts_.size() > 1)
-    read += " from " + std::to_string(parts_.size()) + " senders, each judged by itself";
+    read += " from " + std::to_string(parts_.size()) + " senders" +
+            (inputs_.size() > 1 ? " in " + std::to_string(inputs_.size()) + " traces" : "") +
+            ", each judged by itself";
   if (one.span.zero > one.span.first) {
     read += ", judged from " + rough_duration(one.span.zero - one.span.first) +
             " on, when all detectors are warm";
   }
   std::vector<std::string> out{read};
-  for (const std::string& remark : remarks_on(one.scan)) out.push_back(remark);
+  const auto [shortest, slowest] = std::minmax_element(
+      parts_.begin(), parts_.end(),
+      [](const Part& a, const Part& b) { return a.scan.mean_interval() < b.scan.mean_interval(); });
+  if (inputs_.size() > 1 && slowest->scan.mean_interval() > shortest->scan.mean_interval() * 2)
+    out.push_back("the pool mixes intervals from " +
+                  rough_duration(shortest->scan.mean_interval()) + " to " +
+                  rough_duration(slowest->scan.mean_interval()));
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    if (i > 0 && parts_[i].trace == parts_[i - 1].trace) continue;
+    for (const std::string& remark : remarks_on(parts_[i].scan)) {
+      if (std::count(out.begin(), out.end(), remark) > 0) continue;
+      out.push_back(i == 0 ? remark : trace_name(inputs_, parts_[i].trace) + ": " + remark);
+    }
+  }
   out.insert(out.end(), left_out_.begin(), left_out_.end());
   return out;
 }
 
 void Replay::run() {
-  for (const Part& part : parts_) {
-    tally_.merge(
-        value_or_fail(sim::replay(settings_, part.interval, part.span, part.arrivals()), kInvalid)
-            .tally);
+  for (auto first = parts_.begin(); first != parts_.end();) {
+    const auto end = std::find_if(first, parts_.end(),
+                                  [&](const Part& part) { return part.trace != first->trace; });
+    const std::span<const Part> parts(&*first, static_cast<std::size_t>(end - first));
+    qos::Tally of_trace;
+    for (const Part& part : parts) {
+      turn_to(part);
+      const sim::Replayed done = value_or_fail(
+          sim::replay(settings_, part.interval, part.span, part.arrivals()), kInvalid);
+      tally_.merge(done.tally);
+      if (inputs_.size() > 1) of_trace.merge(done.tally);
+    }
+    if (inputs_.size() > 1) traces_.push_back(result_of(parts, of_trace));
+    first = end;
   }
+}
+
+TraceResult Replay::result_of(std::span<const Part> parts, const qos::Tally& tally) const {
+  sweep::World world = judged_.world;
+  fit_to(parts, world.scenario);
+  TraceResult out{
+      trace_name(inputs_, parts.front().trace), sweep::cells_table(judged_.plan, world, tally), {}};
+  const qos::Measurer measurer(tally);
+  for (const sim::JudgedRow& row : sweep::judged_rows(world))
+    out.over_time.push_back(measurer.over_time(row.tallied));
+  return out;
 }
 
 results::Table Replay::rows() const {
   return sweep::cells_table(judged_.plan, judged_.world, tally_);
+}
+
+results::Table Replay::last_heartbeat_times() const {
+  sim::LastHeartbeatTimes times(settings_);
+  for (const Part& part : parts_) {
+    turn_to(part);
+    value_or_fail(times.add(part.interval, part.span.zero, part.scan.arrivals, part.arrivals()),
+                  kInvalid);
+  }
+  results::Table out{{"cell", "detection_time_from_last_heartbeat_s"}, {}};
+  for (std::size_t i = 0; i < settings_.size(); ++i)
+    out.rows.push_back({static_cast<std::int64_t>(i), results::cell_of(times.mean_s(i))});
+  return out;
 }
 
 // The timeline is that of the first sender with a false alarm.
@@ -349,12 +276,14 @@ results::FinishedFiles Replay::files() {
   const Part* chosen = &parts_.front();
   std::optional<SimInstant> mistake;
   for (const Part& part : parts_) {
+    turn_to(part);
     mistake = value_or_fail(
         sim::first_mistake(shown.settings, part.interval, part.span, part.arrivals()), kInvalid);
     if (!mistake) continue;
     chosen = &part;
     break;
   }
+  turn_to(*chosen);
   timeline_ = value_or_fail(
       sim::replay_timeline(shown.settings, chosen->interval, chosen->span, chosen->arrivals(),
                            shown.length, shown.entries, shown.from(mistake)),

@@ -1,5 +1,7 @@
 // The scenario.json of a replay: it names the trace and the options, so that it can be repeated.
 
+#include <algorithm>
+#include <array>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
@@ -33,19 +35,32 @@ std::vector<std::string> replay_options(const ReplayRequest& request, const Trac
   return out;
 }
 
-// The trace where it was, or beside the scenario, where somebody may have put it.
-std::string trace_of(const std::string& scenario, const std::string& name,
-                     const std::string& sha256) {
-  for (const fs::path& path :
-       {fs::path(name), fs::path(scenario).parent_path() / fs::path(name).filename()}) {
-    std::error_code error;
-    if (fs::is_regular_file(path, error) && file_sha256(path.string()) == sha256)
-      return path.string();
-  }
-  fail(kInputOutput, scenario + ": this replays " + name +
-                         ", which is gone or was changed; expected it there, or beside this file, "
-                         "with the SHA-256 " +
-                         sha256);
+// A stored replay may come from anybody, so it must not load a plug-in or name a file to write.
+bool is_stored_option(const std::string& option) {
+  constexpr std::array<std::string_view, 10> kStored{
+      "--detector", "--set",        "--axis",        "--interval", "--column",
+      "--unit",     "--seq-column", "--sent-column", "--target",   "--clocks"};
+  return std::find(kStored.begin(), kStored.end(), option) != kStored.end();
+}
+
+bool has_digest(const fs::path& path, const std::string& sha256) {
+  std::error_code error;
+  return fs::is_regular_file(path, error) && file_sha256(path.string()) == sha256;
+}
+
+std::vector<StoredFile> files_in(const Json& replay) {
+  std::vector<StoredFile> out{{replay.at("trace"), replay.at("sha256")}};
+  for (const Json& more : replay.value("more_traces", Json::array()))
+    out.push_back({more.at("trace"), more.at("sha256")});
+  for (const Json& file : replay.value("deadlines", Json::array()))
+    out.push_back({file.at("file"), file.at("sha256"), file.at("label").get<std::string>()});
+  return out;
+}
+
+[[noreturn]] void refuse_stored(const std::string& path) {
+  fail(kInvalid, path +
+                     ": /replay: expected \"trace\", \"sha256\" and \"options\", as flatline "
+                     "replay writes them");
 }
 
 // flatline 0.1.0 kept the detectors of a replay, beside a link that nothing happens to.
@@ -71,12 +86,54 @@ void refuse_earlier_replay(const std::string& path, const Json& scenario) {
 
 std::string replay_json(const std::string& name, const std::string& why,
                         const ReplayRequest& request, const TraceInput& input) {
-  const Json replay{{"trace", input.path},
-                    {"sha256", file_sha256(input.path)},
-                    {"options", replay_options(request, input)}};
+  return replay_json(name, why, request, std::vector{input});
+}
+
+std::string replay_json(const std::string& name, const std::string& why,
+                        const ReplayRequest& request, const std::vector<TraceInput>& inputs) {
+  const auto named = [](const char* key, const std::string& path) {
+    return Json{{key, path}, {"sha256", file_sha256(path)}};
+  };
+  Json replay = named("trace", inputs.front().path);
+  for (std::size_t i = 1; i < inputs.size(); ++i)
+    replay["more_traces"].push_back(named("trace", inputs[i].path));
+  for (const LabelledFile& file : request.deadlines) {
+    replay["deadlines"].push_back(named("file", file.path));
+    replay["deadlines"].back()["label"] = file.label;
+  }
+  replay["options"] = replay_options(request, inputs.front());
   return Json{{"name", name}, {"why", why}, {"replay", replay}}.dump(
              2, ' ', false, Json::error_handler_t::replace) +
          "\n";
+}
+
+std::vector<StoredFile> files_of_replay(const std::string& scenario) {
+  const std::string text = value_or_fail(results::read_file(scenario), kInputOutput);
+  const Json root = Json::parse(text, nullptr, false, true);
+  try {
+    if (!root.contains("replay")) refuse_earlier_replay(scenario, root);
+    return files_in(root.at("replay"));
+  } catch (const Json::exception&) {
+    refuse_stored(scenario);
+  }
+}
+
+std::string where_is(const StoredFile& file, const std::string& scenario) {
+  const fs::path path(file.path), folder = fs::path(scenario).parent_path();
+  std::vector<fs::path> places{file.path.starts_with('-') ? "." / path : path,
+                               folder / path.filename(),
+                               folder / path.parent_path().filename() / path.filename()};
+  std::error_code error;
+  for (fs::path above = fs::absolute(scenario, error); above.has_relative_path();) {
+    above = above.parent_path();
+    places.push_back(above / path);
+  }
+  auto found = std::find_if(places.begin(), places.end(),
+                            [&](const fs::path& one) { return has_digest(one, file.sha256); });
+  if (found == places.end())
+    found = std::find_if(places.begin(), places.end(),
+                         [&](const fs::path& one) { return fs::is_regular_file(one, error); });
+  return (found == places.end() ? places.front() : *found).string();
 }
 
 std::optional<std::vector<std::string>> stored_replay(const std::string& path) {
@@ -92,13 +149,24 @@ std::optional<std::vector<std::string>> stored_replay(const std::string& path) {
   }
   try {
     const Json& replay = root.at("replay");
-    std::vector<std::string> arguments{trace_of(path, replay.at("trace"), replay.at("sha256"))};
-    for (const Json& option : replay.at("options")) arguments.push_back(option);
+    std::vector<std::string> arguments;
+    for (const StoredFile& file : files_in(replay)) {
+      const std::string found = where_is(file, path);
+      if (!has_digest(found, file.sha256))
+        fail(kInputOutput, path + ": this replays " + file.path +
+                               ", which is gone or was changed; expected it there, or beside this "
+                               "file, with the SHA-256 " +
+                               file.sha256);
+      arguments.push_back(file.label ? "--deadlines=" + *file.label + "=" + found : found);
+    }
+    const std::vector<std::string> options = replay.at("options");
+    for (std::size_t i = 0; i < options.size(); i += 2) {
+      if (i + 1 == options.size() || !is_stored_option(options[i])) refuse_stored(path);
+      arguments.push_back(options[i] + "=" + options[i + 1]);
+    }
     return arguments;
   } catch (const Json::exception&) {
-    fail(kInvalid, path +
-                       ": /replay: expected \"trace\", \"sha256\" and \"options\", as flatline "
-                       "replay writes them");
+    refuse_stored(path);
   }
 }
 

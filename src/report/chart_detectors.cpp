@@ -75,17 +75,14 @@ LineChart chart_without_lines(bool is_rate) {
   return chart;
 }
 
-}  // namespace
-
-std::vector<LineChart> detector_charts(const Rows& rows, const std::vector<TradeGroup>& groups) {
-  if (groups.size() != 1) return {};
+std::vector<LineChart> charts_under(const Rows& rows, const TradeGroup& group) {
   constexpr double kPerSecond = 1.0 / 3600;
   std::vector<LineChart> charts;
   for (const Quality& quality : {Quality{Measure::mistake_rate, kPerSecond, true},
                                  Quality{Measure::query_accuracy, 1, false}}) {
     LineChart chart = chart_without_lines(quality.more_is_bad);
     for (const std::string& name : rows.names) {
-      const Points points = points_of(rows, groups.front(), name);
+      const Points points = points_of(rows, group, name);
       if (points.size() < kFewestSettings) continue;
       chart.series.push_back(best_line_of(rows, name, points, quality));
       ChartSeries dots = chart.series.back();
@@ -97,6 +94,25 @@ std::vector<LineChart> detector_charts(const Rows& rows, const std::vector<Trade
     constexpr std::size_t kTwoDetectors = 4;  // a line and its dots each
     if (chart.series.size() < kTwoDetectors) return {};
     charts.push_back(std::move(chart));
+  }
+  return charts;
+}
+
+}  // namespace
+
+std::vector<LineChart> detector_charts(const Rows& rows, const std::vector<TradeGroup>& groups) {
+  constexpr std::size_t kMostConditions = 6;
+  std::vector<LineChart> charts;
+  for (std::size_t i = 0; i < std::min(groups.size(), kMostConditions); ++i) {
+    for (LineChart& chart : charts_under(rows, groups[i])) {
+      if (i > 0) chart.file.insert(chart.file.find('.'), "_" + std::to_string(i + 1));
+      if (groups.size() > 1) chart.heading += ", with " + groups[i].condition;
+      if (groups.size() > kMostConditions)
+        chart.caption += " The page has these charts for the first " +
+                         std::to_string(kMostConditions) + " of " + std::to_string(groups.size()) +
+                         " conditions; flatline figure draws others.";
+      charts.push_back(std::move(chart));
+    }
   }
   return charts;
 }

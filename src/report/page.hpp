@@ -52,8 +52,8 @@ struct Report {
 std::optional<LineChart> reaction_chart(const results::Table& events);
 
 /// The two figures in which papers compare detectors: mistake rate and query accuracy against
-/// detection time, a line for each. None unless two detectors have several settings each, all in
-/// one world.
+/// detection time, a line for each, for the first conditions. None unless two detectors have
+/// several settings each.
 std::vector<LineChart> detector_charts(const Rows& rows, const std::vector<TradeGroup>& groups);
 
 /// The state that counts (results::judged_state) among those of all rows.

@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::json;
 
-enum class Kind { text, texts, hash, hash_or_null, count, flag, edition };
+enum class Kind { text, texts, hash, hash_or_null, count, flag, edition, later_text, digests };
 
 // The one list of keys: writing, reading and the check for unknown keys all go through it. `visit`
 // is called as visit(key, kind, member).
@@ -38,18 +38,29 @@ void for_each_key(AnyManifest& m, Visit visit) {
   visit("command", Kind::text, m.command);
   visit("conditions", Kind::texts, m.conditions);
   visit("edition", Kind::edition, m.edition);
+  visit("commit", Kind::later_text, m.commit);
+  visit("inputs", Kind::digests, m.inputs);
+  visit("plugins", Kind::digests, m.plugins);
 }
 
 bool take(const json& value, Kind kind, std::string& member) {
   if (kind == Kind::hash_or_null && value.is_null()) return true;
   if (!value.is_string()) return false;
   member = value.get<std::string>();
-  return kind == Kind::text || is_sha256(member);
+  return kind == Kind::text || kind == Kind::later_text || is_sha256(member);
 }
 bool take(const json& value, Kind, std::vector<std::string>& member) {
   const auto is_text = [](const json& item) { return item.is_string(); };
   if (!value.is_array() || !std::all_of(value.begin(), value.end(), is_text)) return false;
   member = value.get<std::vector<std::string>>();
+  return true;
+}
+bool take(const json& value, Kind, std::map<std::string, std::string>& member) {
+  const auto is_hash = [](const json& item) {
+    return item.is_string() && is_sha256(item.get<std::string>());
+  };
+  if (!value.is_object() || !std::all_of(value.begin(), value.end(), is_hash)) return false;
+  member = value.get<std::map<std::string, std::string>>();
   return true;
 }
 bool take(const json& value, Kind, std::uint64_t& member) {
@@ -66,7 +77,10 @@ bool take(const json& value, Kind, bool& member) {
 
 const char* wanted(Kind kind) {
   switch (kind) {
+    case Kind::digests:
+      return "names, each with 64 lower-case hex digits";
     case Kind::text:
+    case Kind::later_text:
       return "a string";
     case Kind::texts:
       return "a list of strings";
@@ -130,6 +144,7 @@ Result<Manifest> manifest_from_json(std::string_view text, const std::string& fi
   for_each_key(manifest, [&](const char* key, Kind kind, auto& member) {
     known.emplace_back(key);
     const auto at = document.find(key);
+    if (at == document.end() && (kind == Kind::later_text || kind == Kind::digests)) return;
     if (at == document.end() && kind == Kind::edition) {
       manifest.edition = 1;  // The first one did not say.
     } else if (at == document.end()) {

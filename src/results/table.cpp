@@ -207,6 +207,12 @@ std::string write_csv(const Table& table) {
   return out;
 }
 
+std::string csv_field(const std::string& text) {
+  const Table table{{"x"}, {{text}}};
+  const std::string csv = write_csv(table);
+  return csv.substr(2, csv.size() - 3);
+}
+
 Result<Table> read_csv(std::string_view text) {
   Table whole;
   const auto keep = [&](Table& table) -> Result<std::monostate> {

@@ -8,6 +8,8 @@
 #include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
+#include "flatline/study/load.hpp"
+#include "flatline/study/version.hpp"
 #include "study/differences.hpp"
 #include "study/older_folder.hpp"
 
@@ -106,6 +108,19 @@ std::string earlier_rows(const std::string& folder) {
   return {};
 }
 
+bool was_swept(const results::Manifest& manifest) {
+  return !manifest.command.starts_with("flatline run ");
+}
+
+sweep::Plan stored_plan(const std::string& folder, const results::Manifest& manifest) {
+  const std::string path = folder + "/scenario.json";
+  if (file_sha256(path) != manifest.scenario_sha256) fail(kInvalid, path + " was changed");
+  sweep::Plan plan = plan_of(load(path, {}), was_swept(manifest));
+  if (manifest.complete && plan.rows != manifest.rows)
+    fail(kInvalid, path + " has other rows than the folder");
+  return plan;
+}
+
 results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by) {
   results::Manifest manifest;
   manifest.name = plan.base.name;
@@ -121,12 +136,17 @@ results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by) {
   manifest.duration = format_duration(plan.base.duration);
   manifest.command = made_by.command;
   manifest.conditions = sweep::condition_columns(plan);
+  manifest.commit = commit();
+  manifest.plugins = made_by.plugins;
+  manifest.inputs = made_by.inputs;
   return manifest;
 }
 
 results::Manifest finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
                                 const results::FinishedFiles& files, const MadeBy& made_by) {
-  const results::Manifest manifest = manifest_for(plan, made_by);
+  results::Manifest manifest = manifest_for(plan, made_by);
+  for (const sweep::NamedFile& file : plan.files)
+    manifest.inputs[file.name] = file_sha256(folder.path() + "/" + file.name);
   return value_or_fail(
       made_by.missing.empty() ? folder.finish(files, manifest) : folder.preview(files, manifest),
       kInputOutput);

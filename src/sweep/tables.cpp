@@ -78,12 +78,6 @@ results::TablePiece headers(const Plan& plan) {
 
 }  // namespace
 
-std::string csv_field(const std::string& text) {
-  results::Table table{{"x"}, {{text}}};
-  const std::string csv = results::write_csv(table);
-  return csv.substr(2, csv.size() - 3);
-}
-
 std::vector<std::string> cell_columns(const Plan& plan) {
   std::vector<std::string> columns = parameter_columns(plan);
   for (const qos::MeasureInfo& measure : qos::measures()) {
@@ -135,8 +129,8 @@ qos::Knowledge knowledge_of(const World& world) {
 
 // What names a row in the tables beside cells.csv.
 std::string row_key(const std::vector<results::Cell>& row) {
-  return results::cell_text(row[0]) + "," + csv_field(std::get<std::string>(row[2])) + "," +
-         std::get<std::string>(row[3]) + ",";
+  return results::cell_text(row[0]) + "," + results::csv_field(std::get<std::string>(row[2])) +
+         "," + std::get<std::string>(row[3]) + ",";
 }
 
 // detection.csv of these rows, without its header.

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 
 #include "flatline/qos/tally.hpp"
 #include "flatline/results/store.hpp"
@@ -12,9 +11,6 @@
 namespace flatline::sweep {
 
 inline constexpr const char* kTimelineHeader = "time_s,monitored,monitor,label,state,event";
-
-/// A text as a field of CSV, in quotes if it needs them.
-std::string csv_field(const std::string& text);
 
 /// The part that has all that the plan asks for of world `w`; nothing if there is none.
 std::optional<std::uint64_t> stored_part(const results::ResultsFolder& folder, const Plan& plan,

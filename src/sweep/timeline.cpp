@@ -83,7 +83,8 @@ std::string timeline_csv(const World& world, const std::vector<sim::TimelineEntr
            cluster.name(entry.monitored) + "," + cluster.name(entry.monitor) + ",";
     if (verdict) {
       const std::size_t detector = timeline.detectors[row->setting];
-      csv += csv_field(scenario.detectors[detector].label) + "," + std::string(name_of(row->state));
+      csv += results::csv_field(scenario.detectors[detector].label) + "," +
+             std::string(name_of(row->state));
     } else {
       csv += ",";
     }
@@ -121,7 +122,7 @@ Result<std::string> simulated_levels(const Plan& plan) {
   for (const sim::Level& level : sim::record_levels(prepared, timeline.settings, from, to, step)) {
     csv.append(format_number(static_cast<double>(level.at.ns) * 1e-9, 12))
         .append(",")
-        .append(csv_field(scenario.detectors[timeline.detectors[level.setting]].label))
+        .append(results::csv_field(scenario.detectors[timeline.detectors[level.setting]].label))
         .append(",")
         .append(format_number(level.value, 6))
         .append("\n");

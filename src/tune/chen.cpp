@@ -7,30 +7,10 @@
 #include "flatline/oracle/chen_configurator.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/study/months.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "flatline/study/plain_link.hpp"
 
 namespace flatline::study {
 namespace {
-
-// The law as the closed forms know it; nothing for the others.
-std::optional<oracle::DelayLaw> law_of(const random::Distribution& law) {
-  using random::Family;
-  const double value = law.value.seconds(), plus = law.plus.seconds();
-  switch (law.family) {
-    case Family::constant:
-      return oracle::DelayLaw::constant(value + plus);
-    case Family::exponential:
-      return oracle::DelayLaw::exponential(value).shifted(plus);
-    case Family::lognormal:
-      return oracle::DelayLaw::lognormal(value, law.shape).shifted(plus);
-    case Family::gamma:
-      return oracle::DelayLaw::gamma(law.shape, value).shifted(plus);
-    case Family::uniform:
-      return oracle::DelayLaw::uniform(value, law.second.seconds()).shifted(plus);
-    default:
-      return std::nullopt;
-  }
-}
 
 double variance_of(const random::Distribution& law) {
   using random::Family;
@@ -51,24 +31,10 @@ double variance_of(const random::Distribution& law) {
   }
 }
 
-// Gray failures leave the heartbeats alone.
-bool has_faults(const world::Faults& faults) {
-  const auto all = list_of(faults);
-  return std::any_of(all.begin(), all.end(), [](const auto& fault) {
-    return fault.kind != world::FaultKind::gray_failure;
-  });
-}
-
 // Every heartbeat fares by itself, and nothing else happens.
 bool is_as_assumed(const scenario::Scenario& scenario) {
-  const world::LinkRule& link = scenario.world.default_link;
-  const bool is_plain = link.delay && !(link.loss && link.loss->bursts) && !link.stretches &&
-                        !link.queue && link.correlation_time.value_or(Duration{}).ns == 0 &&
-                        link.transport.value_or(world::Transport::udp) == world::Transport::udp &&
-                        link.order.value_or(world::Order::any) == world::Order::any;
-  return is_plain && scenario.world.links.empty() && !scenario.world.zones &&
-         scenario.world.clocks.empty() && !has_faults(scenario.world.faults) &&
-         scenario.push.jitter_of == protocol::JitterOf::none && scenario.push.to.size() == 1;
+  const auto& loss = scenario.world.default_link.loss;
+  return has_plain_heartbeats(scenario) && !(loss && loss->bursts);
 }
 
 }  // namespace

@@ -32,17 +32,18 @@ ARROWS = {
     "sim": "base random detect engine world protocol qos scenario",
     "sweep": "base random detect engine world protocol qos scenario sim results",
     "report": "base qos results",
-    "study": "base detect qos scenario systems trace sim results sweep report",
-    "recordings": "base scenario systems trace fit sim results sweep report study",
+    "study": "base random detect world qos oracle scenario systems trace sim results sweep report",
+    "recordings": "base detect qos scenario systems trace fit sim results sweep report study",
     "tune": "base random world qos oracle scenario systems sim results sweep report study recordings",
     "explain": "base detect qos oracle scenario systems results sweep report study",
     "evidence": "base qos scenario sim results sweep report study",
     "shards": "base results sweep report study",
     "check": "base qos scenario config systems trace sweep report study recordings tune",
     "watch": "base detect qos scenario trace live sim report study recordings",
+    "paper": "base world protocol qos oracle scenario sim results sweep report study recordings",
 }
 # The rooms of what users ask; their answers name the version.
-QUESTION_ROOMS = {"study", "recordings", "tune", "explain", "evidence", "shards", "check", "watch"}
+QUESTION_ROOMS = {"study", "recordings", "tune", "explain", "evidence", "shards", "check", "watch", "paper"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

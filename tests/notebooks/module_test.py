@@ -4,11 +4,14 @@
     module_test.py FLATLINE SOURCE
 """
 
+import collections
 import json
 import math
 import os
+import random
 import re
 import shutil
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -127,6 +130,26 @@ class Module(unittest.TestCase):
         rows = flatline.replay(trace, detector="fixed_timeout", axis={"timeout": ["1500ms", "2s"]}, interval="1s")
         # Every tenth heartbeat comes 1.7 s after the one before; 20, 30, ... 190 and the first ten.
         self.assertEqual([(row["fixed_timeout.timeout_s"], row["mistakes"]) for row in rows], [(1.5, 19), (2, 0)])
+
+    def test_the_detector_of_the_manual_has_the_verdicts_of_its_twin_in_cpp(self):
+        draw, path = random.Random(1), self.folder / "trace.csv"
+        path.write_text("seq,received_s\n" + "".join(f"{i},{1772323200 + i + 0.4 * draw.random() ** 4:.6f}\n"
+                                                     for i in range(5000) if draw.random() > 0.02))
+        manual = (SOURCE / "docs/guide/research.md").read_text()
+        names = {"collections": collections, "statistics": statistics}
+        exec(re.search(r"def chen.*?return deadline\n", manual, re.DOTALL)[0], names)
+        margins = [0.1, 0.25, 1.2]
+        deadlines = flatline.write_deadlines(self.folder / "mine.csv", [path], names["chen"], margins)
+        flatline.run("replay", path, deadlines=deadlines, detector="nfd_e", interval="1s", set={"window": 100},
+                     axis={"safety_margin": [f"{margin}s" for margin in margins]}, out=self.folder / "twins")
+        alarms = {"mine": [], "nfd_e": []}
+        for alarm in flatline.read_rows(self.folder / "twins/mistakes.csv"):
+            alarms[alarm["label"]].append((alarm["cell"] % len(margins), alarm["start"], alarm["end"]))
+        self.assertGreater(len(alarms["mine"]), 500)
+        self.assertEqual(len(alarms["mine"]), len(alarms["nfd_e"]))
+        for own, twin in zip(sorted(alarms["mine"]), sorted(alarms["nfd_e"])):
+            self.assertEqual((own[0], own[2]), (twin[0], twin[2]))
+            self.assertAlmostEqual(own[1], twin[1], delta=1e-6)  # The table has ten digits.
 
     def test_colours_are_those_of_the_reports(self):
         style = (SOURCE / "src" / "report" / "chart_style.cpp").read_text(encoding="utf-8")

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -78,6 +79,9 @@ struct Manifest {
   /// Columns of cells.csv that say how the world was: no operator sets them.
   std::vector<std::string> conditions;
   std::uint64_t edition = kEdition;  ///< Whose numbers these are.
+  std::string commit = {};           ///< Of flatline; empty if an earlier one did not say.
+  /// The SHA-256 of each trace and other file that was read, and of each plug-in, by name.
+  std::map<std::string, std::string> inputs = {}, plugins = {};
 
   [[nodiscard]] bool has_detection() const { return !detection_sha256.empty(); }
   bool operator==(const Manifest&) const = default;
@@ -87,8 +91,8 @@ struct Manifest {
 std::string to_json(const Manifest& manifest);
 
 /// Reads it back. Strict: fails on a missing, unknown or repeated key, on a value of another type,
-/// and on a hash that is not 64 lower-case hex digits. Only the edition may be missing: it is the
-/// first one then. `file` names the text in problems.
+/// and on a hash that is not 64 lower-case hex digits. Only the edition and what follows it may be
+/// missing: it is the first edition then. `file` names the text in problems.
 Result<Manifest> manifest_from_json(std::string_view text,
                                     const std::string& file = "manifest.json");
 

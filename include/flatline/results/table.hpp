@@ -46,6 +46,9 @@ std::optional<double> cell_number(const Cell& cell);
 /// as long as the header, no NaN.
 std::string write_csv(const Table& table);
 
+/// A text as a field of CSV, in quotes if it needs them.
+std::string csv_field(const std::string& text);
+
 /// Reads CSV. A field becomes a count or a measure exactly if writing that gives the same text
 /// back, an empty one nothing, all else (and whatever is quoted) a word; so
 /// write_csv(read_csv(text)) is `text` for anything that write_csv wrote. "\r\n" is accepted as a

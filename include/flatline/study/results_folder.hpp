@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -61,7 +62,13 @@ struct MadeBy {
   std::string engine;
   std::string command;
   std::vector<std::size_t> missing = {};  ///< Worlds that are not done yet, ascending.
+  /// SHA-256 by name: of the plug-ins, and of the files that are not among those of the plan.
+  std::map<std::string, std::string> plugins = {}, inputs = {};
 };
+/// Whether the axes of its scenario were used: `run` leaves them out.
+bool was_swept(const results::Manifest& manifest);
+/// The plan behind the rows of a simulation. Throws Failure if its scenario.json gives other rows.
+sweep::Plan stored_plan(const std::string& folder, const results::Manifest& manifest);
 /// What the folder will say of the rows of a plan.
 results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by);
 /// Writes the files of a plan. If worlds are missing, the run can go on in the folder.

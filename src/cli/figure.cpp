@@ -1,0 +1,143 @@
+// flatline figure: figures and tables for a paper.
+
+#include "flatline/paper/figure.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <iostream>
+
+#include "cli/command.hpp"
+#include "cli/deliver.hpp"
+#include "cli/folder.hpp"
+#include "cli/output.hpp"
+#include "cli/plugins.hpp"
+#include "cli/replaying.hpp"
+#include "flatline/paper/usual_detectors.hpp"
+#include "flatline/study/load.hpp"
+
+namespace flatline::cli {
+
+namespace po = boost::program_options;
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* kWidths = "1|2";
+constexpr const char* kTimesFrom = "crash|heartbeat";
+
+void add_figure_options(po::options_description& options) {
+  options.add_options()("columns", takes(kWidths),
+                        "width in columns of a paper (default: 1, or 2 for several conditions)")(
+      "label", takes_many("NAME=TEXT"),
+      "what to call a detector, a condition or a folder: nfd_e=Chen; repeatable")(
+      "only", takes_many("NAME=VALUE"),
+      "only rows with this value: loss=0.01, label=nfd_e; repeatable")(
+      "time-from", takes(kTimesFrom)->default_value("crash"),
+      "the lower axis counts from a crash at any moment, or from the last heartbeat that arrived")(
+      "state", takes("STATE"), "which verdict to draw (default: the one that counts)")(
+      "out", takes("FOLDER"),
+      "where to write (default: the first folder; for traces, a new one in results/)");
+  add_format(options);
+  options.add_options()("quiet,q", "no messages");
+}
+
+study::FigureRequest figure_request_of(const po::variables_map& values) {
+  study::FigureRequest request;
+  for (const std::string& text : texts_of(values, "label"))
+    request.names.push_back(study::key_value(text, "--label"));
+  for (const std::string& text : texts_of(values, "only"))
+    request.only.push_back(study::key_value(text, "--only"));
+  request.state = option_or(values, "state");
+  if (word_of(values, "time-from", kTimesFrom) == "heartbeat")
+    request.time_from = study::TimeFrom::heartbeat;
+  if (values.contains("columns")) request.is_wide = word_of(values, "columns", kWidths) == "2";
+  return request;
+}
+
+// Returns the results folder.
+std::string replay_for_figure(const po::variables_map& values,
+                              const std::vector<std::string>& paths,
+                              const std::vector<LoadedPlugin>& plugins,
+                              const std::string& command_line) {
+  study::ReplayRequest request = replay_request_of(values);
+  const std::vector<study::TraceInput> traces = traces_of(values, paths);
+  if (request.detectors.empty() && !study::add_usual_detectors(traces, request) &&
+      !values.contains("quiet"))
+    std::cerr << "Chen's and Bertier's detectors are left out: they need sequence numbers and one "
+                 "interval\n";
+  study::Replay replay(study::judged_of(request), traces);
+  const ReplayedInto done = replay_into(option_or(values, "out"), replay, plugins, command_line);
+  if (!values.contains("quiet")) {
+    for (const std::string& remark : replay.remarks()) std::cerr << remark << "\n";
+  }
+  return done.folder.path();
+}
+
+void write_figure_files(const std::string& folder, const std::vector<study::SideFile>& files) {
+  std::error_code error;
+  for (const study::SideFile& file : files) {
+    const std::string path = folder + "/" + file.name;
+    if (fs::exists(path, error) && !study::is_made_by_figure(path))
+      fail(kInputOutput, path + ": this file is not flatline's; expected another --out");
+  }
+  fs::create_directories(folder, error);
+  if (error) fail(kInputOutput, folder + ": " + error.message());
+  for (const study::SideFile& file : files)
+    value_or_fail(results::write_file(folder + "/" + file.name, file.text), kInputOutput);
+  // What an earlier call wrote beyond these would pass for a part of this figure.
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
+    const std::string name = entry.path().filename().string();
+    const auto is_it = [&](const study::SideFile& file) { return file.name == name; };
+    if (study::is_figure_file(name) && std::none_of(files.begin(), files.end(), is_it) &&
+        study::is_made_by_figure(entry.path().string()))
+      fs::remove(entry.path(), error);
+  }
+}
+
+int figure_command(const Command& command, const Arguments& arguments) {
+  po::options_description options("Options"), of_replay;
+  add_figure_options(options);
+  add_replay_options(of_replay);
+  for (const auto& option : of_replay.options()) options.add(option);
+  po::variables_map values;
+  if (!parse(command, arguments, options, {"input..."}, values)) return kOk;
+  Delivery delivery;
+  delivery.format = format_of(values);
+  delivery.quiet = values.contains("quiet");
+  study::FigureRequest request = figure_request_of(values);
+  request.folders = texts_of(values, "input");
+  if (request.folders.empty())
+    fail(kUsage, "a folder or a trace is missing; usage: flatline " + std::string(command.usage));
+  const std::vector<LoadedPlugin> plugins = load_plugins(values);
+  std::error_code error;
+  if (!fs::is_directory(request.folders.front(), error)) {
+    request.folders = {
+        replay_for_figure(values, request.folders, plugins, command_line(command, arguments))};
+  } else {
+    for (const auto& option : of_replay.options()) {
+      const std::string& name = option->long_name();
+      if (name != "plugin" && values.contains(name) && !values[name].defaulted())
+        fail(kUsage, "--" + name + " is for traces; a results folder is drawn as it is");
+    }
+  }
+  study::Answer answer = study::figures_of(request);
+  const std::string folder = option_or(values, "out", request.folders.front());
+  write_figure_files(folder, answer.files);
+  std::string names;
+  for (const study::SideFile& file : answer.files) names += " " + file.name;
+  answer.remarks.push_back("in " + folder + ":" + names);
+  return deliver(answer, delivery);
+}
+
+}  // namespace
+
+const Command commands::figure{
+    "figure", "draw results or traces for a paper: SVG, pgfplots and a table in LaTeX",
+    "figure FOLDER|TRACE... [options]",
+    "  flatline figure results/paper --label nfd_e=Chen --columns 2\n"
+    "  flatline figure recording.csv.gz                replays the usual detectors first\n"
+    "  flatline figure traces/*.csv --detector phi_normal --axis threshold=1,2,4,8,16 \\\n"
+    "      --deadlines Mine=mine.csv --out results/paper\n",
+    figure_command};
+
+}  // namespace flatline::cli

@@ -1,0 +1,88 @@
+// flatline verify: makes stored results again, and compares.
+
+#include "flatline/paper/verify.hpp"
+
+#include <filesystem>
+#include <iostream>
+
+#include "cli/command.hpp"
+#include "cli/deliver.hpp"
+#include "cli/folder.hpp"
+#include "cli/output.hpp"
+#include "cli/plugins.hpp"
+
+namespace flatline::cli {
+
+namespace po = boost::program_options;
+
+namespace {
+
+// While it lives, nothing reaches stdout.
+class MutedOutput : private std::streambuf {
+ public:
+  MutedOutput() : before_(std::cout.rdbuf(this)) {}
+  MutedOutput(const MutedOutput&) = delete;
+  MutedOutput& operator=(const MutedOutput&) = delete;
+  ~MutedOutput() override { std::cout.rdbuf(before_); }
+
+ private:
+  int_type overflow(int_type c) override { return traits_type::not_eof(c); }
+  std::streamsize xsputn(const char*, std::streamsize count) override { return count; }
+
+  std::streambuf* before_;
+};
+
+std::string archive_folder(const std::string& archive) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const bool is_manifest = fs::path(archive).filename() == "manifest.json";
+  const fs::path folder = is_manifest ? fs::path(archive).parent_path() : fs::path(archive);
+  if (fs::exists(folder / "manifest.json", error)) return folder.empty() ? "." : folder.string();
+  fail(kInputOutput, archive +
+                         ": there is no manifest.json; expected the folder of a finished "
+                         "run, sweep or replay");
+}
+
+int verify_command(const Command& command, const Arguments& arguments) {
+  po::options_description options("Options");
+  options.add_options()("jobs,j", takes("N"), "threads (default: all cores)");
+  add_plugin_option(options);
+  add_format(options);
+  options.add_options()("quiet,q", "no messages");
+  po::variables_map values;
+  if (!parse(command, arguments, options, {"folder"}, values)) return kOk;
+  Delivery delivery;
+  delivery.format = format_of(values);
+  delivery.quiet = values.contains("quiet");
+  study::VerifyRequest request;
+  request.folder = archive_folder(required(values, "folder", command));
+  for (const LoadedPlugin& plugin : load_plugins(values))
+    request.plugins[plugin.info->name] = plugin.sha256;
+  request.repeat = [&](const std::string& out, bool with_axes, bool with_detection) {
+    if (!delivery.quiet) std::cerr << "making " << request.folder << " again\n";
+    const std::string scenario =
+        std::filesystem::absolute(request.folder + "/scenario.json").string();
+    Arguments again{scenario, "--out", out, "--quiet", "--format", "csv"};
+    if (values.contains("jobs")) again.push_back("--jobs=" + option_or(values, "jobs"));
+    if (!with_detection) again.push_back(std::string("--") + kNoDetection);
+    const Command& how = with_axes ? commands::sweep : commands::run;
+    const MutedOutput muted;
+    how.run(how, again);
+  };
+  const study::Verified verified = study::verify(request);
+  deliver(verified.answer, delivery);
+  if (verified.outcome == study::Repeated::cannot_tell) return kCannotTell;
+  return verified.outcome == study::Repeated::same ? kOk : kTargetsNotMet;
+}
+
+}  // namespace
+
+const Command commands::verify{
+    "verify", "make the results in a folder again, and check that they have the same bytes",
+    "verify FOLDER [options]",
+    "  flatline verify results/paper                   exit code 0: the same; 10: not; 12: "
+    "unknown\n"
+    "  flatline verify results/mine --plugin ./libmine.so --jobs 2\n",
+    verify_command};
+
+}  // namespace flatline::cli

@@ -1,0 +1,242 @@
+#include "paper/panels.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+
+#include "flatline/base/words.hpp"
+#include "flatline/qos/pareto.hpp"
+#include "flatline/report/text.hpp"
+#include "flatline/study/failure.hpp"
+
+namespace flatline::study {
+namespace {
+
+using report::Figure;
+using PointList = std::vector<const PaperPoint*>;
+
+constexpr std::size_t kConditionsOfFigure = 4, kMostFigures = 10;
+// TeX has memory for some thousand points.
+constexpr std::size_t kPointsOfFigure = 2400;
+
+struct Measured {
+  const char* name;
+  report::Estimate PaperPoint::*value;
+  double Formula::*formula;
+};
+constexpr Measured kMistakeRate{"mistake rate \u03bb_M (1/s)", &PaperPoint::rate,
+                                &Formula::mistake_rate};
+constexpr Measured kInaccuracy{"1 \u2212 P_A", &PaperPoint::inaccuracy, &Formula::inaccuracy};
+
+// The parameter that takes the most values moves a point along its line.
+std::string dial_among(const PointList& points) {
+  std::map<std::string, std::set<std::string>> values;
+  for (const PaperPoint* point : points) {
+    for (const auto& [name, value] : point->knobs) values[name].insert(value);
+  }
+  const auto has_fewer = [](const auto& a, const auto& b) {
+    return a.second.size() < b.second.size();
+  };
+  return values.empty() ? "" : std::max_element(values.begin(), values.end(), has_fewer)->first;
+}
+
+// The points of one line in the legend.
+struct PaperSeries {
+  report::FigureSeries names;
+  PointList points;
+  bool is_curve = true;  // Else several parameters vary, and only the best points are joined.
+};
+
+std::vector<PaperSeries> series_of(const PaperPoints& all) {
+  std::vector<PaperSeries> whole(all.detectors.size()), split;
+  for (const PaperPoint& point : all.points) whole[point.detector].points.push_back(&point);
+  for (std::size_t d = 0; d < whole.size(); ++d) {
+    const PaperDetector& detector = all.detectors[d];
+    const std::string dial = dial_among(whole[d].points);
+    std::map<std::string, std::size_t> places;
+    for (const PaperPoint* point : whole[d].points) {
+      const std::string rest = point->setting(dial);
+      const auto [place, is_new] = places.try_emplace(rest, split.size());
+      if (is_new) split.push_back({{detector.name + ", " + rest, detector.label}, {}});
+      split[place->second].points.push_back(point);
+    }
+    whole[d].names = {detector.name, detector.label};
+    whole[d].is_curve = places.size() == 1;
+    if (whole[d].is_curve) split.back().names = whole[d].names;
+  }
+  // More lines than this are hard to follow.
+  constexpr std::size_t kFewLines = 7;
+  return split.size() <= kFewLines ? split : whole;
+}
+
+class PanelMaker {
+ public:
+  PanelMaker(const PaperPoints& all, const FigureRequest& request)
+      : all_(all), request_(request), series_(series_of(all)) {}
+
+  std::vector<Figure> figures(std::vector<std::string>& remarks) {
+    if (series_.size() > Figure::kMostSeries) {
+      remarks.push_back("the figure shows the first " + std::to_string(Figure::kMostSeries) +
+                        " of " + std::to_string(series_.size()) +
+                        " detectors; --only label=NAME chooses others");
+      series_.resize(Figure::kMostSeries);
+    }
+    const std::size_t shown = std::min(all_.conditions.size(), kConditionsOfFigure * kMostFigures);
+    if (shown < all_.conditions.size())
+      remarks.push_back("the figures show the first " + std::to_string(shown) + " of " +
+                        std::to_string(all_.conditions.size()) + " conditions, up to " +
+                        all_.conditions[shown - 1] + "; --only NAME=VALUE chooses others");
+    std::vector<Figure> out;
+    for (std::size_t first = 0; first < shown; first += kConditionsOfFigure)
+      out.push_back(figure_of(first, std::min(shown, first + kConditionsOfFigure)));
+    if (drawn_ == 0)
+      fail(kInvalid,
+           "no row has a detection time and a rate to draw; expected a scenario in which crashes "
+           "are noticed. A protocol such as swim needs crashes among its faults for that");
+    if (unplaced_ > 0)
+      remarks.push_back(report::plural(unplaced_, "point") +
+                        " without a place on logarithmic axes: see figure.csv");
+    return out;
+  }
+
+ private:
+  [[nodiscard]] double time_of(const PaperPoint& point) const {
+    return request_.time_from == TimeFrom::crash ? point.from_crash.mean : point.from_heartbeat;
+  }
+
+  report::FigureLine line_of(std::size_t series, std::size_t condition, const Measured& measured,
+                             std::size_t most) {
+    report::FigureLine line{series, {}};
+    for (const PaperPoint* point : series_[series].points) {
+      if (point->condition != condition) continue;
+      report::Estimate y = point->*measured.value;
+      // Without a mistake nothing is known of how long one lasts, so that bound is close to 1.
+      if (!y.has_mean() && measured.value == kInaccuracy.value) y.hi = 0;
+      has_bounds_ = has_bounds_ || !y.has_mean();
+      const double height = y.has_mean() ? y.mean : y.hi, x = time_of(*point);
+      if (!(x > 0 && height >= 0 && std::isfinite(x) && std::isfinite(height))) {
+        ++unplaced_;
+        continue;
+      }
+      line.points.push_back(
+          {x, y, true, point->formula ? *point->formula.*measured.formula : report::kAbsent});
+    }
+    std::stable_sort(line.points.begin(), line.points.end(),
+                     [](const auto& a, const auto& b) { return a.x < b.x; });
+    if (!series_[series].is_curve) join_best(line);
+    if (line.points.size() > most) thin_out(line, most);
+    drawn_ += line.points.size();
+    return line;
+  }
+
+  void join_best(report::FigureLine& line) {
+    std::vector<qos::CostPair> costs;
+    costs.reserve(line.points.size());
+    for (const report::FigurePoint& point : line.points)
+      costs.push_back({point.x, point.y.has_mean() ? point.y.mean : 0});
+    const std::vector<bool> best = qos::pareto_front(costs);
+    for (std::size_t i = 0; i < best.size(); ++i) line.points[i].is_joined = best[i];
+    joins_best_ = true;
+  }
+
+  // The points on the line come first.
+  void thin_out(report::FigureLine& line, std::size_t most) {
+    std::vector<report::FigurePoint> kept;
+    for (const bool is_joined : {true, false}) {
+      std::vector<report::FigurePoint> some;
+      std::copy_if(line.points.begin(), line.points.end(), std::back_inserter(some),
+                   [&](const auto& point) { return point.is_joined == is_joined; });
+      for (const std::size_t i : evenly(some.size(), most - kept.size())) kept.push_back(some[i]);
+    }
+    std::stable_sort(kept.begin(), kept.end(),
+                     [](const auto& a, const auto& b) { return a.x < b.x; });
+    line.points = std::move(kept);
+    is_thinned_ = true;
+  }
+
+  // The other detection time gets the upper axis if it is longer by the same for all points.
+  void name_times(report::FigurePanel& panel, std::size_t condition, bool is_narrow) const {
+    const std::string from_crash =
+        is_narrow ? "T_D from crash (s)" : "detection time T_D from the crash (s)";
+    const std::string from_beat =
+        is_narrow ? "T_D from heartbeat (s)" : "detection time T_D from the last heartbeat (s)";
+    panel.x_name = request_.time_from == TimeFrom::crash ? from_crash : from_beat;
+    // So small an error is narrower than a mark.
+    constexpr double kUnseen = 0.03;
+    double least = 0, most = kLongestTime.seconds();
+    for (const PaperPoint& point : all_.points) {
+      if (point.condition != condition || !std::isfinite(point.from_crash.mean)) continue;
+      if (request_.time_from != TimeFrom::crash || std::isnan(point.from_heartbeat)) return;
+      least = std::max(least, point.from_heartbeat * (1 - kUnseen) - point.from_crash.mean);
+      most = std::min(most, point.from_heartbeat * (1 + kUnseen) - point.from_crash.mean);
+    }
+    if (least > most || most == kLongestTime.seconds()) return;
+    panel.top_name = from_beat;
+    panel.top_shift = (least + most) / 2;
+  }
+
+  Figure figure_of(std::size_t first, std::size_t end) {
+    Figure figure;
+    figure.is_wide = request_.is_wide.value_or(all_.conditions.size() > 1);
+    figure.across = figure.is_wide || all_.conditions.size() > 1 ? 2 : 1;
+    for (const PaperSeries& series : series_) figure.series.push_back(series.names);
+    const std::size_t most = kPointsOfFigure / (2 * (end - first) * series_.size());
+    joins_best_ = is_thinned_ = has_bounds_ = false;
+    for (std::size_t condition = first; condition < end; ++condition) {
+      for (const Measured& measured : {kMistakeRate, kInaccuracy}) {
+        report::FigurePanel& panel = figure.panels.emplace_back();
+        const bool is_narrow = !figure.is_wide && figure.across > 1;
+        panel.title = all_.conditions[condition];
+        panel.y_name = measured.name;
+        if (is_narrow && measured.value == kMistakeRate.value) panel.y_name = "\u03bb_M (1/s)";
+        name_times(panel, condition, is_narrow);
+        for (std::size_t series = 0; series < series_.size(); ++series)
+          panel.lines.push_back(line_of(series, condition, measured, most));
+      }
+    }
+    figure.caption = caption();
+    return figure;
+  }
+
+  [[nodiscard]] std::string caption() const {
+    std::string out =
+        "Mistake rate and the share of time under false suspicion against mean detection time. "
+        "Each point is one setting, and bands are 95 % confidence intervals.";
+    if (all_.state != "suspected")
+      out += " A node counts as suspected when " + report::state_in_words(all_.state) + ".";
+    if (has_bounds_)
+      out +=
+          " Hollow marks had no mistake: they show the upper bound of the rate, and lie on the "
+          "lower edge of the other panel.";
+    if (joins_best_) out += " Lines join the best settings of each detector.";
+    if (is_thinned_) out += " Of many settings an even sample is drawn.";
+    std::set<std::string> sources;
+    for (const PaperPoint& point : all_.points) {
+      if (point.formula && point.formula->mistake_rate >= 0) sources.insert(point.formula->source);
+    }
+    if (!sources.empty()) out += " Formulas: " + joined({sources.begin(), sources.end()}, " and ");
+    return out.ends_with('.') ? out : out + ".";
+  }
+
+  const PaperPoints& all_;
+  const FigureRequest& request_;
+  std::vector<PaperSeries> series_;
+  std::size_t drawn_ = 0, unplaced_ = 0;
+  bool joins_best_ = false, is_thinned_ = false, has_bounds_ = false;
+};
+
+}  // namespace
+
+std::vector<report::Figure> panels_of(const PaperPoints& all, const FigureRequest& request,
+                                      std::vector<std::string>& remarks) {
+  const auto has_heartbeats = [](const PaperPoint& point) { return point.from_heartbeat > 0; };
+  if (request.time_from == TimeFrom::heartbeat &&
+      std::none_of(all.points.begin(), all.points.end(), has_heartbeats))
+    fail(kUsage,
+         "--time-from heartbeat: it is known only for the state suspected, where nodes push "
+         "heartbeats and clocks are right; expected crash");
+  return PanelMaker(all, request).figures(remarks);
+}
+
+}  // namespace flatline::study

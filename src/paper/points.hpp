@@ -1,0 +1,53 @@
+#pragma once
+// The rows of results folders, in the terms of a paper.
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "flatline/paper/figure.hpp"
+#include "flatline/report/units.hpp"
+#include "paper/formulas.hpp"
+
+namespace flatline::study {
+
+/// One setting under one condition.
+struct PaperPoint {
+  std::size_t folder = 0;
+  std::int64_t cell = 0;
+  std::size_t condition = 0, detector = 0;  ///< In the lists of PaperPoints.
+  /// The parameters that vary, with their values: "timeout", "3 s".
+  std::vector<std::pair<std::string, std::string>> knobs;
+  report::Estimate from_crash;
+  double from_heartbeat = report::kAbsent;  ///< See sim/last_heartbeat.hpp.
+  double mistakes = 0;
+  report::Estimate rate, inaccuracy, failed_probes;  ///< Rates a second; no mean: none was seen.
+  std::optional<Formula> formula;
+
+  /// "threshold 8, window 100"; without the parameter `but`.
+  [[nodiscard]] std::string setting(const std::string& but = {}) const;
+};
+
+struct PaperDetector {
+  std::string label;  ///< In the results.
+  std::string name;   ///< In print.
+};
+
+struct PaperPoints {
+  std::vector<PaperPoint> points;
+  std::vector<std::string> conditions;  ///< One empty text if none varies.
+  std::vector<PaperDetector> detectors;
+  std::string state;
+  std::vector<std::string> remarks;
+};
+
+/// Throws Failure.
+PaperPoints points_of(const FigureRequest& request);
+
+/// At most `most` of the numbers below `count`, evenly, with the first and the last.
+std::vector<std::size_t> evenly(std::size_t count, std::size_t most);
+
+}  // namespace flatline::study

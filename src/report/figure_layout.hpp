@@ -1,0 +1,66 @@
+#pragma once
+// What the two forms of a figure have in common: sizes in points, ranges, ticks and styles.
+
+#include <array>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "flatline/report/figure.hpp"
+#include "scale.hpp"
+
+namespace flatline::report {
+
+struct PrintStyle {
+  std::string_view colour;  ///< RRGGBB
+  std::string_view dashes;  ///< Lengths on and off, in points; empty: solid.
+  int corners;              ///< Of its mark; 0: a circle.
+  int turned;               ///< Degrees from a corner that points up.
+};
+const PrintStyle& print_style(std::size_t series);
+
+struct PrintAxis {
+  double lo = 1, hi = 10;
+  std::vector<Tick> ticks;  ///< A label "^-3" is that power of ten.
+};
+
+struct PanelLayout {
+  PrintAxis x, y;
+  std::vector<Tick> top;  ///< At their places on the lower axis.
+};
+
+struct FigureLayout {
+  /// Room for ticks and names around a plotting area.
+  static constexpr double kLeft = 38, kRight = 7, kBelow = 28;
+  static constexpr double kLegendRow = 11, kLegendSample = 26, kTopAxis = 24, kTitle = 12;
+
+  explicit FigureLayout(const Figure& figure);
+
+  double width = 0;
+  double plot_height = 0, above = 0;  ///< Of a panel's plotting area, and of the room above it.
+  std::vector<PanelLayout> panels;
+  bool has_bounds = false, has_formulas = false;
+  std::vector<std::string> legend;  ///< The series, then what bounds and formulas look like.
+  std::size_t legend_columns = 1;
+
+  [[nodiscard]] double row_height() const { return above + plot_height + kBelow; }
+};
+
+/// About how wide a text is in letters of 8 pt.
+double print_width(std::string_view text);
+
+/// The height at which a point is drawn; 0: on the lower edge.
+inline double height_of(const FigurePoint& point) {
+  return point.y.has_mean() ? point.y.mean : point.y.hi;
+}
+
+using PrintPath = std::vector<std::pair<double, double>>;
+
+/// What is drawn of a line.
+struct PrintedLine {
+  PrintPath joined, band, seen, bounds, formulas;
+};
+PrintedLine printed_line(const FigureLine& line, const PrintAxis& y);
+
+}  // namespace flatline::report
