@@ -44,11 +44,12 @@ study::ReplayRequest replay_request_of(const po::variables_map& values) {
   for (const std::string& text : request.detectors) detector_named(study::name_in(text));
   for (const std::string& text : texts_of(values, "deadlines")) {
     std::error_code error;
-    const std::size_t equals = std::filesystem::exists(text, error) ? text.npos : text.find('=');
-    const std::string path = equals == text.npos ? text : text.substr(equals + 1);
+    const bool has_label =
+        text.find('=') != std::string::npos && !std::filesystem::exists(text, error);
+    const std::string path = has_label ? text.substr(text.find('=') + 1) : text;
     const std::string file = std::filesystem::path(path).filename().string();
     request.deadlines.push_back(
-        {equals == text.npos ? file.substr(0, file.find_first_of(".=")) : text.substr(0, equals),
+        {has_label ? text.substr(0, text.find('=')) : file.substr(0, file.find_first_of(".=")),
          study::readable_path(path, "a file of deadlines")});
   }
   return request;

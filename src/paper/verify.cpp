@@ -97,12 +97,15 @@ class Verifier {
   }
 
   // A plug-in is code, so only the user may name its file.
+  [[noreturn]] void refuse_without(const std::string& plugin, const std::string& sha256) const {
+    fail(kUsage, request_.folder + " was made with the plug-in " + plugin + " (SHA-256 " + sha256 +
+                     "); expected its file with --plugin, if you trust it");
+  }
+
   void check_plugins() {
     for (const auto& [name, sha256] : manifest_.plugins) {
       const auto loaded = request_.plugins.find(name);
-      if (loaded == request_.plugins.end())
-        fail(kUsage, request_.folder + " was made with the plug-in " + name + " (SHA-256 " +
-                         sha256 + "); expected its file with --plugin, if you trust it");
+      if (loaded == request_.plugins.end()) refuse_without(name, sha256);
       if (loaded->second != sha256)
         answer_.page.notes.push_back("The plug-in " + name +
                                      " is another file than the one that made the results.");
