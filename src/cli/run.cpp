@@ -322,7 +322,7 @@ int simulate(const RunRequest& request) {
                            folder.path() + ", the same command continues from there");
   }
   if (request.shard) return report_shard(request, folder.path(), "is done");
-  const int code = finish_folder(folder, plan, sweep::stored_files(plan, folder),
+  const int code = finish_folder(folder, plan, sweep::executed_files(plan, folder, done),
                                  {name_of(engine),
                                   request.command_line,
                                   {},

@@ -228,6 +228,13 @@ bool EventEngine::run(const std::atomic<bool>* stop) {
   return true;
 }
 
+bool EventEngine::run_heard_until(SimInstant until, const std::atomic<bool>* stop) {
+  if (!run_until(until, stop)) return false;
+  listener_ = nullptr;
+  ledger_->drop_listener();
+  return run(stop);
+}
+
 bool EventEngine::run_until(SimInstant until, const std::atomic<bool>* stop) {
   for (;;) {
     const engine::Event* const next = queue_.next();

@@ -37,6 +37,9 @@ class EventEngine final : private protocol::Context {
 
   /// Runs to the end: true. Or until `*stop` is set: false, and the tally is incomplete. Call once.
   bool run(const std::atomic<bool>* stop);
+  /// The same, but the listener hears only what happens before `until`. REQUIRES: a team, whose
+  /// verdicts are told at once; `until` is not after the end.
+  bool run_heard_until(SimInstant until, const std::atomic<bool>* stop);
 
  private:
   // Order of events at one instant: class, then node (by name), then sender or timer, then index.

@@ -44,6 +44,7 @@ class Ledger {
     ++sent_;
     delivered_ += delivered ? 1 : 0;
   }
+  void drop_listener() { listener_ = nullptr; }
   /// What has no end yet ends here.
   void finish(SimInstant end);
 

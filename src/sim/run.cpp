@@ -7,28 +7,9 @@
 #include "sim/event_engine.hpp"
 #include "sim/sample.hpp"
 #include "sim/stream_engine.hpp"
-#include "sim/timeline_recorder.hpp"
 
 namespace flatline::sim {
 namespace {
-
-void add_partitions(TimelineRecorder& recorder, const PreparedWorld& world, const Block& block,
-                    SimInstant end) {
-  const scenario::Scenario& scenario = world.scenario();
-  const random::StreamFactory streams(scenario.seed, block.replication);
-  const world::Truth truth = world.truth(streams);
-  for (std::size_t i = block.first; i < block.last; ++i) {
-    const NodeId sender = scenario.push.from[i];
-    for (const NodeId monitor : scenario.push.monitors_of(i)) {
-      world::Timeline cuts = truth.partitions(sender, monitor);
-      while (const auto cut = cuts.next()) {
-        if (cut->start >= end) break;
-        recorder.add({std::max(cut->start, SimInstant{0}), sender, monitor, 0, "partition"});
-        if (cut->end < end) recorder.add({cut->end, sender, monitor, 0, "heal"});
-      }
-    }
-  }
-}
 
 // Senders that run together. They see nothing of each other, and few of them stay in the nearest
 // cache: a hundred take twice as long per heartbeat as four (docs/PERFORMANCE.md). More only where
@@ -193,55 +174,6 @@ qos::Tally run_stream(Stage& stage, const Block& block, const std::atomic<bool>*
   }
   brief.share_out();
   return tally;
-}
-
-namespace {
-
-// The block up to `end`, for what `listener` hears of it: of heartbeats up to `messages_end`.
-void listen(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
-            const Block& block, SimInstant end, Listener& listener, const std::atomic<bool>* stop,
-            SimInstant messages_end = SimInstant::never()) {
-  Stage stage(world, settings, block.replication);
-  qos::Tally tally = stage.make_tally();
-  Follower follower(world.scenario(), block, listener);
-  follower.follow_messages_until(messages_end);
-  EventEngine engine(stage, coupled(world.scenario(), block), end, tally, Judging::one_by_one,
-                     &follower);
-  engine.run(stop);
-}
-
-}  // namespace
-
-std::optional<SimInstant> first_trouble(const PreparedWorld& world,
-                                        const std::vector<JudgedSetting>& settings,
-                                        const Block& block, Duration search) {
-  using Watched = protocol::TeamSettings::Watched;
-  const auto& team = world.scenario().team;
-  // Where one leads it is nothing that another crashes.
-  const bool one_leads =
-      team && (team->whom() == Watched::leader || team->whom() == Watched::holder);
-  TroubleFinder finder(!one_leads);
-  const Duration end = std::min(search, world.scenario().duration);
-  listen(world, settings, block, {end.ns}, finder, finder.stop());
-  return finder.first();
-}
-
-std::vector<TimelineEntry> record_timeline(const PreparedWorld& world,
-                                           const std::vector<JudgedSetting>& settings,
-                                           const Block& block, Duration length, std::size_t limit,
-                                           SimInstant from) {
-  const scenario::Scenario& scenario = world.scenario();
-  const auto monitors = scenario.push.monitors_of(scenario.push.first_watched());
-  TimelineRecorder recorder(limit, monitors.empty() ? NodeId{} : monitors.front(), from);
-  const SimInstant end = std::min(from + length, SimInstant{scenario.duration.ns});
-  // What is done about dead nodes takes longer than to find them.
-  constexpr std::int64_t kLonger = 20;
-  const SimInstant last = Follower::is_acted_on(scenario)
-                              ? std::min(from + length * kLonger, SimInstant{scenario.duration.ns})
-                              : end;
-  listen(world, settings, block, last, recorder, nullptr, end);
-  add_partitions(recorder, world, block, end);
-  return recorder.take();
 }
 
 }  // namespace flatline::sim

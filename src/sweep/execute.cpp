@@ -87,8 +87,9 @@ Result<Executed> execute(const Plan& plan, const results::ResultsFolder& folder,
   if (const auto kept = keep_inputs(plan, folder); !kept) return kept.problems();
   const std::vector<Portion> portions =
       shard ? portions_of(std::span(&plan, 1), *shard) : all_portions(plan);
-  auto executed =
-      run_portions(std::span(&plan, 1), portions, store_in(folder, plan), options, true);
+  Store store = store_in(folder, plan);
+  store.wants_timeline = !shard;
+  auto executed = run_portions(std::span(&plan, 1), portions, std::move(store), options, true);
   if (!executed || !shard || executed.value().outcome != Outcome::finished) return executed;
   std::vector<std::uint64_t> numbers;
   for (const Portion& portion : portions)

@@ -9,6 +9,7 @@
 #include <set>
 #include <thread>
 
+#include "flatline/sweep/timeline.hpp"
 #include "sweep/engines.hpp"
 
 namespace flatline::sweep {
@@ -83,7 +84,7 @@ class Executor {
     if (!problems_.empty()) return problems_;
     const bool finished = progress_.worlds_done == progress_.worlds;
     return Executed{finished ? Outcome::finished : Outcome::interrupted, progress_.worlds_done,
-                    progress_.worlds};
+                    progress_.worlds, std::move(timeline_)};
   }
 
   [[nodiscard]] bool stopped() const {
@@ -173,11 +174,20 @@ class Executor {
     return running;
   }
 
+  qos::Tally simulate(const Running& running, const sim::Block& block) {
+    const bool is_shown = running.portion.world == 0 && block.replication == 0;
+    if (!store_.wants_timeline || !is_shown || !running.world.scenario.team)
+      return runner(options_.engine)(*running.prepared, running.settings, block, options_.stop);
+    TalliedTimeline run =
+        run_with_timeline(running.world, *running.prepared, running.settings, options_.stop);
+    if (!stopped()) timeline_ = std::move(run.csv);
+    return std::move(run.tally);
+  }
+
   void run_job(const Job& job) {
     Running& running = *job.running;
     Sum sum;
-    sum.tally =
-        runner(options_.engine)(*running.prepared, running.settings, job.block, options_.stop);
+    sum.tally = simulate(running, job.block);
     if (stopped()) return;  // the block may be incomplete
     const Strands::Range strands = strands_in(running.world.scenario, job.block);
     sum.strands.add(strands.first, strands.last);
@@ -232,6 +242,7 @@ class Executor {
   Store store_;
   const ExecuteOptions& options_;
   bool lists_mistakes_;
+  std::optional<std::string> timeline_;  // written by one job, read when all have ended
 
   std::mutex mutex_;
   std::condition_variable changed_;                // a world is ready, or an error has come

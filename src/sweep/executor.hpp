@@ -24,6 +24,8 @@ struct Store {
   std::function<Sum(const Portion&)> begun;
   /// Whether there is nothing left to do for it, not even to keep it. Empty: there is.
   std::function<bool(const Portion&)> is_done;
+  /// Whether Executed::timeline is of use.
+  bool wants_timeline = false;
 };
 
 /// Runs these portions. `lists_mistakes`: whether what is kept names them one by one.

@@ -253,6 +253,13 @@ results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFold
   return files;
 }
 
+results::FinishedFiles executed_files(const Plan& plan, const results::ResultsFolder& folder,
+                                      const Executed& executed) {
+  results::FinishedFiles files = earlier_files(plan, folder, {});
+  files.timeline = executed.timeline ? *executed.timeline : simulated_timeline(plan);
+  return files;
+}
+
 std::optional<std::uint64_t> stored_part(const results::ResultsFolder& folder, const Plan& plan,
                                          std::size_t w) {
   if (folder.has_part(w)) return w;

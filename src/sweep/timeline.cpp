@@ -24,7 +24,8 @@ sim::Block shown_senders(const scenario::Scenario& scenario) {
   return {0, 0, std::min(most, scenario.push.from.size())};
 }
 
-SimInstant first_shown(const sim::PreparedWorld& prepared, const Timeline& timeline) {
+SimInstant first_shown(const sim::PreparedWorld& prepared, const Timeline& timeline,
+                       const std::atomic<bool>* stop = nullptr) {
   const scenario::Scenario& scenario = prepared.scenario();
   const sim::Block block = shown_senders(scenario);
   const auto pairs = static_cast<std::int64_t>(block.last * scenario.push.most_monitors());
@@ -32,7 +33,7 @@ SimInstant first_shown(const sim::PreparedWorld& prepared, const Timeline& timel
   const Duration search = scenario.push.interval.ns < scenario.duration.ns / intervals
                               ? scenario.push.interval * intervals
                               : scenario.duration;
-  return timeline.from(sim::first_trouble(prepared, timeline.settings, block, search));
+  return timeline.from(sim::first_trouble(prepared, timeline.settings, block, search, stop));
 }
 
 Problem no_levels(const std::string& found, const std::string& expected) {
@@ -101,6 +102,16 @@ std::string simulated_timeline(const Plan& plan) {
       world,
       sim::record_timeline(prepared, timeline.settings, shown_senders(world.scenario),
                            timeline.length, timeline.entries, first_shown(prepared, timeline)));
+}
+
+TalliedTimeline run_with_timeline(const World& world, const sim::PreparedWorld& prepared,
+                                  const std::vector<sim::JudgedSetting>& settings,
+                                  const std::atomic<bool>* stop) {
+  const Timeline timeline = timeline_of(world);
+  sim::RecordedRun run =
+      sim::run_recorded(prepared, settings, shown_senders(world.scenario), timeline.length,
+                        timeline.entries, first_shown(prepared, timeline, stop), stop);
+  return {std::move(run.tally), timeline_csv(world, run.timeline)};
 }
 
 Result<std::string> simulated_levels(const Plan& plan) {

@@ -132,9 +132,11 @@ qos::Tally run_stream(const PreparedWorld& world, const std::vector<JudgedSettin
                       const Block& block, const std::atomic<bool>* stop);
 
 /// The first suspicion or crash that is found in the first `search` of measured time of the block.
+/// The search ends early once `*stop` is set.
 std::optional<SimInstant> first_trouble(const PreparedWorld& world,
                                         const std::vector<JudgedSetting>& settings,
-                                        const Block& block, Duration search);
+                                        const Block& block, Duration search,
+                                        const std::atomic<bool>* stop = nullptr);
 
 /// `length` of measured time of the block, as it happens, in time order; at most `limit` entries.
 /// What began before `from` and lasts begins at `from`. Where a controller acts on nodes that it
@@ -143,5 +145,16 @@ std::vector<TimelineEntry> record_timeline(const PreparedWorld& world,
                                            const std::vector<JudgedSetting>& settings,
                                            const Block& block, Duration length, std::size_t limit,
                                            SimInstant from = {});
+
+struct RecordedRun {
+  qos::Tally tally;
+  std::vector<TimelineEntry> timeline;
+};
+
+/// What run_events() gives for the whole team and record_timeline() for the block, from one
+/// simulation. Both are incomplete once `*stop` is set. REQUIRES: the scenario has a team.
+RecordedRun run_recorded(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
+                         const Block& block, Duration length, std::size_t limit, SimInstant from,
+                         const std::atomic<bool>* stop);
 
 }  // namespace flatline::sim

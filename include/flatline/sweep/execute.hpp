@@ -61,6 +61,8 @@ struct Executed {
   Outcome outcome = Outcome::finished;
   std::size_t worlds_done = 0;  ///< Kept in the folder, those found there included.
   std::size_t worlds = 0;       ///< To be done; of a shard its own.
+  /// timeline.csv, if it was recorded on the way.
+  std::optional<std::string> timeline = {};
 };
 
 /// Puts the scenario and the files that it names into a folder that is ours, or joined.

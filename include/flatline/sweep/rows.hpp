@@ -9,6 +9,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sim/run.hpp"
+#include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/plan.hpp"
 
 namespace flatline::sweep {
@@ -49,6 +50,9 @@ results::FinishedFiles files_of(const Plan& plan, const World& world, const qos:
 /// outlive the result.
 results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFolder& folder,
                                     const std::vector<std::size_t>& missing = {});
+/// The same after execute(), which may have recorded the timeline.
+results::FinishedFiles executed_files(const Plan& plan, const results::ResultsFolder& folder,
+                                      const Executed& executed);
 /// The same of worlds that an earlier edition has done: nothing is simulated, so there is no
 /// timeline. Writing them fails if their rows have other columns than today's.
 results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFolder& folder,

@@ -1,0 +1,104 @@
+// Runs that somebody listens to: for their first trouble, and for the timeline around it.
+
+#include <algorithm>
+
+#include "flatline/base/check.hpp"
+#include "flatline/sim/run.hpp"
+#include "sim/event_engine.hpp"
+#include "sim/timeline_recorder.hpp"
+
+namespace flatline::sim {
+namespace {
+
+void add_partitions(TimelineRecorder& recorder, const PreparedWorld& world, const Block& block,
+                    SimInstant end) {
+  const scenario::Scenario& scenario = world.scenario();
+  const random::StreamFactory streams(scenario.seed, block.replication);
+  const world::Truth truth = world.truth(streams);
+  for (std::size_t i = block.first; i < block.last; ++i) {
+    const NodeId sender = scenario.push.from[i];
+    for (const NodeId monitor : scenario.push.monitors_of(i)) {
+      world::Timeline cuts = truth.partitions(sender, monitor);
+      while (const auto cut = cuts.next()) {
+        if (cut->start >= end) break;
+        recorder.add({std::max(cut->start, SimInstant{0}), sender, monitor, 0, "partition"});
+        if (cut->end < end) recorder.add({cut->end, sender, monitor, 0, "heal"});
+      }
+    }
+  }
+}
+
+// Simulates the block up to `end`, and lets `follower` hear it.
+void listen(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
+            const Block& block, SimInstant end, Follower& follower, const std::atomic<bool>* stop) {
+  Stage stage(world, settings, block.replication);
+  qos::Tally tally = stage.make_tally();
+  EventEngine engine(stage, coupled(world.scenario(), block), end, tally, Judging::one_by_one,
+                     &follower);
+  engine.run(stop);
+}
+
+// The timeline of a run in which simulate(follower, until) lets the follower hear all up to then.
+template <typename Simulate>
+std::vector<TimelineEntry> record(const PreparedWorld& world, const Block& block, Duration length,
+                                  std::size_t limit, SimInstant from, const Simulate& simulate) {
+  const scenario::Scenario& scenario = world.scenario();
+  const auto monitors = scenario.push.monitors_of(scenario.push.first_watched());
+  TimelineRecorder recorder(limit, monitors.empty() ? NodeId{} : monitors.front(), from);
+  const SimInstant end = std::min(from + length, SimInstant{scenario.duration.ns});
+  // What is done about dead nodes takes longer than to find them.
+  constexpr std::int64_t kLonger = 20;
+  const SimInstant last = Follower::is_acted_on(scenario)
+                              ? std::min(from + length * kLonger, SimInstant{scenario.duration.ns})
+                              : end;
+  Follower follower(scenario, block, recorder);
+  follower.follow_messages_until(end);
+  simulate(follower, last);
+  add_partitions(recorder, world, block, end);
+  return recorder.take();
+}
+
+}  // namespace
+
+std::optional<SimInstant> first_trouble(const PreparedWorld& world,
+                                        const std::vector<JudgedSetting>& settings,
+                                        const Block& block, Duration search,
+                                        const std::atomic<bool>* stop) {
+  using Watched = protocol::TeamSettings::Watched;
+  const auto& team = world.scenario().team;
+  // Where one leads it is nothing that another crashes.
+  const bool one_leads =
+      team && (team->whom() == Watched::leader || team->whom() == Watched::holder);
+  TroubleFinder finder(!one_leads, stop);
+  const Duration end = std::min(search, world.scenario().duration);
+  Follower follower(world.scenario(), block, finder);
+  listen(world, settings, block, {end.ns}, follower, finder.stop());
+  return finder.first();
+}
+
+std::vector<TimelineEntry> record_timeline(const PreparedWorld& world,
+                                           const std::vector<JudgedSetting>& settings,
+                                           const Block& block, Duration length, std::size_t limit,
+                                           SimInstant from) {
+  return record(world, block, length, limit, from, [&](Follower& follower, SimInstant until) {
+    listen(world, settings, block, until, follower, nullptr);
+  });
+}
+
+RecordedRun run_recorded(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
+                         const Block& block, Duration length, std::size_t limit, SimInstant from,
+                         const std::atomic<bool>* stop) {
+  const scenario::Scenario& scenario = world.scenario();
+  FLATLINE_CHECK(scenario.team != nullptr, "only a team tells its verdicts at once");
+  Stage stage(world, settings, block.replication);
+  RecordedRun run{stage.make_tally(), {}};
+  run.timeline =
+      record(world, block, length, limit, from, [&](Follower& follower, SimInstant until) {
+        EventEngine engine(stage, coupled(scenario, block), {scenario.duration.ns}, run.tally,
+                           Judging::together, &follower);
+        engine.run_heard_until(until, stop);
+      });
+  return run;
+}
+
+}  // namespace flatline::sim
