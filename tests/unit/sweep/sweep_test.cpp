@@ -445,4 +445,29 @@ TEST_CASE("timeouts shorter than the interval are expected to take long") {
   CHECK(expected_ns(hasty.worlds[1]) > 4 * expected_ns(quiet.worlds[1]));
 }
 
+TEST_CASE("a team's timeline is recorded during its run, and is that of a run of its own") {
+  for (const std::string protocol : {"memberlist", "swim", "raft"}) {
+    INFO(protocol);
+    const Plan plan = plan_of(R"({"nodes": {"member": 9}, "watch": {")" + protocol + R"(":
+      {"members": "member"}}, "link": {"delay": {"exponential": {"mean": "5ms"}}, "loss": 0.02},
+      "faults": [{"crash": {"nodes": "member", "mean_time_between": "3m", "down": "40s"}}],
+      "name": "team", "duration": "10m", "replications": 2})");
+    const test::TemporaryFolder temporary;
+    const results::ResultsFolder folder = folder_for(plan, temporary / "run");
+    const auto executed = execute(plan, folder, {});
+    REQUIRE(executed.ok());
+    REQUIRE(executed.value().timeline.has_value());
+    CHECK(executed.value().timeline->find(",crash\n") != std::string::npos);
+    const Tables tables = tables_in(plan, folder);
+    CHECK(executed_files(plan, folder, executed.value()).timeline == tables.timeline_csv);
+    // Nobody listens to a run in memory.
+    std::string unheard;
+    const auto use = [&](std::size_t, const World& world, const qos::Tally& tally) {
+      unheard = results::write_csv(cells_table(plan, world, tally));
+    };
+    execute_in_memory({&plan, 1}, use, {});
+    CHECK(unheard == tables.cells_csv);
+  }
+}
+
 }  // namespace flatline::sweep
