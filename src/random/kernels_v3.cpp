@@ -10,9 +10,7 @@
 
 #include "flatline/base/draws.hpp"
 #include "flatline/random/distribution.hpp"
-
-#define FLATLINE_V3 __attribute__((target("avx2,bmi2,popcnt")))
-#define FLATLINE_V3_PART FLATLINE_V3 __attribute__((always_inline)) inline
+#include "random/kernels_v3.hpp"
 
 namespace flatline::random {
 namespace v3 {
@@ -21,10 +19,6 @@ namespace {
 using Table = Sampler::Table;
 
 constexpr std::size_t kLanes = 4;
-
-FLATLINE_V3_PART __m256i all(std::uint64_t word) {
-  return _mm256_set1_epi64x(static_cast<long long>(word));
-}
 
 template <typename Word>
 FLATLINE_V3_PART __m256i load(const Word* from) {
@@ -43,18 +37,14 @@ struct Factor {
       : whole(all(word)), swapped(all(std::rotl(word, 32))) {}
 };
 
-/// The upper half of each word is that of z times the factor; the lower half means nothing.
-FLATLINE_V3_PART __m256i upper_times(__m256i z, const Factor& factor) {
-  const __m256i crossed = _mm256_mullo_epi32(z, factor.swapped);
-  return _mm256_add_epi32(_mm256_add_epi32(_mm256_mul_epu32(z, factor.whole), crossed),
-                          _mm256_slli_epi64(crossed, 32));
-}
-
 /// The low 64 bits of z times the factor.
 FLATLINE_V3_PART __m256i times(__m256i z, const Factor& factor) {
   constexpr int kLowerHalves = 0x55;
-  return _mm256_blend_epi32(upper_times(z, factor), _mm256_mul_epu32(z, factor.whole),
-                            kLowerHalves);
+  const __m256i low = _mm256_mul_epu32(z, factor.whole);
+  const __m256i crossed = _mm256_mullo_epi32(z, factor.swapped);
+  const __m256i upper =
+      _mm256_add_epi32(_mm256_add_epi32(low, crossed), _mm256_slli_epi64(crossed, 32));
+  return _mm256_blend_epi32(upper, low, kLowerHalves);
 }
 
 /// Four draws of a stream, in order, as Stream::bits() gives them.
@@ -65,8 +55,8 @@ struct Lanes {
   FLATLINE_V3_PART Lanes(const Stream& stream, std::uint64_t first)
       : step(all(kLanes * kWeyl)),
         key(all(stream.k1())),
-        first_factor(0xbf58476d1ce4e5b9u),
-        second_factor(0x94d049bb133111ebu) {
+        first_factor(kFirstFactor),
+        second_factor(kSecondFactor) {
     const __m256i offsets =
         _mm256_set_epi64x(static_cast<long long>(4 * kWeyl), static_cast<long long>(3 * kWeyl),
                           static_cast<long long>(2 * kWeyl), static_cast<long long>(kWeyl));
@@ -74,19 +64,11 @@ struct Lanes {
   }
 
   FLATLINE_V3_PART __m256i next() {
-    const __m256i z = times(half_mixed(), second_factor);
-    return _mm256_xor_si256(z, _mm256_srli_epi64(z, 31));
-  }
-  /// Leaves four draws out.
-  FLATLINE_V3_PART void skip() { counter = _mm256_add_epi64(counter, step); }
-  /// Only kSettledBits are those of next().
-  FLATLINE_V3_PART __m256i next_settled() { return upper_times(half_mixed(), second_factor); }
-
-  FLATLINE_V3_PART __m256i half_mixed() {
     __m256i z = _mm256_xor_si256(_mm256_xor_si256(counter, key), _mm256_srli_epi64(counter, 30));
-    skip();
+    counter = _mm256_add_epi64(counter, step);
     z = times(z, first_factor);
-    return _mm256_xor_si256(z, _mm256_srli_epi64(z, 27));
+    z = times(_mm256_xor_si256(z, _mm256_srli_epi64(z, 27)), second_factor);
+    return _mm256_xor_si256(z, _mm256_srli_epi64(z, 31));
   }
 };
 
@@ -187,78 +169,6 @@ FLATLINE_V3 void uniform(std::int64_t least, std::uint64_t count, const std::uin
   for (; i < n; ++i) {
     out[i] = least + static_cast<std::int64_t>(uniform_below(bits[i], count));
   }
-}
-
-// Searches and sums take sixteen draws at a time: twelve in wide registers and four in plain ones,
-// whose multiplier would otherwise be idle.
-constexpr std::uint64_t kWide = 3 * kLanes, kSixteen = 16;
-
-FLATLINE_V3 std::uint64_t bits_below(const Stream& stream, std::uint64_t first,
-                                     std::uint64_t threshold, std::uint64_t* words, std::size_t n) {
-  const Stream own = stream;
-  Lanes lanes(stream, first);
-  const __m256i top = all(std::uint64_t{1} << 63);
-  const __m256i limit = _mm256_xor_si256(all(threshold), top);
-  std::uint64_t set = 0;
-  for (std::size_t w = 0; w < n; ++w) {
-    std::uint64_t word = 0;
-#pragma GCC unroll 1
-    for (int part = 0; part < 4; ++part, first += kSixteen) {
-      std::uint64_t hits = 0;
-      for (std::uint64_t i = kSixteen; i-- > kWide;)
-        hits = 2 * hits + (own.bits(first + i) < threshold ? 1 : 0);
-      hits <<= kWide;
-      for (std::uint64_t i = 0; i < kWide; i += kLanes) {
-        const __m256i hit = _mm256_cmpgt_epi64(limit, _mm256_xor_si256(lanes.next(), top));
-        hits |= static_cast<std::uint64_t>(_mm256_movemask_pd(_mm256_castsi256_pd(hit))) << i;
-      }
-      lanes.skip();
-      word = word >> kSixteen | hits << (64 - kSixteen);
-    }
-    words[w] = word;
-    set += static_cast<std::uint64_t>(__builtin_popcountll(word));
-  }
-  return set;
-}
-
-FLATLINE_V3 std::uint64_t groups_until(const Stream& stream, std::uint64_t first, std::uint64_t n,
-                                       std::uint64_t least) {
-  const Stream own = stream;
-  Lanes lanes(stream, first);
-  const __m256i limit = all(least & kSettledBits);
-  for (std::uint64_t done = 0; done < n * kGroup; done += kSixteen) {
-    __m256i largest = lanes.next_settled();
-    for (std::uint64_t i = kLanes; i < kWide; i += kLanes)
-      largest = _mm256_max_epu32(largest, lanes.next_settled());
-    lanes.skip();
-    for (std::uint64_t i = kWide; i < kSixteen; ++i) {
-      if (own.bits(first + done + i) >= least) return done / kGroup;
-    }
-    const __m256i reached = _mm256_cmpeq_epi32(_mm256_max_epu32(largest, limit), largest);
-    if (_mm256_movemask_pd(_mm256_castsi256_pd(reached)) != 0) return done / kGroup;
-  }
-  return n;
-}
-
-FLATLINE_V3 std::uint64_t uniform_sum(const Stream& stream, std::uint64_t first, std::uint64_t n,
-                                      std::uint64_t count) {
-  if (count >> 32 != 0) return kPortableKernels.uniform_sum(stream, first, n, count);
-  const Stream own = stream;
-  Lanes lanes(stream, first);
-  const __m256i factor = all(count);
-  __m256i sums = _mm256_setzero_si256();
-  std::uint64_t sum = 0;
-  for (; n >= kSixteen; n -= kSixteen, first += kSixteen) {
-    for (std::uint64_t i = 0; i < kWide; i += kLanes)
-      sums = _mm256_add_epi64(sums, scaled(lanes.next(), factor));
-    lanes.skip();
-    for (std::uint64_t i = kWide; i < kSixteen; ++i)
-      sum += uniform_below(own.bits(first + i), count);
-  }
-  alignas(32) std::uint64_t each[kLanes];
-  store(each, sums);
-  for (const std::uint64_t part : each) sum += part;
-  return sum + kPortableKernels.uniform_sum(stream, first, n, count);
 }
 
 }  // namespace

@@ -41,8 +41,8 @@ struct Lanes {
   FLATLINE_V4_PART Lanes(const Stream& stream, std::uint64_t first)
       : step(all(kLanes * kWeyl)),
         key(all(stream.k1())),
-        first_factor(all(0xbf58476d1ce4e5b9u)),
-        second_factor(all(0x94d049bb133111ebu)) {
+        first_factor(all(kFirstFactor)),
+        second_factor(all(kSecondFactor)) {
     const __m512i lane = _mm512_set_epi64(8, 7, 6, 5, 4, 3, 2, 1);
     counter =
         _mm512_add_epi64(all(stream.k0() + first * kWeyl), _mm512_mullo_epi64(lane, all(kWeyl)));

@@ -23,9 +23,20 @@ std::uint64_t ends_of_runs(std::uint64_t before, std::uint64_t word, std::int64_
   return word;
 }
 
+// Mostly there are none, and this takes no decision for each word.
+bool has_two_in_a_row(std::uint64_t before, std::span<const std::uint64_t> words) {
+  std::uint64_t ends = 0;
+  for (const std::uint64_t word : words) {
+    ends |= word & (word << 1 | before >> (kWord - 1));
+    before = word;
+  }
+  return ends != 0;
+}
+
 // Where the first run of losses ends, counted in messages; the number of all if none does.
 std::int64_t first_end(std::uint64_t before, std::span<const std::uint64_t> words,
                        std::int64_t in_a_row) {
+  if (in_a_row > 1 && !has_two_in_a_row(before, words)) return std::ssize(words) * kWord;
   std::int64_t passed = 0;
   for (const std::uint64_t word : words) {
     const std::uint64_t ends = ends_of_runs(before, word, in_a_row);
@@ -80,11 +91,11 @@ Uneventful Link::uneventful(std::uint64_t first, std::int64_t n, const random::T
   }
   Uneventful out;
   std::uint64_t before = ~(UINT64_MAX >> lost_before);
-  std::array<std::uint64_t, 32> room{};
+  std::array<std::uint64_t, 16> room{};
   // Parts grow with the distance, so that little is drawn in vain where trouble is near.
   for (bool goes_on = n > 0; goes_on;) {
     const std::int64_t left = n - out.messages;
-    const std::int64_t wanted = std::min(1 + out.messages / (2 * kWord), (left - 1) / kWord + 1);
+    const std::int64_t wanted = std::min(4 + out.messages / kWord, (left - 1) / kWord + 1);
     const auto words =
         std::span(room).first(std::min(room.size(), static_cast<std::size_t>(wanted)));
     const auto lost = static_cast<std::int64_t>(loss_draws_.bits_below(

@@ -7,6 +7,7 @@
 #include "flatline/base/draws.hpp"
 #include "flatline/random/instruction_set.hpp"
 #include "flatline/random/tail.hpp"
+#include "random/kernels.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::random {
@@ -35,6 +36,29 @@ Distribution mixture_of(const Distribution& rare, const Distribution& usual) {
   law.family = Family::mixture;
   law.mixture = {{0.01, rare}, {0.99, usual}};
   return law;
+}
+
+// The generator backwards: a stream whose draw of that index is `draw`.
+Stream stream_with(std::uint64_t index, std::uint64_t draw, std::uint64_t key) {
+  const auto unshifted = [](std::uint64_t word, int shift) {
+    return word ^ word >> shift ^ word >> 2 * shift;
+  };
+  const auto divided = [](std::uint64_t word, std::uint64_t factor) {
+    std::uint64_t inverse = factor;
+    for (int step = 0; step < 5; ++step) inverse *= 2 - factor * inverse;
+    return word * inverse;
+  };
+  const std::uint64_t middle = unshifted(divided(unshifted(draw, 31), kSecondFactor), 27);
+  const std::uint64_t counter = unshifted(divided(middle, kFirstFactor) ^ key, 30);
+  return {counter - (index + 1) * kWeyl, key};
+}
+
+// A word, and those at each power of two from it on both sides, round and round.
+std::vector<std::uint64_t> around(std::uint64_t word) {
+  std::vector<std::uint64_t> words{word};
+  for (int bit = 0; bit < 53; ++bit)
+    words.insert(words.end(), {word - (1UL << bit), word + (1UL << bit)});
+  return words;
 }
 
 }  // namespace
@@ -82,6 +106,74 @@ TEST_CASE("a sum of uniform draws is that of single draws") {
       std::uint64_t sum = 0;
       for (std::uint64_t n = 0; n < 100; sum += uniform_below(stream.bits(9 + n++), count))
         wrong += stream.uniform_sum(9, n, count) != sum ? 1 : 0;
+    }
+    CHECK(wrong == 0);
+  });
+}
+
+// Kernels that compute only a part of each draw can err only at these edges.
+TEST_CASE("a draw next to the threshold or to 0 gets the right bit, in each place of a word") {
+  with_each_instruction_set([](const Stream& keys) {
+    int wrong = 0;
+    std::uint64_t round = 0;
+    for (const std::uint64_t threshold :
+         {1UL, 1UL << 48, 5UL << 48, threshold_for(0.01), (1UL << 63) - 1, 0xffefUL << 48,
+          0xfff0UL << 48, 0xfffeUL << 48}) {
+      for (const std::uint64_t edge : {0UL, threshold}) {
+        for (const std::uint64_t draw : around(edge)) {
+          std::array<std::uint64_t, 17> words{};
+          const std::uint64_t at = ++round * 7 % (64 * words.size());
+          const Stream stream = stream_with(at, draw, keys.bits(round));
+          REQUIRE(stream.bits(at) == draw);
+          std::uint64_t set = stream.bits_below(0, threshold, words);
+          for (std::uint64_t i = 0; i < 64 * words.size(); ++i) {
+            const std::uint64_t bit = stream.bits(i) < threshold ? 1 : 0;
+            wrong += (words[i / 64] >> i % 64 & 1) != bit ? 1 : 0;
+            set -= bit;
+          }
+          wrong += set != 0 ? 1 : 0;
+        }
+      }
+    }
+    CHECK(wrong == 0);
+  });
+}
+
+TEST_CASE("a long search finds a draw next to the least, wherever it lies") {
+  with_each_instruction_set([](const Stream& keys) {
+    constexpr std::uint64_t kDraws = 5000;
+    int wrong = 0;
+    std::uint64_t round = 0;
+    for (const std::uint64_t least : {1UL, ~0UL << 52, ~0UL << 48, ~0UL << 33, ~0UL << 20, ~0UL}) {
+      for (const std::uint64_t draw : around(least)) {
+        for (int place = 0; place < 4; ++place) {
+          ++round;
+          const Stream stream = stream_with(round * 37 % kDraws, draw, keys.bits(round));
+          std::uint64_t first = 0;
+          while (first < kDraws && stream.bits(first) < least) ++first;
+          wrong += stream.count_until(0, kDraws, least) != first ? 1 : 0;
+        }
+      }
+    }
+    CHECK(wrong == 0);
+  });
+}
+
+TEST_CASE("a long sum is right with a draw next to where one result ends and the next begins") {
+  with_each_instruction_set([](const Stream& keys) {
+    int wrong = 0;
+    std::uint64_t round = 0;
+    for (const std::uint64_t count : {1UL, 2UL, 3UL, 200'000'001UL, 1UL << 31, 0xffffffffUL}) {
+      for (const std::uint64_t result : {0UL, 1UL, count / 3, count - 1}) {
+        const auto edge = static_cast<std::uint64_t>((static_cast<__int128>(result) << 64) / count);
+        for (const std::uint64_t draw : around(edge)) {
+          const std::uint64_t n = ++round % 50 == 0 ? 10'000 + round : 100;
+          const Stream stream = stream_with(round % n, draw, keys.bits(round));
+          std::uint64_t sum = 0;
+          for (std::uint64_t i = 0; i < n; ++i) sum += uniform_below(stream.bits(i), count);
+          wrong += stream.uniform_sum(0, n, count) != sum ? 1 : 0;
+        }
+      }
     }
     CHECK(wrong == 0);
   });
