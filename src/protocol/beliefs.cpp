@@ -16,10 +16,15 @@ auto place_of(Few& few, std::uint32_t member) {
 
 Beliefs::Beliefs(std::uint32_t members)
     : subjects_(members, 0),
+      all_(std::size_t{members} * kShared),
       column_of_(members),
-      most_of_few_(std::max<std::size_t>(8, members / 64)) {}
+      most_of_few_(std::max<std::size_t>(8, members / 64)) {
+  for (std::size_t member = 0; member < members; ++member)
+    all_[member * kShared + kFewDiffer] = kAmongFew;
+}
 
-Claim Beliefs::differing(const Open& open, std::uint32_t member) {
+Claim Beliefs::among_few(std::uint32_t member, std::uint32_t about) const {
+  const Open& open = open_[subjects_[about] - kOpen];
   const auto at = place_of(open.few, member);
   return at != open.few.end() && at->first == member ? at->second : open.common;
 }
@@ -31,6 +36,7 @@ void Beliefs::set(std::uint32_t member, std::uint32_t about, Claim claim) {
     subjects_[about] = kOpen + static_cast<std::uint32_t>(open_.size());
     open_.emplace_back().common = common;
     disputed_.push_back(about);
+    column_of_[about].place = kFewDiffer;
   }
   has_column(about) ? set_among_all(about, member, claim) : set_among_few(about, member, claim);
 }
@@ -90,6 +96,7 @@ void Beliefs::write_cell(std::uint32_t about, std::uint32_t member, Claim claim)
 void Beliefs::close(std::uint32_t about) {
   const std::uint32_t place = subjects_[about] - kOpen;
   subjects_[about] = open_[place].common.word;
+  column_of_[about] = {kAllAgree, subjects_[about]};
   if (place + 1 < open_.size()) {
     open_[place] = std::move(open_.back());
     disputed_[place] = disputed_.back();
@@ -99,22 +106,45 @@ void Beliefs::close(std::uint32_t about) {
   disputed_.pop_back();
 }
 
+// Once every subject has a column they lie in the order of the subjects, so that the news of one
+// side of a partition reads only its part of a row.
 void Beliefs::widen() {
-  const std::uint32_t columns =
-      std::min(std::max(1u, 2 * columns_), static_cast<std::uint32_t>(subjects_.size()));
-  decltype(all_) wider(subjects_.size() * columns);
-  for (std::size_t member = 0; member < subjects_.size(); ++member)
-    std::copy_n(all_.data() + member * columns_, columns_, wider.data() + member * columns);
+  const auto members = static_cast<std::uint32_t>(subjects_.size());
+  const std::uint32_t doubled = 2 * columns_;
+  const bool for_all = doubled > members / 2;
+  const std::uint32_t columns = for_all ? kShared + members : doubled;
+  decltype(all_) wider(std::size_t{members} * columns);
+  for (std::uint32_t member = 0; member < members; ++member) {
+    std::uint8_t* const row = wider.data() + std::size_t{member} * columns;
+    std::copy_n(all_.data() + std::size_t{member} * columns_, for_all ? kShared : columns_, row);
+    if (!for_all) continue;
+    for (const std::uint32_t about : disputed_) {
+      if (has_column(about)) row[kShared + about] = all_[cell_of(about, member)];
+    }
+  }
   all_ = std::move(wider);
-  for (; columns_ < columns; ++columns_) free_columns_.push_back(columns_);
+  if (for_all) {
+    for (const std::uint32_t about : disputed_) {
+      if (has_column(about)) column_of_[about].place = kShared + about;
+    }
+  } else {
+    for (std::uint32_t place = columns_; place < columns; ++place) free_columns_.push_back(place);
+  }
+  columns_ = columns;
+}
+
+std::uint32_t Beliefs::take_column(std::uint32_t about) {
+  if (free_columns_.empty() && !has_all_columns()) widen();
+  if (has_all_columns()) return kShared + about;
+  const std::uint32_t place = free_columns_.back();
+  free_columns_.pop_back();
+  return place;
 }
 
 // Too many differ to be looked for one by one.
 void Beliefs::spread(std::uint32_t about) {
   Open& open = open_of(about);
-  if (free_columns_.empty()) widen();
-  column_of_[about] = {free_columns_.back(), Claim(open.common.revision(), Belief::alive).word};
-  free_columns_.pop_back();
+  column_of_[about] = {take_column(about), Claim(open.common.revision(), Belief::alive).word};
   for (std::uint32_t member = 0; member < subjects_.size(); ++member)
     all_[cell_of(about, member)] = static_cast<std::uint8_t>(open.common.belief());
   open.newest = open.common;
@@ -140,7 +170,8 @@ void Beliefs::settle(std::uint32_t about) {
   }
   open.common = open.newest;
   open.few = std::move(few);
-  free_columns_.push_back(std::exchange(column_of_[about].place, kNoColumn));
+  if (!has_all_columns()) free_columns_.push_back(column_of_[about].place);
+  column_of_[about].place = kFewDiffer;
   if (open.few.empty()) close(about);
 }
 

@@ -68,6 +68,7 @@ class Member : public NodeProgram {
   [[nodiscard]] std::uint32_t self() const { return self_; }
   [[nodiscard]] std::uint32_t number_of(NodeId node) const { return roster_->number_of(node); }
   [[nodiscard]] Claim held(std::uint32_t about) const { return roster_->beliefs.of(self_, about); }
+  [[nodiscard]] Beliefs::Row held() const { return roster_->beliefs.row(self_); }
   /// Believes it from now on.
   void hold(Context& context, std::uint32_t about, Claim claim);
 
@@ -108,24 +109,30 @@ class Member : public NodeProgram {
     std::vector<std::uint32_t>& chosen = seldom_->chosen;
     chosen.clear();
     for (std::uint32_t tries = 3 * roster_->size(); tries > 0 && chosen.size() < count; --tries) {
-      const auto next = static_cast<std::uint32_t>(uniform_below(draw(context), roster_->size()));
+      const std::uint32_t next = member_at(draw(context));
       if (next == self_ || !fits(next)) continue;
       if (std::find(chosen.begin(), chosen.end(), next) == chosen.end()) chosen.push_back(next);
     }
     return chosen;
   }
 
+  /// Calls expect(member) for the first `count` members that some() will try.
+  template <typename Expect>
+  void expect_some(const Context& context, std::size_t count, Expect&& expect) const {
+    for (std::size_t n = 1; n <= count; ++n) expect(member_at(seldom_->draws.coming(context, n)));
+  }
+
   [[nodiscard]] const Roster& roster() const { return *roster_; }
+  /// Whether what the team holds is too much for a cache.
+  [[nodiscard]] bool is_large() const { return roster_->size() > 256; }
   /// Whether it pays to fetch from memory what all items need before the first is heard.
   [[nodiscard]] bool is_worth_fetching(std::span<const std::byte> payload) const {
-    constexpr std::size_t kInCache = 256, kFewItems = 8;
-    return roster_->size() > kInCache &&
-           payload.size() > sizeof(HeadWords) + kFewItems * sizeof(Item);
+    constexpr std::size_t kFewItems = 8;
+    return is_large() && payload.size() > sizeof(HeadWords) + kFewItems * sizeof(Item);
   }
   /// Begins to fetch what hearing any news reads first.
   void expect_news() const {
-    prefetch(seldom_.get());
-    prefetch(&seldom_->draws);
+    prefetch_all(std::span(seldom_.get(), 1));
     news_.expect();
   }
   Suspicions& suspicions() { return seldom_->suspicions; }
@@ -137,6 +144,9 @@ class Member : public NodeProgram {
   }
 
  private:
+  [[nodiscard]] std::uint32_t member_at(std::uint64_t bits) const {
+    return static_cast<std::uint32_t>(uniform_below(bits, roster_->size()));
+  }
   // In an order that no other pass has.
   void begin_pass(std::uint32_t members) {
     left_ = members;

@@ -1,10 +1,11 @@
 #include "flatline/protocol/memberlist.hpp"
 
 #include <algorithm>
-#include <boost/container/static_vector.hpp>
+#include <array>
 
 #include "flatline/base/pair_map.hpp"
 #include "protocol/member.hpp"
+#include "protocol/suspicion_times.hpp"
 
 namespace flatline::protocol {
 namespace {
@@ -26,19 +27,30 @@ struct DeadMember {
   LocalInstant since{};
 };
 
+/// An item, and what was held of its member when it came.
+struct Heard {
+  Item item;
+  Claim known;
+};
+
 struct MemberlistTeam {
   MemberlistTeam(const MemberlistSettings& all, std::uint32_t nodes)
-      : settings(all), roster(all.members, nodes), dead_rows(roster.size()) {}
+      : settings(all),
+        roster(all.members, nodes),
+        suspicion_times(settings),
+        dead_rows(roster.size()) {}
 
   MemberlistSettings settings;
   Roster roster;
+  SuspicionTimes suspicion_times;
   PairMap<DeadMember>::Rows dead_rows;
+  std::array<Heard, Letter::kMostItems> heard;  // of the message that is being read
 };
 
 class MemberlistMember : public Member {
  public:
   MemberlistMember(MemberlistTeam& team, NodeId self)
-      : Member(team.roster, self), settings_(&team.settings), dead_rows_(&team.dead_rows) {}
+      : Member(team.roster, self), settings_(&team.settings), team_(&team) {}
 
   void on_start(Context& context) override {
     begin(context);
@@ -77,14 +89,18 @@ class MemberlistMember : public Member {
     const bool is_many = is_worth_fetching(payload);
     if (is_many) {
       expect_news();
-      read_items(payload, [&](const Item& item) { roster().beliefs.expect(self(), item.about); });
+      read_items(payload, [known = held()](const Item& item) { known.expect(item.about); });
     }
     answer(context, kind, sender, head);
     if (!has_items(payload)) [[likely]]
       return;
     const bool is_state = kind == Kind::state || kind == Kind::reply;
-    if (is_many) return hear_many(context, payload, is_state);
-    read_items(payload, [&](const Item& item) { hear(context, is_state ? merged(item) : item); });
+    if (is_many) {
+      hear_many(context, payload, is_state);
+    } else {
+      read_items(payload, [&](const Item& item) { hear(context, is_state ? merged(item) : item); });
+    }
+    set_moved_timers(context);
   }
 
  private:
@@ -156,6 +172,7 @@ class MemberlistMember : public Member {
     adjust_health(expected_nacks_ > 0 ? expected_nacks_ - nacks_ : 1);
     context.announce({Fact::Kind::probe_failed, roster().member(target_)});
     hear(context, {target_, Claim(claim_.revision(), Belief::suspect), self()});
+    set_moved_timers(context);
   }
 
   void adjust_health(std::int64_t by) {
@@ -224,130 +241,130 @@ class MemberlistMember : public Member {
 
   // --- Beliefs -------------------------------------------------------------------------------
 
-  // What a large team holds is in no cache: fetched for many items at once, it is waited for once.
+  // Most items change nothing, and nothing foretells which, so they are sifted without a branch.
   void hear_many(Context& context, std::span<const std::byte> payload, bool is_state) {
-    boost::container::static_vector<Item, Letter::kMostItems> items;
-    read_items(payload, [&](const Item& item) {
-      if (!is_state && item.claim.belief() == Belief::suspect) suspicions().expect(item.about);
-      items.push_back(is_state ? merged(item) : item);
-      if (items.size() < items.capacity()) return;
-      hear_fetched(context, {items.data(), items.size()});
-      items.clear();
-    });
-    hear_fetched(context, {items.data(), items.size()});
-  }
-
-  // No two items of a letter are about the same member, so none changes what another one meets.
-  void hear_fetched(Context& context, std::span<Item> items) {
-    boost::container::static_vector<std::uint32_t, Letter::kMostItems> changing;
-    bool repeats_death = false, suspects = false;
-    for (const Item& item : items) {
-      const Claim known = held(item.about);
-      if (item.claim.revision() < known.revision()) continue;
-      const Belief said = item.claim.belief();
-      if (known.belief() == Belief::dead && said != Belief::alive) {
-        repeats_death = repeats_death || said == Belief::dead;
-        continue;
+    for (std::size_t first = 0; first < count_items(payload); first += Letter::kMostItems) {
+      const std::size_t end = std::min(count_items(payload), first + Letter::kMostItems);
+      const Beliefs::Row row = held();
+      Heard* const heard = team_->heard.data();
+      std::size_t count = 0;
+      bool repeats_death = false;
+      for (std::size_t i = first; i < end; ++i) {
+        const Item item = is_state ? merged(read_item(payload, i)) : read_item(payload, i);
+        const Claim known = row.of(item.about);
+        const Belief said = item.claim.belief();
+        const bool is_buried = (known.belief() == Belief::dead) & (said != Belief::alive);
+        const bool is_current = item.claim >= known;
+        repeats_death |= is_buried & is_current & (said == Belief::dead);
+        heard[count] = {item, known};
+        const bool may_tell_more = (item.claim != known) | (said == Belief::suspect);
+        count += (is_current & !is_buried & may_tell_more) ? 1u : 0u;
       }
-      const bool is_shared = known.belief() == Belief::suspect && said == Belief::suspect;
-      if (is_shared ? !confirms(*suspicions().find(item.about), item.from) : item.claim <= known)
-        continue;
-      suspicions().expect(item.about);
-      suspects = suspects || said == Belief::suspect;
-      if (said != Belief::suspect) dead_.expect(item.about);
-      items[changing.size()] = item;
-      changing.push_back(item.about);
+      moves_suspecting_ = moves_suspecting_ || repeats_death;
+      if (count > 0) hear_fetched(context, {heard, count});
     }
-    if (!changing.empty()) news_.expect({changing.data(), changing.size()});
-    if (suspects) suspicions().expect_due();
-    for (const Item& item : items.first(changing.size())) hear(context, item);
-    // All that hear() would have done about those.
-    if (repeats_death) wait_for_suspicions(context, kSuspecting);
   }
 
-  void hear(Context& context, const Item& item) {
-    const Claim known = held(item.about);
+  // What a large team holds is in no cache: fetched for many items at once, it is waited for once.
+  // No two items of a letter are about the same member, so none changes what another one meets.
+  void hear_fetched(Context& context, std::span<Heard> heard) {
+    for (const Heard& each : heard) suspicions().expect(each.item.about);
+    suspicions().expect_due();
+    std::array<std::uint32_t, Letter::kMostItems> changing;
+    std::size_t count = 0;
+    for (const Heard each : heard) {
+      const Item& item = each.item;
+      const bool is_suspicion = item.claim.belief() == Belief::suspect;
+      if (!is_suspicion) dead_.expect(item.about);
+      heard[count] = each;
+      changing[count] = item.about;
+      count += !is_suspicion || each.known.belief() != Belief::suspect ||
+               confirms(*suspicions().find(item.about), item.from);
+    }
+    if (count == 0) return;
+    news_.expect({changing.data(), count});
+    for (const Heard& each : heard.first(count)) hear(context, each.item, each.known);
+  }
+
+  /// set_moved_timers() must follow.
+  void hear(Context& context, const Item& item) { hear(context, item, held(item.about)); }
+
+  void hear(Context& context, const Item& item, Claim known) {
     if (item.claim.revision() < known.revision()) return;
     if (item.about == self()) {
       if (item.claim > known) contradict(context, item.claim);
       return;
     }
-    if (item.claim.belief() == Belief::suspect) return suspect(context, item);
-    if (item.claim.belief() == Belief::alive && item.claim.revision() == known.revision()) return;
-    suspicions().drop(item.about);
-    wait_for_suspicions(context, kSuspecting);
-    if (item.claim.belief() == Belief::dead && known.belief() == Belief::dead) return;
-    forget_dead(item.about);
-    if (item.claim.belief() == Belief::dead)
-      dead_.add({item.about, false, context.now()}, *dead_rows_);
+    const Belief said = item.claim.belief(), before = known.belief();
+    if (said == Belief::suspect) {
+      if (before == Belief::alive) suspect(context, item);
+      if (before == Belief::suspect) confirm(context, item);
+      return;
+    }
+    if (said == Belief::alive && item.claim.revision() == known.revision()) return;
+    moves_suspecting_ = true;
+    if (said == Belief::dead && before == Belief::dead) return;
+    if (before == Belief::suspect) suspicions().drop(item.about);
+    if (before == Belief::dead) forget_dead(item.about);
+    if (said == Belief::dead) dead_.add({item.about, false, context.now()}, team_->dead_rows);
     hold(context, item.about, item.claim);
-    spread(context, item);
+    spread(item);
   }
 
   void suspect(Context& context, const Item& item) {
-    if (Suspicion* const suspicion = suspicions().find(item.about)) {
-      if (confirm(context, *suspicion, item.from)) spread(context, item);
-      return;
-    }
-    if (held(item.about).belief() != Belief::alive) return;
     hold(context, item.about, item.claim);
-    spread(context, item);
+    spread(item);
     const LocalInstant now = context.now();
-    const std::int64_t expected = expected_confirmations();
-    const Duration min =
-        suspicion_timeout(settings_->suspicion_mult, known(), settings_->probe_interval);
+    const std::span<const Duration> times = team_->suspicion_times.among(known());
     Suspicion& added = suspicions().add({.about = item.about,
-                                         .expected = static_cast<std::uint16_t>(expected),
+                                         .members = known(),
                                          .since = now,
-                                         .due = now + (expected > 0 ? longest(min) : min),
-                                         .min = min});
+                                         .missing = static_cast<std::uint16_t>(times.size() - 1)},
+                                        now + times.front());
     suspicions().share(added, item.from);
-    wait_for_suspicions(context, kSuspecting);
+    moves_suspecting_ = true;
   }
 
   // Whether somebody new shares a suspicion that needs to be shared by more.
   bool confirms(const Suspicion& suspicion, std::uint32_t from) {
-    return suspicion.shared_by <= suspicion.expected && !suspicions().is_shared_by(suspicion, from);
+    return (suspicion.missing > 0) & !suspicions().is_shared_by(suspicion, from);
   }
-  bool confirm(Context& context, Suspicion& suspicion, std::uint32_t from) {
-    if (!confirms(suspicion, from)) return false;
-    const std::int64_t confirmations = suspicion.shared_by;  // with this one
-    suspicions().share(suspicion, from);
-    const LocalInstant now = context.now();
-    const Duration left =
-        remaining_suspicion(confirmations, suspicion.expected, now - suspicion.since, suspicion.min,
-                            longest(suspicion.min));
-    suspicions().set_due(suspicion, now + std::max(left, Duration{}));
-    wait_for_suspicions(context, kSuspecting);
-    return true;
+  void confirm(Context& context, const Item& item) {
+    Suspicion& suspicion = *suspicions().find(item.about);
+    if (!confirms(suspicion, item.from)) return;
+    if (--suspicion.missing > 0) suspicions().share(suspicion, item.from);
+    const std::span<const Duration> times = team_->suspicion_times.among(suspicion.members);
+    const Duration time = times[times.size() - 1 - suspicion.missing];
+    suspicions().set_due(suspicion, std::max(context.now(), suspicion.since + time));
+    moves_suspecting_ = true;
+    spread(item);
   }
 
-  [[nodiscard]] Duration longest(Duration min) const {
-    return settings_->suspicion_max_timeout_mult * min;
-  }
-  [[nodiscard]] std::int64_t expected_confirmations() const {
-    const std::int64_t expected = settings_->suspicion_mult - 2;
-    return std::int64_t{known()} - 2 < expected ? 0 : std::max<std::int64_t>(0, expected);
+  void set_moved_timers(Context& context) {
+    if (std::exchange(moves_suspecting_, false)) wait_for_suspicions(context, kSuspecting);
+    if (std::exchange(moves_gossip_, false)) wait_for_gossip(context);
   }
 
   void contradict(Context& context, Claim claim) {
     const std::uint32_t revision = std::max(held(self()).revision(), claim.revision()) + 1;
     hold(context, self(), Claim(revision, Belief::alive));
     adjust_health(1);
-    spread(context, {self(), Claim(revision, Belief::alive), self()});
+    spread({self(), Claim(revision, Belief::alive), self()});
   }
 
   void bury(Context& context) {
     expect_news();
     const std::vector<std::uint32_t> overdue = suspicions().overdue(context.now());
     for (const std::uint32_t about : overdue) {
-      roster().beliefs.expect(self(), about);
+      held().expect(about);
+      suspicions().expect(about);
       dead_.expect(about);
     }
     news_.expect(overdue);
     for (const std::uint32_t about : overdue)
       hear(context, {about, Claim(held(about).revision(), Belief::dead), self()});
-    wait_for_suspicions(context, kSuspecting);
+    moves_suspecting_ = true;
+    set_moved_timers(context);
   }
 
   // The dead of whom it has known for long are forgotten: the cluster is smaller.
@@ -359,16 +376,19 @@ class MemberlistMember : public Member {
     });
   }
   void forget_dead(std::uint32_t about) {
-    DeadMember* const dead = dead_.find(about);
-    if (dead == nullptr) return;
-    if (dead->reaped) --reaped_;
-    dead_.erase(*dead);
+    DeadMember& dead = *dead_.find(about);
+    if (dead.reaped) --reaped_;
+    dead_.erase(dead);
   }
 
   // --- Gossip and full exchanges -------------------------------------------------------------
 
-  void spread(Context& context, const Item& item) {
+  void spread(const Item& item) {
     tell(item);
+    moves_gossip_ = true;
+  }
+
+  void wait_for_gossip(Context& context) {
     if (settings_->gossip_interval.ns == 0) return;
     const Duration interval = settings_->gossip_interval;
     const LocalInstant now = context.now();
@@ -386,8 +406,15 @@ class MemberlistMember : public Member {
       const DeadMember* const dead = dead_.find(m);
       return dead != nullptr && now - dead->since <= settings_->gossip_to_the_dead_time;
     };
-    for (const std::uint32_t to :
-         some(context, static_cast<std::size_t>(settings_->gossip_nodes), fits)) {
+    const auto count = static_cast<std::size_t>(settings_->gossip_nodes);
+    if (is_large()) {
+      expect_some(context, count, [&](std::uint32_t m) {
+        held().expect(m);
+        dead_.expect(m);
+      });
+      news_.expect_letter();
+    }
+    for (const std::uint32_t to : some(context, count, fits)) {
       if (news_.empty()) break;
       send(context, to, {static_cast<std::uint8_t>(Kind::gossip), 0, 0});
     }
@@ -444,8 +471,11 @@ class MemberlistMember : public Member {
   }
 
   const MemberlistSettings* settings_;
+  MemberlistTeam* team_;
   LocalInstant next_tick_{}, gossip_tick_{};
   std::int64_t health_ = 0;  // 0: it trusts itself
+  // What was heard may have moved these timers.
+  bool moves_suspecting_ = false, moves_gossip_ = false;
 
   // The probe that is going on.
   std::uint32_t number_ = 0, target_ = 0;
@@ -457,7 +487,6 @@ class MemberlistMember : public Member {
   std::uint32_t relayed_ = 0, reaped_ = 0;
   std::vector<Relay> relays_;  // by rising due
   PairMap<DeadMember> dead_;
-  PairMap<DeadMember>::Rows* dead_rows_;
 };
 
 }  // namespace

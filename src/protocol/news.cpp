@@ -8,17 +8,6 @@
 #include "flatline/base/prefetch.hpp"
 
 namespace flatline::protocol {
-namespace {
-
-template <typename T, std::size_t kExtent>
-void prefetch_all(std::span<T, kExtent> all) {
-  constexpr std::size_t kCacheLine = 64;
-  const auto bytes = std::as_bytes(all);
-  for (std::size_t at = 0; at < bytes.size(); at += kCacheLine) prefetch(&bytes[at]);
-  if (!bytes.empty()) prefetch(&bytes.back());
-}
-
-}  // namespace
 
 // A stack for each number of times, so that writing a letter touches only what it carries.
 class News::Many {
@@ -45,8 +34,9 @@ class News::Many {
       latest_.add({item.about, number}, store_->rows_);
     }
     if (stacks_.size() <= times) stacks_.resize(times + 1);
-    const Piece piece{item, number};
-    push(stacks_[times], {&piece, 1});
+    Stack& stack = stacks_[times];
+    make_room(stack);
+    stack.top->pieces[stack.in_top++] = {item, number};
     if (numbers_ > kSparse * (size() + kFew)) renumber();
   }
 
@@ -54,6 +44,11 @@ class News::Many {
     for (const std::uint32_t about : members) latest_.expect(about);
     expect_replaced();
     expect_end(stacks_[0]);
+  }
+
+  void expect_letter(std::size_t count) const {
+    expect_tops(count);
+    expect_replaced();
   }
 
   /// REQUIRES: there are `count` items, and the letter has room for them.
@@ -101,13 +96,15 @@ class News::Many {
     }
   }
 
+  void make_room(Stack& stack) {
+    if (stack.in_top < Chunk::kPieces) return;
+    Chunk* const chunk = store_->chunks_.take();
+    chunk->below = stack.top;
+    stack = {chunk, stack.top, 0};
+  }
   void push(Stack& stack, std::span<const Piece> pieces) {
     while (!pieces.empty()) {
-      if (stack.in_top == Chunk::kPieces) {
-        Chunk* const chunk = store_->chunks_.take();
-        chunk->below = stack.top;
-        stack = {chunk, stack.top, 0};
-      }
+      make_room(stack);
       const std::size_t count = std::min<std::size_t>(pieces.size(), Chunk::kPieces - stack.in_top);
       std::copy_n(pieces.data(), count, stack.top->pieces.data() + stack.in_top);
       stack.in_top += static_cast<std::uint32_t>(count);
@@ -130,25 +127,25 @@ class News::Many {
   }
   // Fills `room` from its end with pieces from the top. Returns how much of it stays free.
   std::size_t pop(Stack& stack, std::span<Piece> room) {
-    std::size_t left = room.size();
-    while (left > 0 && stack.top != nullptr) {
-      const Chunk& top = *stack.top;
-      std::uint32_t in_top = stack.in_top;
+    const std::uint64_t* const replaced = replaced_.data();
+    Piece* free_end = room.data() + room.size();
+    while (free_end != room.data() && stack.top != nullptr) {
+      const Piece* const bottom = stack.top->pieces.data();
+      const Piece* end = bottom + stack.in_top;
       // Without a branch, because nothing foretells which are replaced.
-      while (left > 0 && in_top > 0) {
-        const Piece& piece = top.pieces[--in_top];
-        room[left - 1] = piece;
-        left -= is_replaced(piece) ? 0u : 1u;
-      }
-      stack.in_top = in_top;
-      if (in_top == 0) drop_top(stack);
+      do {
+        const std::uint32_t number = (--end)->number;
+        free_end[-1] = *end;
+        free_end -= ~replaced[number / kBits] >> number % kBits & 1;
+      } while (free_end != room.data() && end != bottom);
+      stack.in_top = static_cast<std::uint32_t>(end - bottom);
+      if (end == bottom) drop_top(stack);
     }
-    return left;
+    return static_cast<std::size_t>(free_end - room.data());
   }
 
   void pass_on(Letter& letter, std::size_t count) {
-    expect_tops(count);
-    expect_replaced();
+    expect_letter(count);
     std::array<Piece, Letter::kMostItems>& passed = store_->passed_;
     // What is taken from a stack goes onto the next one, after that one has given its share.
     std::span<const Piece> moving;
@@ -201,6 +198,10 @@ void News::add(const Item& item, Store& store) {
 
 void News::expect(std::span<const std::uint32_t> members) {
   if (many_) many_->expect(members);
+}
+
+void News::expect_letter() const {
+  if (many_) many_->expect_letter(Store::Chunk::kPieces);
 }
 
 void News::expect_many() const {

@@ -82,14 +82,19 @@ inline bool has_items(std::span<const std::byte> payload) {
   return payload.size() > sizeof(HeadWords);
 }
 
+inline std::size_t count_items(std::span<const std::byte> payload) {
+  return (payload.size() - sizeof(HeadWords)) / sizeof(Item);
+}
+inline Item read_item(std::span<const std::byte> payload, std::size_t i) {
+  Item item;
+  std::memcpy(&item, payload.data() + sizeof(HeadWords) + i * sizeof item, sizeof item);
+  return item;
+}
+
 /// Calls use(item) for each item of a message.
 template <typename Use>
 void read_items(std::span<const std::byte> payload, Use&& use) {
-  for (std::size_t at = sizeof(HeadWords); at < payload.size(); at += sizeof(Item)) {
-    Item item;
-    std::memcpy(&item, payload.data() + at, sizeof item);
-    use(item);
-  }
+  for (std::size_t i = 0; i < count_items(payload); ++i) use(read_item(payload, i));
 }
 
 class News {
@@ -133,6 +138,9 @@ class News {
   void expect() const {
     if (many_) expect_many();
   }
+
+  /// The same for what the next letter takes.
+  void expect_letter() const;
 
   /// Writes up to `room` items into a letter. What was passed on `limit` times is dropped.
   void write(Letter& letter, std::size_t room, std::uint32_t limit) {

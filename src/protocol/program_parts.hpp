@@ -35,6 +35,10 @@ class OwnDraws {
   }
   /// 64 bits that no other call has seen.
   std::uint64_t next(const Context& context) { return context.draw(draws_, ++drawn_); }
+  /// What the n-th call of next() from now will give.
+  [[nodiscard]] std::uint64_t coming(const Context& context, std::uint64_t n) const {
+    return context.draw(draws_, drawn_ + n);
+  }
 
  private:
   DrawsId draws_{};

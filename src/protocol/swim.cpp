@@ -120,10 +120,11 @@ class alignas(64) SwimMember : public Member {
 
   // What a large team holds is in no cache: fetched for all items at once, it is waited for once.
   void expect(std::span<const std::byte> payload) {
-    read_items(payload, [&](const Item& item) { roster().beliefs.expect(self(), item.about); });
+    const Beliefs::Row known = held();
+    read_items(payload, [&](const Item& item) { known.expect(item.about); });
     boost::container::static_vector<std::uint32_t, kMostSwimItems> changing;
     read_items(payload, [&](const Item& item) {
-      if (item.claim <= held(item.about)) return;
+      if (item.claim <= known.of(item.about)) return;
       changing.push_back(item.about);
       suspicions().expect(item.about);
     });
@@ -158,9 +159,9 @@ class alignas(64) SwimMember : public Member {
     if (item.claim <= known) return;
     hold(context, item.about, item.claim);
     tell(item);
-    suspicions().drop(item.about);
+    if (known.belief() == Belief::suspect) suspicions().drop(item.about);
     if (item.claim.belief() == Belief::suspect)
-      suspicions().add({.about = item.about, .due = context.now() + team_->suspicion});
+      suspicions().add({.about = item.about}, context.now() + team_->suspicion);
     wait_for_suspicions(context, kSuspicions);
   }
 

@@ -155,10 +155,15 @@ PairAccount* EventEngine::asked_by(const Node& monitor, const Node& node) const 
 }
 
 void EventEngine::handle_delivery(Message* message) {
-  if (message->length == Message::kParcel && message->parcel->step != Parcel::Step::on_way)
-      [[unlikely]]
-    return go_on_connecting(message);
   Node& node = *message->to;
+  if (message->length == Message::kParcel) [[unlikely]] {
+    if (message->parcel->step != Parcel::Step::on_way) return go_on_connecting(message);
+    // A long message brings news, which moves timers and changes opinions.
+    if (fetches_) {
+      prefetch(&node.timer_of(node.timers.size()));
+      ledger_->expect(node.id);
+    }
+  }
   if (listener_ != nullptr && !hearsay_) [[unlikely]]
     listener_->message("arrive", message->from, node.id, clock_);
   node.measured_messages += node.up && clock_.ns >= 0 ? 1 : 0;

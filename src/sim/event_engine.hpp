@@ -106,8 +106,7 @@ class EventEngine final : private protocol::Context {
                     std::uint64_t number);
   void go_on_connecting(Message* message);
   void observe_hearsay(PairAccount& account, NodeId subject, detect::Observation observation);
-  void tell_of_send(const Node& from, const Node& to, std::optional<SeqNo> heartbeat,
-                    bool delivered);
+  void tell_of_send(NodeId from, NodeId to, std::optional<SeqNo> heartbeat, bool delivered);
 
   // protocol::Context, for the node whose program is running.
   [[nodiscard]] NodeId self() const override;

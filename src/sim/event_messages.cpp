@@ -84,11 +84,11 @@ EventEngine::Route* EventEngine::find_route(NodeId to) {
   return nullptr;
 }
 
-void EventEngine::tell_of_send(const Node& from, const Node& to, std::optional<SeqNo> heartbeat,
+void EventEngine::tell_of_send(NodeId from, NodeId to, std::optional<SeqNo> heartbeat,
                                bool delivered) {
-  if (heartbeat) listener_->beat(from.id, to.id, *heartbeat);
-  listener_->message("send", from.id, to.id, clock_);
-  if (!delivered) listener_->message("lost", from.id, to.id, clock_);
+  if (heartbeat) listener_->beat(from, to, *heartbeat);
+  listener_->message("send", from, to, clock_);
+  if (!delivered) listener_->message("lost", from, to, clock_);
 }
 
 [[gnu::always_inline]] void EventEngine::count_sent(std::int64_t bytes) {
@@ -117,7 +117,7 @@ void EventEngine::beat(NodeId to, std::span<const std::byte> payload, std::int64
   const world::Passage passage = route.link.transmit(clock_, index, bytes + kHeaderBytes);
   const bool delivered = passage.fate == world::Fate::delivered;
   if (listener_ != nullptr) [[unlikely]]
-    tell_of_send(*route.from, *route.to, heartbeat, delivered);
+    tell_of_send(route.from->id, route.to_id, heartbeat, delivered);
   if (route.from->service_dead && stage_->world->scenario().push.reports_health) [[unlikely]]
     return;
   PairAccount& account = *route.account;
@@ -162,7 +162,7 @@ void EventEngine::send(NodeId id, std::span<const std::byte> payload, std::int64
       network_->transmit(clock_, from.sender, from.id, id, bytes + kHeaderBytes);
   const bool delivered = passage.fate == world::Fate::delivered;
   if (listener_ != nullptr && !hearsay_) [[unlikely]]
-    tell_of_send(from, to, std::nullopt, delivered);
+    tell_of_send(from.id, id, std::nullopt, delivered);
   if (ledger_) {
     ledger_->sent(clock_, delivered);
   } else if (hearsay_) {

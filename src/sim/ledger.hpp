@@ -12,6 +12,7 @@
 
 #include "flatline/base/huge_pages.hpp"
 #include "flatline/base/pair_map.hpp"
+#include "flatline/base/prefetch.hpp"
 #include "flatline/protocol/team.hpp"
 #include "flatline/qos/tally.hpp"
 #include "flatline/sim/run.hpp"
@@ -33,6 +34,8 @@ class Ledger {
   Ledger(const protocol::TeamSettings& team, const world::Model& model, const world::Truth& truth,
          Books& books, Listener* listener);
 
+  /// Begins to fetch what a change of this member's beliefs reads first.
+  void expect(NodeId node) { prefetch_all(std::span(&member(node), 1)); }
   void take(NodeId member, const protocol::Fact& fact, SimInstant now);
   void crash(NodeId node, SimInstant now);
   void recover(NodeId node, SimInstant now);
@@ -68,28 +71,29 @@ class Ledger {
   };
   // Mostly of none or one: that one lies beside the member.
   using Opinions = PairMap<Opinion, boost::container::small_vector<Opinion, 1>>;
-  struct Member {
+  // What a change of belief reads comes first: a large team's members are in no near cache.
+  struct alignas(kCacheLine) Member {
     NodeId id{};
     bool up = true;
-    SimInstant since = SimInstant::before_all();  // it is up, or down
-    SimInstant restarted = SimInstant::before_all(), stalled_until = SimInstant::before_all();
-    SimInstant blamed_at = SimInstant::before_all();  // when a reason for a mistake was last found
-    qos::Cause blamed{};
     bool watches = true;  // what it holds counts
     bool watched = true;  // its crash counts, and it is a mistake to hold it dead while it lives
+    qos::Cause blamed{};
+    SimInstant blamed_at = SimInstant::before_all();  // when a reason for a mistake was last found
+    SimInstant since = SimInstant::before_all();      // it is up, or down
     SimInstant watched_since = SimInstant::before_all();
+    std::uint32_t suspects = 0;   // so many suspect it
+    std::uint32_t dead_to = 0;    // so many others that count
+    std::uint32_t witnesses = 0;  // of its crash, that are still up
+    std::array<Held, kStatesOfNode> held;
+    // By member and level, once it has many opinions: these few bytes are mostly in a cache.
+    std::vector<bool> holds;
+    Opinions opinions;
+    SimInstant restarted = SimInstant::before_all(), stalled_until = SimInstant::before_all();
     bool leads = false, stalled = false;
     // When it gave up leading though it lives, if nobody has led since.
     std::optional<SimInstant> resigned;
     std::uint64_t term = 0;  // in which it leads, or last led
     std::uint32_t follows = kNobody;
-    std::uint32_t suspects = 0;   // so many suspect it
-    std::uint32_t dead_to = 0;    // so many others that count
-    std::uint32_t witnesses = 0;  // of its crash, that are still up
-    std::array<Held, kStatesOfNode> held;
-    Opinions opinions;
-    // By member and level, once it has many opinions: these few bytes are mostly in a cache.
-    std::vector<bool> holds;
   };
   /// Is held already, and has still to be written into an opinion.
   struct Begun {

@@ -79,7 +79,7 @@ class PairMap {
 
  private:
   // Shares of the team: room stays in proportion to the entries, and moving is seldom.
-  static constexpr std::size_t kTakesRow = 4, kLeavesRow = 64;
+  static constexpr std::size_t kTakesRow = 8, kLeavesRow = 64;
   static constexpr std::size_t kFewestInRow = 16;
   static constexpr std::uint32_t kNobody = UINT32_MAX;
   struct GiveBack {

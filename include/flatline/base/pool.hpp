@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "flatline/base/huge_pages.hpp"
+#include "flatline/base/prefetch.hpp"
 
 namespace flatline {
 
@@ -33,7 +34,7 @@ class Pool {
   void give_back(T* array) { free_.push_back(array); }
 
  private:
-  static constexpr std::size_t kCacheLine = 64, kLargestBlock = std::size_t{8} << 20;
+  static constexpr std::size_t kLargestBlock = std::size_t{8} << 20;
   struct Free {
     void operator()(T* block) const { std::free(block); }
   };

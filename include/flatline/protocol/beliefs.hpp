@@ -39,17 +39,40 @@ class Beliefs {
   /// What `member` holds of `about`.
   [[nodiscard]] Claim of(std::uint32_t member, std::uint32_t about) const {
     const std::uint32_t word = subjects_[about];
-    if (word < kOpen) return Claim::of_word(word);
-    if (has_column(about)) {
-      const std::uint8_t cell = all_[cell_of(about, member)];
-      if (cell != kAmongFew) return Claim::of_word(column_of_[about].base + cell);
+    return word < kOpen ? Claim::of_word(word) : row(member).of(about);
+  }
+
+ private:
+  struct Column;
+
+ public:
+  /// What one member holds, for many questions in a row. Valid until the next change.
+  class Row {
+   public:
+    [[nodiscard]] Claim of(std::uint32_t about) const {
+      const Column column = columns_[about];
+      const std::uint8_t cell = cells_[column.place];
+      if (cell == kAmongFew) [[unlikely]]
+        return beliefs_->among_few(member_, about);
+      return Claim::of_word(column.base + cell);
     }
-    return differing(open_[word - kOpen], member);
-  }
-  /// Begins to fetch the same from memory.
-  void expect(std::uint32_t member, std::uint32_t about) const {
-    if (has_column(about)) prefetch(&all_[cell_of(about, member)]);
-  }
+    /// Begins to fetch the same from memory.
+    void expect(std::uint32_t about) const { prefetch(cells_ + columns_[about].place); }
+
+   private:
+    friend class Beliefs;
+    Row(const Beliefs& beliefs, std::uint32_t member)
+        : beliefs_(&beliefs),
+          columns_(beliefs.column_of_.data()),
+          cells_(beliefs.all_.data() + std::size_t{member} * beliefs.columns_),
+          member_(member) {}
+    const Beliefs* beliefs_;
+    const Column* columns_;
+    const std::uint8_t* cells_;
+    std::uint32_t member_;
+  };
+  [[nodiscard]] Row row(std::uint32_t member) const { return {*this, member}; }
+
   void set(std::uint32_t member, std::uint32_t about, Claim claim);
 
   /// Those of whom not all hold the same, in an order that every run of a seed repeats.
@@ -58,7 +81,8 @@ class Beliefs {
  private:
   // What is held of a subject is one word: the claim of all, or from here on its place in open_.
   static constexpr std::uint32_t kOpen = 1u << 31;
-  static constexpr std::uint32_t kNoColumn = UINT32_MAX;
+  // Subjects without a column of their own share these two, so that reading needs no decision.
+  static constexpr std::uint32_t kAllAgree = 0, kFewDiffer = 1, kShared = 2;
 
   // Few members hold something else than the common claim, or each one's claim is kept.
   struct Open {
@@ -70,18 +94,20 @@ class Beliefs {
 
   // Claims about one member lie close together, so a byte says how far above a base each is.
   struct Column {
-    std::uint32_t place = kNoColumn;  // in all_; none while only few differ
+    std::uint32_t place = kAllAgree;  // in a row of all_
     std::uint32_t base = 0;
   };
   static constexpr std::uint8_t kAmongFew = UINT8_MAX;  // too far for a byte
 
   [[nodiscard]] bool has_column(std::uint32_t about) const {
-    return column_of_[about].place != kNoColumn;
+    return column_of_[about].place >= kShared;
   }
   [[nodiscard]] std::size_t cell_of(std::uint32_t about, std::uint32_t member) const {
     return std::size_t{member} * columns_ + column_of_[about].place;
   }
-  [[nodiscard]] static Claim differing(const Open& open, std::uint32_t member);
+  [[nodiscard]] Claim among_few(std::uint32_t member, std::uint32_t about) const;
+  [[nodiscard]] bool has_all_columns() const { return columns_ == kShared + subjects_.size(); }
+  std::uint32_t take_column(std::uint32_t about);
   void widen();
   void write_cell(std::uint32_t about, std::uint32_t member, Claim claim);
   void set_among_few(std::uint32_t about, std::uint32_t member, Claim claim);
@@ -96,7 +122,7 @@ class Beliefs {
   std::vector<std::uint32_t> disputed_;  // whom open_[i] is about
   // A row for each member, because a message has it look at many subjects at once.
   std::vector<std::uint8_t, HugePages<std::uint8_t>> all_;
-  std::uint32_t columns_ = 0;
+  std::uint32_t columns_ = kShared;
   std::vector<Column> column_of_;  // by subject
   std::vector<std::uint32_t> free_columns_;
   std::size_t most_of_few_;

@@ -1,6 +1,7 @@
 #include "flatline/protocol/beliefs.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <random>
 #include <vector>
@@ -47,6 +48,30 @@ TEST_CASE("beliefs: what is shared and what differs is what a table of all would
       for (std::uint32_t m = 0; m < members; ++m) beliefs.set(m, about, Claim(299, Belief::dead));
     }
     CHECK(beliefs.disputed().empty());
+  }
+}
+
+TEST_CASE("beliefs: rows stay right while ever more members are disputed and agreed on") {
+  std::mt19937 bits(8);
+  for (const std::uint32_t members : {12u, 100u}) {
+    INFO(members);
+    Beliefs beliefs(members);
+    std::vector<std::vector<Claim>> table(members, std::vector<Claim>(members));
+    for (std::uint32_t round = 1; round <= 4 * members; ++round) {
+      // News reaches two, most or all of the members.
+      const auto about = static_cast<std::uint32_t>(bits() % members);
+      const Claim claim(round / 40, static_cast<Belief>(bits() % 3));
+      const std::uint32_t reached =
+          std::array{2u, members - 2, members * 3 / 4, members}[bits() % 4];
+      for (std::uint32_t member = 0; member < reached; ++member)
+        beliefs.set(member, about, table[member][about] = claim);
+      int wrong = 0;
+      for (std::uint32_t m = 0; m < members; ++m) {
+        for (std::uint32_t a = 0; a < members; ++a)
+          wrong += beliefs.row(m).of(a) != table[m][a] || beliefs.of(m, a) != table[m][a] ? 1 : 0;
+      }
+      REQUIRE(wrong == 0);
+    }
   }
 }
 

@@ -52,14 +52,15 @@ TEST_CASE("suspicions: the first due is known, and the overdue come as they were
     Suspicions::Rows rows(members);
     Suspicions suspicions(rows);
     std::vector<std::pair<std::uint32_t, LocalInstant>> plain;
-    for (int step = 0; step < 5000; ++step) {
+    for (int step = 0; step < 10'000; ++step) {
       const auto about = static_cast<std::uint32_t>(draw() % members);
-      const LocalInstant at{static_cast<std::int64_t>(draw() % 50)};
+      // Many are due together at first, and hardly any later.
+      const LocalInstant at{static_cast<std::int64_t>(draw() % (step < 5000 ? 50 : 100'000))};
       const auto known = std::find_if(plain.begin(), plain.end(),
                                       [&](const auto& each) { return each.first == about; });
       REQUIRE((suspicions.find(about) != nullptr) == (known != plain.end()));
       if (known == plain.end()) {
-        suspicions.add({.about = about, .due = at});
+        suspicions.add({.about = about}, at);
         plain.emplace_back(about, at);
       } else if (draw() % 2 == 0) {
         suspicions.set_due(*suspicions.find(about), at);
@@ -84,7 +85,7 @@ TEST_CASE("suspicions: all who share one are known, however many, until it is dr
   Suspicions::Rows rows(1);
   Suspicions suspicions(rows);
   for (const std::uint32_t first : {0u, 10u}) {
-    Suspicion& suspicion = suspicions.add({});
+    Suspicion& suspicion = suspicions.add({}, {});
     for (std::uint32_t last = first; last < first + 20; ++last) {
       suspicions.share(suspicion, last);
       for (std::uint32_t member = 0; member < 30; ++member)

@@ -1,0 +1,118 @@
+#pragma once
+// When each of many waits ends. They lie in the order in which they began, and a change writes to
+// one known place, so it does not wait for memory as a heap would.
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "flatline/base/prefetch.hpp"
+#include "flatline/base/time.hpp"
+
+namespace flatline::protocol {
+
+class Dues {
+ public:
+  /// Returns its place. REQUIRES: `at` is not never().
+  std::uint32_t add(std::uint32_t about, LocalInstant at) {
+    const auto place = static_cast<std::uint32_t>(all_.size());
+    all_.push_back({at, about});
+    if (place % kBlock == 0) bounds_.push_back(at);
+    ++waiting_;
+    lower_to(place, at);
+    return place;
+  }
+  void move(std::uint32_t place, LocalInstant at) {
+    all_[place].at = at;
+    is_exact_ = is_exact_ && place != first_place_;
+    lower_to(place, at);
+  }
+  void remove(std::uint32_t place) {
+    all_[place].at = LocalInstant::never();
+    is_exact_ = is_exact_ && place != first_place_;
+    if (--waiting_ == 0) clear();
+  }
+
+  /// Closes the gaps if they are most of the places, and calls moved(about, place) for each wait.
+  template <typename Moved>
+  void close_gaps(Moved&& moved) {
+    if (all_.size() < kSparse * (waiting_ + kBlock)) return;
+    const std::vector<Due> old = std::move(all_);
+    clear();
+    for (const Due& due : old) {
+      if (due.at != LocalInstant::never()) moved(due.about, add(due.about, due.at));
+    }
+  }
+
+  /// When the first ends; never() if there is none.
+  [[nodiscard]] LocalInstant first() {
+    while (!is_exact_) tighten_least_bound();
+    return first_;
+  }
+  /// Those that have ended by `now`, in the order in which they began.
+  [[nodiscard]] std::vector<std::uint32_t> ended(LocalInstant now) const {
+    std::vector<std::uint32_t> found;
+    for (std::size_t b = 0; b < bounds_.size(); ++b) {
+      if (bounds_[b] > now) continue;
+      for (const Due& due : block(b)) {
+        if (due.at <= now) found.push_back(due.about);
+      }
+    }
+    return found;
+  }
+
+  /// Begins to fetch what adding and moving touch.
+  void expect() const {
+    prefetch_all(std::span(bounds_));
+    prefetch(all_.data() + all_.size());
+  }
+
+ private:
+  static constexpr std::size_t kBlock = 32;
+  static constexpr std::size_t kSparse = 4;  // places for each wait
+  struct Due {
+    LocalInstant at{};  // never(): a gap
+    std::uint32_t about = 0;
+  };
+
+  [[nodiscard]] std::span<const Due> block(std::size_t b) const {
+    return std::span(all_).subspan(b * kBlock, std::min(kBlock, all_.size() - b * kBlock));
+  }
+  void clear() {
+    all_.clear();
+    bounds_.clear();
+    waiting_ = 0;
+    first_ = LocalInstant::never();
+    is_exact_ = true;
+  }
+  void lower_to(std::uint32_t place, LocalInstant at) {
+    LocalInstant& bound = bounds_[place / kBlock];
+    bound = std::min(bound, at);
+    if (at > first_) return;
+    first_ = at;
+    first_place_ = place;
+    is_exact_ = true;
+  }
+  // If the least bound is met by a wait, that wait is the first.
+  void tighten_least_bound() {
+    const auto least = std::min_element(bounds_.begin(), bounds_.end());
+    const std::span<const Due> dues = block(static_cast<std::size_t>(least - bounds_.begin()));
+    const Due& soonest = *std::min_element(dues.begin(), dues.end(),
+                                           [](const Due& a, const Due& b) { return a.at < b.at; });
+    is_exact_ = soonest.at == *least;
+    *least = soonest.at;
+    if (!is_exact_) return;
+    first_ = soonest.at;
+    first_place_ = static_cast<std::uint32_t>(&soonest - all_.data());
+  }
+
+  LocalInstant first_ = LocalInstant::never();  // no wait ends sooner
+  std::uint32_t first_place_ = 0, waiting_ = 0;
+  bool is_exact_ = true;  // the wait at first_place_ ends at first_
+  std::vector<Due> all_;
+  std::vector<LocalInstant> bounds_;  // no wait of that block ends sooner
+};
+
+}  // namespace flatline::protocol

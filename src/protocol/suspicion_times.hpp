@@ -1,0 +1,46 @@
+#pragma once
+// How long a suspicion of memberlist lasts. The formulas take logarithms, so each result is kept.
+
+#include <algorithm>
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "flatline/protocol/memberlist.hpp"
+
+namespace flatline::protocol {
+
+class SuspicionTimes {
+ public:
+  /// REQUIRES: `settings` outlive this.
+  explicit SuspicionTimes(const MemberlistSettings& settings)
+      : settings_(&settings),
+        most_(std::max(static_cast<std::uint32_t>(settings.members.size()), settings.out_of)) {}
+
+  /// By the number of confirmations, up to the last that shortens it. Valid until the next call.
+  [[nodiscard]] std::span<const Duration> among(std::uint32_t members) {
+    const std::uint32_t gone = most_ - members;
+    if (gone >= by_gone_.size()) by_gone_.resize(gone + 1);
+    if (by_gone_[gone].empty()) by_gone_[gone] = computed(members);
+    return by_gone_[gone];
+  }
+
+ private:
+  [[nodiscard]] std::vector<Duration> computed(std::uint32_t members) const {
+    const std::int64_t expected = settings_->suspicion_mult - 2;
+    const Duration min =
+        suspicion_timeout(settings_->suspicion_mult, members, settings_->probe_interval);
+    if (expected <= 0 || std::int64_t{members} - 2 < expected) return {min};
+    const Duration max = settings_->suspicion_max_timeout_mult * min;
+    std::vector<Duration> times{max};
+    for (std::int64_t confirmations = 1; confirmations <= expected; ++confirmations)
+      times.push_back(remaining_suspicion(confirmations, expected, {}, min, max));
+    return times;
+  }
+
+  const MemberlistSettings* settings_;
+  std::uint32_t most_;                          // members, while none is forgotten
+  std::vector<std::vector<Duration>> by_gone_;  // by the number of forgotten members
+};
+
+}  // namespace flatline::protocol
