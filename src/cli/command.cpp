@@ -100,6 +100,14 @@ std::string option_or(const po::variables_map& values, const char* name,
   return values.contains(name) ? values[name].as<std::string>() : otherwise;
 }
 
+std::optional<std::string> first_given(const po::variables_map& values,
+                                       std::initializer_list<const char*> options) {
+  for (const char* option : options) {
+    if (values.contains(option)) return "--" + std::string(option);
+  }
+  return std::nullopt;
+}
+
 std::int64_t count_of(const po::variables_map& values, const char* option, std::int64_t least) {
   const auto text = values[option].as<std::string>();
   const auto count = parse_typed_count(text);

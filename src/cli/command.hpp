@@ -6,7 +6,9 @@
 #include <atomic>
 #include <boost/program_options.hpp>
 #include <cstdint>
+#include <initializer_list>
 #include <iosfwd>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -100,6 +102,10 @@ std::string required(const boost::program_options::variables_map& values, const 
 /// The option's text, or `otherwise` if it was not given.
 std::string option_or(const boost::program_options::variables_map& values, const char* name,
                       const std::string& otherwise = {});
+
+/// The first of these options that was given, as "--name"; nothing if none was.
+std::optional<std::string> first_given(const boost::program_options::variables_map& values,
+                                       std::initializer_list<const char*> options);
 
 /// The option's whole number. Throws Failure(kUsage) if it is none, or below `least`.
 std::int64_t count_of(const boost::program_options::variables_map& values, const char* option,

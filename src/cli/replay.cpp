@@ -44,9 +44,12 @@ int query(const study::Judged& judged, const po::variables_map& values, const st
   return deliver(study::answer_queries(query, trace_input_of(values, path)), delivery);
 }
 
+bool is_for_people(const std::string& format) {
+  return format == "table" || format == "markdown";
+}
+
 void print_across_traces(const results::Table& traces, const results::Table& wins,
                          const std::string& format) {
-  if (format != "table" && format != "markdown") return;
   report::ChartPage page;
   page.tables = {study::spread_of(traces)};
   if (!wins.rows.empty()) page.tables.push_back(study::wins_of(wins));
@@ -69,7 +72,7 @@ int replay_and_keep(study::Replay& replay, const po::variables_map& values,
     const auto text = results::read_file(done.folder.path() + "/" + name);
     return value_or_fail(results::read_csv(value_or_fail(text, kInputOutput)), kInputOutput);
   };
-  if (texts_of(values, "trace").size() > 1)
+  if (texts_of(values, "trace").size() > 1 && is_for_people(format))
     print_across_traces(stored(study::kTracesFile), stored(study::kWinsFile), format);
   return code;
 }
@@ -82,17 +85,16 @@ int replay_and_print(study::Replay& replay, const po::variables_map& values) {
   const int code =
       print_cells([&](const report::UseLot& use) { return use(rows); },
                   study::judging_of(replay.plan().base, false), format, values.contains("quiet"));
-  if (!replay.traces().empty())
+  if (!replay.traces().empty() && is_for_people(format))
     print_across_traces(study::traces_table(replay.traces()),
                         study::wins_table(rows, replay.traces()), format);
   return code;
 }
 
 int print_arrivals(const po::variables_map& values, const Texts& paths) {
-  for (const char* option : {"detector", "deadlines", "query", "out", "within", "at-most"}) {
-    if (values.contains(option))
-      fail(kUsage, "--arrivals judges nothing; expected no --" + std::string(option));
-  }
+  if (const auto option =
+          first_given(values, {"detector", "deadlines", "query", "out", "within", "at-most"}))
+    fail(kUsage, "--arrivals judges nothing; expected no " + *option);
   study::write_arrivals(traces_of(values, paths),
                         [](const std::string& text) { std::cout << text; });
   return kOk;

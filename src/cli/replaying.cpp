@@ -61,7 +61,7 @@ std::vector<study::TraceInput> traces_of(const po::variables_map& values,
   std::set<std::string> digests;
   for (const std::string& path : paths) {
     out.push_back(trace_input_of(values, path));
-    if (paths.size() > 1 && !digests.insert(study::file_sha256(out.back().path)).second)
+    if (paths.size() > 1 && !digests.insert(out.back().sha256()).second)
       fail(kUsage, path + ": an earlier trace has the same bytes, and would count twice");
   }
   return out;

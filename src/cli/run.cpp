@@ -105,6 +105,13 @@ const char* name_of(sweep::Engine engine) {
   return engine == sweep::Engine::stream ? "stream" : "event";
 }
 
+study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
+  return {name_of(engine_of(request.simulation, plan)),
+          request.command_line,
+          {},
+          digests_of(plan.base, request.simulation.plugins)};
+}
+
 void print_plan(const sweep::Plan& plan, sweep::Engine engine) {
   std::size_t index = 0;
   for (const sweep::WorldOutline& outline : plan.worlds) {
@@ -233,11 +240,7 @@ int run_until_decided(const RunRequest& request, const Loaded& loaded, const swe
   for (std::size_t w = 0; w < done.worlds.size(); ++w)
     value_or_fail(sweep::keep_world(done.plan, folder, w, done.worlds[w]), kInputOutput);
   return finish_folder(folder, done.plan, sweep::stored_files(done.plan, folder),
-                       {name_of(engine_of(request.simulation, done.plan)),
-                        request.command_line,
-                        {},
-                        digests_of(done.plan.base, request.simulation.plugins)},
-                       request.format, request.quiet);
+                       made_by(request, done.plan), request.format, request.quiet);
 }
 
 void lengthen_runs(Loaded& loaded) {
@@ -323,11 +326,7 @@ int simulate(const RunRequest& request) {
   }
   if (request.shard) return report_shard(request, folder.path(), "is done");
   const int code = finish_folder(folder, plan, sweep::executed_files(plan, folder, done),
-                                 {name_of(engine),
-                                  request.command_line,
-                                  {},
-                                  digests_of(plan.base, request.simulation.plugins)},
-                                 request.format, request.quiet);
+                                 made_by(request, plan), request.format, request.quiet);
   print_notes(request, loaded);
   return code;
 }

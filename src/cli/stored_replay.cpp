@@ -11,11 +11,8 @@ namespace po = boost::program_options;
 std::optional<int> replay_again(const po::variables_map& values) {
   const auto stored = study::stored_replay(option_or(values, "scenario"));
   if (!stored) return std::nullopt;
-  for (const char* option : {"seed", "record", "levels", "shard", "dry-run"}) {
-    if (values.contains(option))
-      fail(kUsage, std::string("--") + option + " is for simulations; this scenario replays " +
-                       stored->front());
-  }
+  if (const auto option = first_given(values, {"seed", "record", "levels", "shard", "dry-run"}))
+    fail(kUsage, *option + " is for simulations; this scenario replays " + stored->front());
   Arguments arguments = *stored;
   for (const char* option : {"set", "axis", "plugin", "within", "at-most"}) {
     for (const std::string& text : texts_of(values, option))

@@ -210,11 +210,11 @@ void read_input(const po::variables_map& values, const Command& command,
 // What a cluster has called dead is counted before anything is simulated.
 study::Answer answer_on_alarms(const po::variables_map& values, std::vector<std::string> files,
                                const Simulation& simulation, RulesFile& rules, bool quiet) {
-  for (const char* option : {"seen", "false-alarm-costs", "crashes", "search", "axis", "shard"}) {
-    if (values.contains(option))
-      fail(kUsage, "--" + std::string(option) +
-                       " is of no use with a log of alarms, which counts them itself; expected "
-                       "--now, --set, --within or --at-most");
+  if (const auto option = first_given(
+          values, {"seen", "false-alarm-costs", "crashes", "search", "axis", "shard"})) {
+    fail(kUsage, *option +
+                     " is of no use with a log of alarms, which counts them itself; expected "
+                     "--now, --set, --within or --at-most");
   }
   ProgressMeter meter(quiet);
   study::AlarmTuneRequest request;
@@ -241,10 +241,9 @@ void require_plain_question(const po::variables_map& values) {
   const Texts input = texts_of(values, "input");
   if (!input.empty() && (input.size() > 1 || !study::is_system(input.front())))
     fail(kUsage, "--preview is for a product without files; expected its name, such as etcd");
-  for (const char* option : {"seen", "false-alarm-costs", "search", "axis", "shard", "rules"}) {
-    if (values.contains(option))
-      fail(kUsage, "--" + std::string(option) + " needs the simulation; expected no --preview");
-  }
+  if (const auto option =
+          first_given(values, {"seen", "false-alarm-costs", "search", "axis", "shard", "rules"}))
+    fail(kUsage, *option + " needs the simulation; expected no --preview");
 }
 
 // The playground's worker looks for this file whenever the next step is announced.

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "flatline/base/evenly.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/qos/pareto.hpp"
 #include "flatline/report/text.hpp"

@@ -7,6 +7,7 @@
 #include <set>
 #include <span>
 
+#include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/recordings/replay.hpp"
@@ -306,13 +307,6 @@ std::string PaperPoint::setting(const std::string& but) const {
 
 PaperPoints points_of(const FigureRequest& request) {
   return PointReader(request).take();
-}
-
-std::vector<std::size_t> evenly(std::size_t count, std::size_t most) {
-  std::vector<std::size_t> out(std::min(count, most));
-  for (std::size_t i = 0; i < out.size(); ++i)
-    out[i] = out.size() == 1 ? 0 : i * (count - 1) / (out.size() - 1);
-  return out;
 }
 
 }  // namespace flatline::study

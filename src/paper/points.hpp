@@ -47,7 +47,4 @@ struct PaperPoints {
 /// Throws Failure.
 PaperPoints points_of(const FigureRequest& request);
 
-/// At most `most` of the numbers below `count`, evenly, with the first and the last.
-std::vector<std::size_t> evenly(std::size_t count, std::size_t most);
-
 }  // namespace flatline::study

@@ -6,6 +6,7 @@
 #include <numeric>
 #include <tuple>
 
+#include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/figure.hpp"
 

@@ -16,10 +16,8 @@ namespace {
 // What is asked: the file, and the options that matter. A newer flatline may answer in the folder
 // of an older one, so the name of the first edition stands for all.
 std::string identity_of(const FitRequest& request) {
-  std::string& digest = *request.input.digest;
-  if (digest.empty()) digest = file_sha256(request.input.path);
-  std::string all = digest + results::name_of_edition(1) + request.input.clocks + "," +
-                    format_duration(request.interval) + "," +
+  std::string all = request.input.sha256() + results::name_of_edition(1) + request.input.clocks +
+                    "," + format_duration(request.interval) + "," +
                     format_duration(request.options.stall) + "," +
                     format_duration(request.options.least_delay) + "," +
                     std::to_string(static_cast<int>(request.options.laws));

@@ -112,7 +112,7 @@ Replay::Replay(Judged judged, std::vector<TraceInput> inputs)
   std::size_t senders = 0;
   for (std::size_t trace = 0; trace < inputs_.size(); ++trace) add_parts(trace, senders);
   for (const auto& given : judged_.given) given->require_all_matched();
-  for (const TraceInput& input : inputs_) digests_[input.path] = file_sha256(input.path);
+  for (const TraceInput& input : inputs_) digests_[input.path] = input.sha256();
   for (const LabelledFile& file : judged_.request.deadlines)
     digests_[file.path] = file_sha256(file.path);
   for (scenario::Scenario* scenario : {&judged_.plan.base, &judged_.world.scenario}) {

@@ -85,21 +85,15 @@ void refuse_earlier_replay(const std::string& path, const Json& scenario) {
 }  // namespace
 
 std::string replay_json(const std::string& name, const std::string& why,
-                        const ReplayRequest& request, const TraceInput& input) {
-  return replay_json(name, why, request, std::vector{input});
-}
-
-std::string replay_json(const std::string& name, const std::string& why,
                         const ReplayRequest& request, const std::vector<TraceInput>& inputs) {
-  const auto named = [](const char* key, const std::string& path) {
-    return Json{{key, path}, {"sha256", file_sha256(path)}};
+  const auto named = [](const TraceInput& input) {
+    return Json{{"trace", input.path}, {"sha256", input.sha256()}};
   };
-  Json replay = named("trace", inputs.front().path);
-  for (std::size_t i = 1; i < inputs.size(); ++i)
-    replay["more_traces"].push_back(named("trace", inputs[i].path));
+  Json replay = named(inputs.front());
+  for (std::size_t i = 1; i < inputs.size(); ++i) replay["more_traces"].push_back(named(inputs[i]));
   for (const LabelledFile& file : request.deadlines) {
-    replay["deadlines"].push_back(named("file", file.path));
-    replay["deadlines"].back()["label"] = file.label;
+    replay["deadlines"].push_back(
+        Json{{"file", file.path}, {"sha256", file_sha256(file.path)}, {"label", file.label}});
   }
   replay["options"] = replay_options(request, inputs.front());
   return Json{{"name", name}, {"why", why}, {"replay", replay}}.dump(

@@ -6,6 +6,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/study/input_file.hpp"
 
 namespace flatline::study {
 
@@ -351,6 +352,11 @@ std::vector<std::string> remarks_on(const TraceScan& scan) {
   if (scan.facts.other_words.count > 0) say(remark_on(scan.facts.other_words));
   for (const std::string& note : scan.facts.notes) say(note);
   return out;
+}
+
+const std::string& TraceInput::sha256() const {
+  if (digest->empty()) *digest = file_sha256(path);
+  return *digest;
 }
 
 }  // namespace flatline::study

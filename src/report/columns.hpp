@@ -16,6 +16,9 @@ struct Column {
   std::vector<std::string> values;
 };
 
+/// Characters, not bytes: labels may be UTF-8.
+std::size_t width_of(std::string_view text);
+
 /// A label with a line break or an escape sequence must not break the table or the terminal.
 std::string printable(std::string text);
 

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "flatline/base/text.hpp"
+#include "report/columns.hpp"
 
 namespace flatline::report {
 namespace {
@@ -105,8 +106,7 @@ const PrintStyle& print_style(std::size_t series) {
 
 double print_width(std::string_view text) {
   constexpr double kLetter = 4.3;
-  const auto begins_letter = [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; };
-  return kLetter * static_cast<double>(std::count_if(text.begin(), text.end(), begins_letter));
+  return kLetter * static_cast<double>(width_of(text));
 }
 
 FigureLayout::FigureLayout(const Figure& figure)

@@ -5,6 +5,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
+#include "report/columns.hpp"
 
 namespace flatline::report {
 namespace {
@@ -246,9 +247,7 @@ std::string Svg::file_text() const {
 }
 
 double text_width(std::string_view text) {
-  double characters = 0;
-  for (const char c : text) characters += (static_cast<unsigned char>(c) & 0xc0) != 0x80 ? 1 : 0;
-  return characters * 7.2;
+  return static_cast<double>(width_of(text)) * 7.2;
 }
 
 std::string shortened(std::string_view text, std::size_t characters) {

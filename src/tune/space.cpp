@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
@@ -27,10 +28,8 @@ constexpr std::array<std::int64_t, 6> kWindows{10, 30, 100, 300, 1000, 3000};
 
 // Evenly, with the first and the last; at most so many.
 std::vector<detect::Value> thinned(const std::vector<detect::Value>& values, std::size_t most) {
-  if (values.size() <= most) return values;
   std::vector<detect::Value> out;
-  for (std::size_t k = 0; k < most; ++k)
-    out.push_back(values[k * (values.size() - 1) / (most - 1)]);
+  for (const std::size_t i : evenly(values.size(), most)) out.push_back(values[i]);
   return out;
 }
 

@@ -123,8 +123,6 @@ class Replay {
 
 /// What the folder of a replay keeps as scenario.json: the trace, its digest, and the options.
 std::string replay_json(const std::string& name, const std::string& why,
-                        const ReplayRequest& request, const TraceInput& input);
-std::string replay_json(const std::string& name, const std::string& why,
                         const ReplayRequest& request, const std::vector<TraceInput>& inputs);
 
 /// A file that a stored replay reads.

@@ -25,6 +25,9 @@ struct TraceInput {
   std::shared_ptr<const trace::SenderTrace> heard = nullptr;
   /// The file's SHA-256, which all its senders share; empty until somebody asks.
   std::shared_ptr<std::string> digest = std::make_shared<std::string>();
+
+  /// The digest; the file is read for it only once. Throws Failure.
+  [[nodiscard]] const std::string& sha256() const;
 };
 
 /// The heartbeats of a file, each sender's for itself, in the order in which senders appear; the
