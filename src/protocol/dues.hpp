@@ -1,6 +1,6 @@
 #pragma once
-// When each of many waits ends. They lie in the order in which they began, and a change writes to
-// one known place, so it does not wait for memory as a heap would.
+// A list of when many waits end, in the order in which they began. A change writes to one known
+// place, so it does not wait for memory as a heap would.
 
 #include <algorithm>
 #include <cstddef>
@@ -95,7 +95,7 @@ class Dues {
     first_place_ = place;
     is_exact_ = true;
   }
-  // If the least bound is met by a wait, that wait is the first.
+  // A wait that ends exactly at the least bound is the first.
   void tighten_least_bound() {
     const auto least = std::min_element(bounds_.begin(), bounds_.end());
     const std::span<const Due> dues = block(static_cast<std::size_t>(least - bounds_.begin()));

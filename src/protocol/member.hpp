@@ -124,7 +124,7 @@ class Member : public NodeProgram {
 
   [[nodiscard]] const Roster& roster() const { return *roster_; }
   /// Whether what the team holds is too much for a cache.
-  [[nodiscard]] bool is_large() const { return roster_->size() > 256; }
+  [[nodiscard]] bool is_large() const { return roster_->size() > kMembersInCache; }
   /// Whether it pays to fetch from memory what all items need before the first is heard.
   [[nodiscard]] bool is_worth_fetching(std::span<const std::byte> payload) const {
     constexpr std::size_t kFewItems = 8;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "flatline/base/pair_map.hpp"
+#include "protocol/dead_members.hpp"
 #include "protocol/member.hpp"
 #include "protocol/suspicion_times.hpp"
 
@@ -21,12 +21,6 @@ constexpr std::int64_t kItemBytes = 48, kStateBytes = 72;  // a piece of news, a
 /// Numbers of probes that are made for others.
 constexpr std::uint32_t kForOthers = 1u << 31;
 
-struct DeadMember {
-  std::uint32_t about = 0;
-  bool reaped = false;
-  LocalInstant since{};
-};
-
 /// An item, and what was held of its member when it came.
 struct Heard {
   Item item;
@@ -37,13 +31,15 @@ struct MemberlistTeam {
   MemberlistTeam(const MemberlistSettings& all, std::uint32_t nodes)
       : settings(all),
         roster(all.members, nodes),
-        suspicion_times(settings),
+        most_members(std::max(roster.size(), all.out_of)),
+        suspicion_times(settings, most_members),
         dead_rows(roster.size()) {}
 
   MemberlistSettings settings;
   Roster roster;
+  std::uint32_t most_members;  // while none is forgotten
   SuspicionTimes suspicion_times;
-  PairMap<DeadMember>::Rows dead_rows;
+  DeadMembers::Rows dead_rows;
   std::array<Heard, Letter::kMostItems> heard;  // of the message that is being read
 };
 
@@ -113,9 +109,7 @@ class MemberlistMember : public Member {
     return settings_->push_pull_interval * push_pull_scale(known());
   }
   /// So many members, as it sees it: the dead count for a while.
-  [[nodiscard]] std::uint32_t known() const {
-    return std::max(roster().size(), settings_->out_of) - reaped_;
-  }
+  [[nodiscard]] std::uint32_t known() const { return team_->most_members - dead_.reaped(); }
 
   // --- Probing -------------------------------------------------------------------------------
 
@@ -135,7 +129,8 @@ class MemberlistMember : public Member {
   }
 
   void probe(Context& context, LocalInstant now) {
-    const auto target = next_to_probe([&] { reap(now); });
+    const auto target =
+        next_to_probe([&] { dead_.reap(now - settings_->gossip_to_the_dead_time); });
     if (!target) return context.set_timer(kProbing, next_tick_);
     target_ = *target;
     claim_ = held(target_);
@@ -305,8 +300,8 @@ class MemberlistMember : public Member {
     moves_suspecting_ = true;
     if (said == Belief::dead && before == Belief::dead) return;
     if (before == Belief::suspect) suspicions().drop(item.about);
-    if (before == Belief::dead) forget_dead(item.about);
-    if (said == Belief::dead) dead_.add({item.about, false, context.now()}, team_->dead_rows);
+    if (before == Belief::dead) dead_.remove(item.about);
+    if (said == Belief::dead) dead_.add(item.about, context.now(), team_->dead_rows);
     hold(context, item.about, item.claim);
     spread(item);
   }
@@ -367,20 +362,6 @@ class MemberlistMember : public Member {
     set_moved_timers(context);
   }
 
-  // The dead of whom it has known for long are forgotten: the cluster is smaller.
-  void reap(LocalInstant now) {
-    dead_.for_each([&](DeadMember& dead) {
-      if (dead.reaped || now - dead.since <= settings_->gossip_to_the_dead_time) return;
-      dead.reaped = true;
-      ++reaped_;
-    });
-  }
-  void forget_dead(std::uint32_t about) {
-    DeadMember& dead = *dead_.find(about);
-    if (dead.reaped) --reaped_;
-    dead_.erase(dead);
-  }
-
   // --- Gossip and full exchanges -------------------------------------------------------------
 
   void spread(const Item& item) {
@@ -402,9 +383,8 @@ class MemberlistMember : public Member {
     expect_news();
     const LocalInstant now = context.now();
     const auto fits = [&](std::uint32_t m) {
-      if (held(m).belief() != Belief::dead) return true;
-      const DeadMember* const dead = dead_.find(m);
-      return dead != nullptr && now - dead->since <= settings_->gossip_to_the_dead_time;
+      return held(m).belief() != Belief::dead ||
+             dead_.died_since(m, now - settings_->gossip_to_the_dead_time);
     };
     const auto count = static_cast<std::size_t>(settings_->gossip_nodes);
     if (is_large()) {
@@ -484,9 +464,9 @@ class MemberlistMember : public Member {
   bool waits_ = false, reached_by_tcp_ = false;
   std::int64_t expected_nacks_ = 0, nacks_ = 0;
 
-  std::uint32_t relayed_ = 0, reaped_ = 0;
+  std::uint32_t relayed_ = 0;
   std::vector<Relay> relays_;  // by rising due
-  PairMap<DeadMember> dead_;
+  DeadMembers dead_;
 };
 
 }  // namespace

@@ -73,8 +73,8 @@ class News::Many {
     std::uint32_t in_top = Chunk::kPieces;
   };
 
-  [[nodiscard]] bool is_replaced(const Piece& piece) const {
-    return (replaced_[piece.number / kBits] >> piece.number % kBits & 1) != 0;
+  [[nodiscard]] static bool is_replaced(const Piece& piece, const std::uint64_t* replaced) {
+    return (replaced[piece.number / kBits] >> piece.number % kBits & 1) != 0;
   }
   void expect_replaced() const {
     prefetch_all(std::span(replaced_).first(std::min<std::size_t>(replaced_.size(), 64)));
@@ -121,7 +121,7 @@ class News::Many {
   void drain(Stack& stack, Use&& use) {
     for (; stack.top != nullptr; drop_top(stack)) {
       for (std::uint32_t i = stack.in_top; i-- > 0;) {
-        if (!is_replaced(stack.top->pieces[i])) use(stack.top->pieces[i]);
+        if (!is_replaced(stack.top->pieces[i], replaced_.data())) use(stack.top->pieces[i]);
       }
     }
   }
@@ -134,9 +134,9 @@ class News::Many {
       const Piece* end = bottom + stack.in_top;
       // Without a branch, because nothing foretells which are replaced.
       do {
-        const std::uint32_t number = (--end)->number;
+        const bool stays = !is_replaced(*--end, replaced);
         free_end[-1] = *end;
-        free_end -= ~replaced[number / kBits] >> number % kBits & 1;
+        free_end -= stays ? 1 : 0;
       } while (free_end != room.data() && end != bottom);
       stack.in_top = static_cast<std::uint32_t>(end - bottom);
       if (end == bottom) drop_top(stack);

@@ -139,7 +139,7 @@ class News {
     if (many_) expect_many();
   }
 
-  /// The same for what the next letter takes.
+  /// Begins to fetch the pieces that the next letter takes.
   void expect_letter() const;
 
   /// Writes up to `room` items into a letter. What was passed on `limit` times is dropped.

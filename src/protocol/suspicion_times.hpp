@@ -1,7 +1,6 @@
 #pragma once
 // How long a suspicion of memberlist lasts. The formulas take logarithms, so each result is kept.
 
-#include <algorithm>
 #include <cstdint>
 #include <span>
 #include <vector>
@@ -13,11 +12,11 @@ namespace flatline::protocol {
 class SuspicionTimes {
  public:
   /// REQUIRES: `settings` outlive this.
-  explicit SuspicionTimes(const MemberlistSettings& settings)
-      : settings_(&settings),
-        most_(std::max(static_cast<std::uint32_t>(settings.members.size()), settings.out_of)) {}
+  SuspicionTimes(const MemberlistSettings& settings, std::uint32_t most_members)
+      : settings_(&settings), most_(most_members) {}
 
   /// By the number of confirmations, up to the last that shortens it. Valid until the next call.
+  /// REQUIRES: no more than the most members.
   [[nodiscard]] std::span<const Duration> among(std::uint32_t members) {
     const std::uint32_t gone = most_ - members;
     if (gone >= by_gone_.size()) by_gone_.resize(gone + 1);

@@ -22,10 +22,6 @@ inline constexpr int kExactBits = 11 + Sampler::Table::kSubBits + 32;
 inline constexpr std::uint64_t kFirstKnot =
     std::uint64_t{51 + 1023 - (Sampler::Table::kOctaves - 1)} << Sampler::Table::kSubBits;
 
-// Those of Stream::bits().
-inline constexpr std::uint64_t kFirstFactor = 0xbf58476d1ce4e5b9u;
-inline constexpr std::uint64_t kSecondFactor = 0x94d049bb133111ebu;
-
 inline constexpr std::uint64_t kGroup = 32;
 // The last step of the generator leaves these bits of a draw as they are, so a search can omit it.
 inline constexpr std::uint64_t kSettledBits = ~std::uint64_t{0} << 33;

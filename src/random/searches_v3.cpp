@@ -108,7 +108,7 @@ class PlainDraws {
  public:
   FLATLINE_V3_PART PlainDraws(const Stream& stream, std::uint64_t first)
       : counter_(stream.k0() + first * kWeyl), key_(stream.k1()) {
-    // A shift by a register needs no copy of its word first.
+    // This hides the constants, so that the compiler shifts with shrx, which needs no copy.
     __asm__("" : "+r"(first_shift_), "+r"(second_shift_));
   }
   /// Only kSettledBits are those of the draw.
@@ -127,8 +127,10 @@ class PlainDraws {
   std::uint64_t counter_, key_, first_shift_ = 30, second_shift_ = 27;
 };
 
-/// Which draws are below a threshold, told by their first 16 bits. On the circle of those, the
-/// draws below it lie within some reach of a middle.
+/// Tells from the rough top 16 bits of draws which are below a threshold. Those bits are up to 3
+/// too small and may wrap around, so a draw may be below if its top lies between -3 and the
+/// threshold's, and surely is if it lies between 0 and 4 less than that. Both ranges have nearly
+/// the same middle, so one distance from it, modulo 2^16, answers both questions.
 class Sieve {
  public:
   /// Above this the reach has no room in a signed number.
@@ -137,8 +139,8 @@ class Sieve {
   FLATLINE_V3_PART explicit Sieve(std::uint64_t threshold)
       : middle_(all_16((threshold >> 49) - 1)), reach_(all_16((threshold >> 49) + 3)) {}
 
-  /// Of the next 32 draws a byte each, in an order of their own: by how much it lies beyond the
-  /// reach. Only draws with a negative byte may be below the threshold.
+  /// Returns a byte for each of 32 draws: its distance from the middle, less the reach. Only a draw
+  /// with a negative byte may be below the threshold.
   FLATLINE_V3_PART __m256i next(WideDraws& draws) const {
     const __m256i first = next_sixteen(draws);
     return _mm256_packs_epi16(first, next_sixteen(draws));
@@ -151,7 +153,7 @@ class Sieve {
                                                         _mm256_setr_epi32(0, 4, 1, 5, 2, 6, 3, 7));
     return static_cast<std::uint32_t>(_mm256_movemask_epi8(ordered));
   }
-  /// Whether a byte lies between -5 and -1: that draw may also not be below the threshold.
+  /// Whether a byte lies between -5 and -1: that draw may be on either side of the threshold.
   FLATLINE_V3_PART static bool has_doubt(__m256i bytes, __m256i more) {
     const __m256i beyond = _mm256_subs_epu8(_mm256_max_epu8(bytes, more), _mm256_set1_epi8(-6));
     return _mm256_testz_si256(beyond, beyond) == 0;

@@ -23,7 +23,7 @@ std::uint64_t ends_of_runs(std::uint64_t before, std::uint64_t word, std::int64_
   return word;
 }
 
-// Mostly there are none, and this takes no decision for each word.
+// Two losses in a row are rare, so one pass without branches mostly rules out all runs.
 bool has_two_in_a_row(std::uint64_t before, std::span<const std::uint64_t> words) {
   std::uint64_t ends = 0;
   for (const std::uint64_t word : words) {

@@ -33,6 +33,8 @@ struct Claim {
 
 /// Members are numbered from 0.
 class Beliefs {
+  struct Column;
+
  public:
   explicit Beliefs(std::uint32_t members);
 
@@ -42,10 +44,6 @@ class Beliefs {
     return word < kOpen ? Claim::of_word(word) : row(member).of(about);
   }
 
- private:
-  struct Column;
-
- public:
   /// What one member holds, for many questions in a row. Valid until the next change.
   class Row {
    public:
@@ -81,7 +79,7 @@ class Beliefs {
  private:
   // What is held of a subject is one word: the claim of all, or from here on its place in open_.
   static constexpr std::uint32_t kOpen = 1u << 31;
-  // Subjects without a column of their own share these two, so that reading needs no decision.
+  // Subjects without a column of their own share these two, so that reading needs no branch.
   static constexpr std::uint32_t kAllAgree = 0, kFewDiffer = 1, kShared = 2;
 
   // Few members hold something else than the common claim, or each one's claim is kept.

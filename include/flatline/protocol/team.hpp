@@ -19,6 +19,9 @@
 
 namespace flatline::protocol {
 
+/// The nearest caches hold the state of so many members; that of more is fetched ahead.
+inline constexpr std::size_t kMembersInCache = 256;
+
 /// The members of one run, and what their programs share to need less room. No member reads what
 /// another knows.
 class Team {

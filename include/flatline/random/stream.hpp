@@ -20,6 +20,8 @@
 namespace flatline::random {
 
 inline constexpr std::uint64_t kWeyl = 0x9e3779b97f4a7c15u;
+inline constexpr std::uint64_t kFirstFactor = 0xbf58476d1ce4e5b9u;
+inline constexpr std::uint64_t kSecondFactor = 0x94d049bb133111ebu;
 
 /// One named stream of addressed 64-bit draws. A value of 16 bytes; copies are the same stream.
 class Stream {
@@ -30,8 +32,8 @@ class Stream {
   /// Draw number `index`: 64 uniform bits.
   [[nodiscard]] constexpr std::uint64_t bits(std::uint64_t index) const {
     std::uint64_t z = k0_ + (index + 1) * kWeyl;
-    z = (z ^ (z >> 30) ^ k1_) * 0xbf58476d1ce4e5b9u;
-    z = (z ^ (z >> 27)) * 0x94d049bb133111ebu;
+    z = (z ^ (z >> 30) ^ k1_) * kFirstFactor;
+    z = (z ^ (z >> 27)) * kSecondFactor;
     return z ^ (z >> 31);
   }
 
@@ -63,8 +65,8 @@ class Stream {
 /// it).
 [[nodiscard]] constexpr std::uint64_t rehash(std::uint64_t bits) {
   std::uint64_t z = bits ^ 0x6a09e667f3bcc909u;  // fractional bits of sqrt(2)
-  z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9u;
-  z = (z ^ (z >> 27)) * 0x94d049bb133111ebu;
+  z = (z ^ (z >> 30)) * kFirstFactor;
+  z = (z ^ (z >> 27)) * kSecondFactor;
   return z ^ (z >> 31);
 }
 

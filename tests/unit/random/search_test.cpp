@@ -7,7 +7,6 @@
 #include "flatline/base/draws.hpp"
 #include "flatline/random/instruction_set.hpp"
 #include "flatline/random/tail.hpp"
-#include "random/kernels.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::random {

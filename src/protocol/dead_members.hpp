@@ -1,0 +1,53 @@
+#pragma once
+// The members that one member of memberlist holds dead, and since when.
+
+#include <cstdint>
+
+#include "flatline/base/pair_map.hpp"
+#include "flatline/base/time.hpp"
+
+namespace flatline::protocol {
+
+class DeadMembers {
+  struct Dead {
+    std::uint32_t about = 0;
+    bool reaped = false;
+    LocalInstant since{};
+  };
+
+ public:
+  using Rows = PairMap<Dead>::Rows;
+
+  /// REQUIRES: it is not among them; always the same `rows`, which outlive this.
+  void add(std::uint32_t about, LocalInstant now, Rows& rows) {
+    all_.add({about, false, now}, rows);
+  }
+  /// REQUIRES: it is among them.
+  void remove(std::uint32_t about) {
+    Dead& dead = *all_.find(about);
+    if (dead.reaped) --reaped_;
+    all_.erase(dead);
+  }
+  void expect(std::uint32_t about) const { all_.expect(about); }
+
+  [[nodiscard]] bool died_since(std::uint32_t about, LocalInstant from) {
+    const Dead* const dead = all_.find(about);
+    return dead != nullptr && dead->since >= from;
+  }
+
+  /// Those who died before then no longer count as members.
+  void reap(LocalInstant before) {
+    all_.for_each([&](Dead& dead) {
+      if (dead.reaped || dead.since >= before) return;
+      dead.reaped = true;
+      ++reaped_;
+    });
+  }
+  [[nodiscard]] std::uint32_t reaped() const { return reaped_; }
+
+ private:
+  std::uint32_t reaped_ = 0;
+  PairMap<Dead> all_;
+};
+
+}  // namespace flatline::protocol
