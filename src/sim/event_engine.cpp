@@ -13,6 +13,10 @@ namespace {
 // The heartbeats that a pair gathers take 3 kB.
 constexpr std::size_t kMostPairsThatGather = 16'384;
 
+bool is_set(const std::atomic<bool>* flag) {
+  return flag != nullptr && flag->load(std::memory_order_relaxed);
+}
+
 bool gathers(const protocol::PushSettings& push, const Block& block, Judging judging) {
   return judging == Judging::together &&
          (block.last - block.first) * push.most_monitors() <= kMostPairsThatGather;
@@ -97,8 +101,7 @@ void EventEngine::add_team(const protocol::TeamSettings& settings) {
   const scenario::Scenario& scenario = stage_->world->scenario();
   const std::uint32_t nodes = scenario.world.cluster.size();
   team_ = settings.gather(nodes);
-  // The nearest cache holds so many.
-  fetches_ = settings.members.size() > 256;
+  fetches_ = settings.members.size() > protocol::kMembersInCache;
   ledger_ = std::make_unique<Ledger>(settings, scenario.world, stage_->truth, books_, listener_);
   nodes_.reserve(settings.members.size());
   for (const NodeId member : settings.members) local_of(member);
@@ -160,7 +163,7 @@ void EventEngine::handle_delivery(Message* message) {
     if (message->parcel->step != Parcel::Step::on_way) return go_on_connecting(message);
     // A long message brings news, which moves timers and changes opinions.
     if (fetches_) {
-      prefetch(&node.timer_of(node.timers.size()));
+      node.expect_later_timers();
       ledger_->expect(node.id);
     }
   }
@@ -221,30 +224,31 @@ void EventEngine::handle(std::uint64_t order, std::uint64_t data) {
   }
 }
 
-bool EventEngine::run(const std::atomic<bool>* stop) {
+bool EventEngine::run(const std::atomic<bool>* stop, const std::atomic<bool>* enough) {
   std::size_t pairs = 0;
   for (const Node& node : nodes_) pairs += node.watched.size();
   const Duration slice = stage_->view_slice(pairs);
   for (SimInstant until{}; until < end_; merge_views(until)) {
     until = end_ - until > slice ? until + slice : end_;
-    if (!run_until(until, stop)) return false;
+    if (!run_until(until, stop, enough)) return false;
   }
   finish();
   return true;
 }
 
 bool EventEngine::run_heard_until(SimInstant until, const std::atomic<bool>* stop) {
-  if (!run_until(until, stop)) return false;
+  if (!run_until(until, stop, nullptr)) return false;
   listener_ = nullptr;
   ledger_->drop_listener();
   return run(stop);
 }
 
-bool EventEngine::run_until(SimInstant until, const std::atomic<bool>* stop) {
+bool EventEngine::run_until(SimInstant until, const std::atomic<bool>* stop,
+                            const std::atomic<bool>* enough) {
   for (;;) {
     const engine::Event* const next = queue_.next();
     if (next == nullptr || next->at >= until.ns) return true;
-    if (stop != nullptr && stop->load(std::memory_order_relaxed)) return false;
+    if (is_set(stop) || is_set(enough)) return false;
     clock_ = {next->at};
     const std::uint64_t order = next->order, data = next->data;
     queue_.drop();

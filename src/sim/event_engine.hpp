@@ -35,8 +35,9 @@ class EventEngine final : private protocol::Context {
               Listener* listener);
   ~EventEngine() override;
 
-  /// Runs to the end: true. Or until `*stop` is set: false, and the tally is incomplete. Call once.
-  bool run(const std::atomic<bool>* stop);
+  /// Runs to the end: true. Or until one of the flags is set: false, and the tally is incomplete.
+  /// The user sets `*stop`, and a listener `*enough`; both may be null. Call once.
+  bool run(const std::atomic<bool>* stop, const std::atomic<bool>* enough = nullptr);
   /// The same, but the listener hears only what happens before `until`. REQUIRES: a team, whose
   /// verdicts are told at once; `until` is not after the end.
   bool run_heard_until(SimInstant until, const std::atomic<bool>* stop);
@@ -53,7 +54,7 @@ class EventEngine final : private protocol::Context {
   struct Route;
   struct Timer;
 
-  bool run_until(SimInstant until, const std::atomic<bool>* stop);
+  bool run_until(SimInstant until, const std::atomic<bool>* stop, const std::atomic<bool>* enough);
   inline void fetch_ahead();
   void merge_views(SimInstant until);
   void finish();

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "flatline/base/check.hpp"
+#include "flatline/base/prefetch.hpp"
 #include "flatline/protocol/push.hpp"
 #include "flatline/random/stream.hpp"
 #include "flatline/world/link.hpp"
@@ -147,6 +148,8 @@ struct alignas(64) EventEngine::Node {
   [[nodiscard]] Timer& timer_of(std::uint64_t timer) {
     return timer < timers.size() ? timers[timer] : background->timers[timer];
   }
+  // Begins to fetch the first timers that lie in the background.
+  void expect_later_timers() const { prefetch(&background->timers[timers.size()]); }
 };
 
 inline EventEngine::Node& EventEngine::node_of(NodeId node) {

@@ -80,15 +80,9 @@ class TimelineRecorder final : public Listener {
 // Hears of the first suspicion or crash, and asks the run to stop there.
 class TroubleFinder final : public Listener {
  public:
-  /// `counts_crashes`: a crash is trouble even if nobody notices it. The run is also asked
-  /// to stop once `*give_up` is set (may be null).
-  explicit TroubleFinder(bool counts_crashes = true, const std::atomic<bool>* give_up = nullptr)
-      : counts_crashes_(counts_crashes), give_up_(give_up) {}
+  /// `counts_crashes`: a crash is trouble even if nobody notices it.
+  explicit TroubleFinder(bool counts_crashes = true) : counts_crashes_(counts_crashes) {}
 
-  void message(const char*, NodeId, NodeId, SimInstant) override {
-    if (give_up_ != nullptr && give_up_->load(std::memory_order_relaxed))
-      stops_.store(true, std::memory_order_relaxed);
-  }
   void node(const char* event, NodeId, SimInstant at) override {
     if (counts_crashes_ && std::string_view(event) == "crash") note(at);
   }
@@ -96,20 +90,19 @@ class TroubleFinder final : public Listener {
     if (suspect) note(at);
   }
 
-  [[nodiscard]] const std::atomic<bool>* stop() const { return &stops_; }
+  [[nodiscard]] const std::atomic<bool>* stop() const { return &found_; }
   [[nodiscard]] std::optional<SimInstant> first() const { return first_; }
 
  private:
   void note(SimInstant at) {
     if (at < SimInstant{0}) return;
     first_ = first_ ? std::min(*first_, at) : at;
-    stops_.store(true, std::memory_order_relaxed);
+    found_.store(true, std::memory_order_relaxed);
   }
 
   bool counts_crashes_;
-  const std::atomic<bool>* give_up_;
   std::optional<SimInstant> first_;
-  std::atomic<bool> stops_ = false;
+  std::atomic<bool> found_ = false;
 };
 
 /// Passes on what happens to some senders and to the monitors, of all nodes that run.

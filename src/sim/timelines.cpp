@@ -28,14 +28,15 @@ void add_partitions(TimelineRecorder& recorder, const PreparedWorld& world, cons
   }
 }
 
-// Simulates the block up to `end`, and lets `follower` hear it.
+// Simulates the block up to `end`, or until one of the flags is set, and lets `follower` hear it.
 void listen(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
-            const Block& block, SimInstant end, Follower& follower, const std::atomic<bool>* stop) {
+            const Block& block, SimInstant end, Follower& follower,
+            const std::atomic<bool>* stop = nullptr, const std::atomic<bool>* enough = nullptr) {
   Stage stage(world, settings, block.replication);
   qos::Tally tally = stage.make_tally();
   EventEngine engine(stage, coupled(world.scenario(), block), end, tally, Judging::one_by_one,
                      &follower);
-  engine.run(stop);
+  engine.run(stop, enough);
 }
 
 // The timeline of a run in which simulate(follower, until) lets the follower hear all up to then.
@@ -69,10 +70,10 @@ std::optional<SimInstant> first_trouble(const PreparedWorld& world,
   // Where one leads it is nothing that another crashes.
   const bool one_leads =
       team && (team->whom() == Watched::leader || team->whom() == Watched::holder);
-  TroubleFinder finder(!one_leads, stop);
+  TroubleFinder finder(!one_leads);
   const Duration end = std::min(search, world.scenario().duration);
   Follower follower(world.scenario(), block, finder);
-  listen(world, settings, block, {end.ns}, follower, finder.stop());
+  listen(world, settings, block, {end.ns}, follower, stop, finder.stop());
   return finder.first();
 }
 
@@ -81,7 +82,7 @@ std::vector<TimelineEntry> record_timeline(const PreparedWorld& world,
                                            const Block& block, Duration length, std::size_t limit,
                                            SimInstant from) {
   return record(world, block, length, limit, from, [&](Follower& follower, SimInstant until) {
-    listen(world, settings, block, until, follower, nullptr);
+    listen(world, settings, block, until, follower);
   });
 }
 

@@ -255,8 +255,9 @@ results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFold
 
 results::FinishedFiles executed_files(const Plan& plan, const results::ResultsFolder& folder,
                                       const Executed& executed) {
+  if (!executed.timeline) return stored_files(plan, folder);
   results::FinishedFiles files = earlier_files(plan, folder, {});
-  files.timeline = executed.timeline ? *executed.timeline : simulated_timeline(plan);
+  files.timeline = *executed.timeline;
   return files;
 }
 

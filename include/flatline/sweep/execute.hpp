@@ -69,7 +69,7 @@ struct Executed {
 Result<std::monostate> keep_inputs(const Plan& plan, const results::ResultsFolder& folder);
 
 /// Takes the folder, copies the plan's files into it, runs what it does not hold yet and keeps each
-/// world there as it is done, a long one from time to time; stored_files then puts the tables
+/// world there as it is done, a long one from time to time; executed_files then puts the tables
 /// together. A folder that a shard has joined gets what the shard has to do, in one file. Memory
 /// holds the worlds in work, at most two per thread, and a few bytes for each of the others.
 Result<Executed> execute(const Plan& plan, const results::ResultsFolder& folder,

@@ -19,8 +19,8 @@ struct TalliedTimeline {
   std::string csv;
 };
 
-/// The first replication of a team's world and its timeline.csv. A team runs as a whole, so a
-/// timeline of its own would cost as much again. Both are incomplete once `*stop` is set.
+/// The first replication of a team's world and its timeline.csv. A team runs as a whole, so only
+/// the search for its first trouble is simulated twice. Both are incomplete once `*stop` is set.
 TalliedTimeline run_with_timeline(const World& world, const sim::PreparedWorld& prepared,
                                   const std::vector<sim::JudgedSetting>& settings,
                                   const std::atomic<bool>* stop);

@@ -470,4 +470,18 @@ TEST_CASE("a team's timeline is recorded during its run, and is that of a run of
   }
 }
 
+TEST_CASE("a team that is asked to stop does not search for its first trouble") {
+  const Plan plan = plan_of(R"({"name": "team", "nodes": {"member": 3}, "link": {"delay": "1ms"},
+    "watch": {"swim": {"members": "member"}}, "duration": "1m",
+    "faults": [{"crash": {"nodes": "member", "mean_time_between": "20s", "down": "5s"}}]})");
+  const World world = plan.world(0);
+  const sim::PreparedWorld prepared(world.scenario, world.warm_up);
+  for (const bool is_asked : {false, true}) {
+    const std::atomic<bool> stop{is_asked};
+    const auto found =
+        sim::first_trouble(prepared, timeline_of(world).settings, {0, 0, 3}, seconds(60), &stop);
+    CHECK(found.has_value() == !is_asked);
+  }
+}
+
 }  // namespace flatline::sweep
