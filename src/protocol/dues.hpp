@@ -68,6 +68,7 @@ class Dues {
     prefetch_all(std::span(bounds_));
     prefetch(all_.data() + all_.size());
   }
+  void expect(std::uint32_t place) const { prefetch(&all_[place]); }
 
  private:
   static constexpr std::size_t kBlock = 32;

@@ -21,12 +21,6 @@ constexpr std::int64_t kItemBytes = 48, kStateBytes = 72;  // a piece of news, a
 /// Numbers of probes that are made for others.
 constexpr std::uint32_t kForOthers = 1u << 31;
 
-/// An item, and what was held of its member when it came.
-struct Heard {
-  Item item;
-  Claim known;
-};
-
 struct MemberlistTeam {
   MemberlistTeam(const MemberlistSettings& all, std::uint32_t nodes)
       : settings(all),
@@ -40,7 +34,6 @@ struct MemberlistTeam {
   std::uint32_t most_members;  // while none is forgotten
   SuspicionTimes suspicion_times;
   DeadMembers::Rows dead_rows;
-  std::array<Heard, Letter::kMostItems> heard;  // of the message that is being read
 };
 
 class MemberlistMember : public Member {
@@ -84,17 +77,21 @@ class MemberlistMember : public Member {
     const auto kind = static_cast<Kind>(head.kind);
     const bool is_many = is_worth_fetching(payload);
     if (is_many) {
+      prefetch_all(std::span(this, 1));
       expect_news();
       read_items(payload, [known = held()](const Item& item) { known.expect(item.about); });
     }
     answer(context, kind, sender, head);
     if (!has_items(payload)) [[likely]]
       return;
-    const bool is_state = kind == Kind::state || kind == Kind::reply;
-    if (is_many) {
-      hear_many(context, payload, is_state);
+    if (kind == Kind::state || kind == Kind::reply) {
+      hear_many(context, count_items(payload),
+                [&](std::size_t i) { return merged(read_item(payload, i)); });
+    } else if (is_many) {
+      hear_many(context, count_items(payload),
+                [payload](std::size_t i) { return read_item(payload, i); });
     } else {
-      read_items(payload, [&](const Item& item) { hear(context, is_state ? merged(item) : item); });
+      read_items(payload, [&](const Item& item) { hear(context, item); });
     }
     set_moved_timers(context);
   }
@@ -180,7 +177,9 @@ class MemberlistMember : public Member {
     const auto as = [&](Kind reply) {
       return Head{static_cast<std::uint8_t>(reply), head.number, 0};
     };
-    const bool is_mine = waits_ && head.number == number_ && context.now() < deadline_;
+    const auto is_mine = [&] {
+      return waits_ && head.number == number_ && context.now() < deadline_;
+    };
     switch (kind) {
       case Kind::ping:
         return send(context, sender, as(Kind::ack));
@@ -189,14 +188,14 @@ class MemberlistMember : public Member {
       case Kind::ask:
         return relay(context, sender, head);
       case Kind::nack:
-        nacks_ += is_mine ? 1 : 0;
+        nacks_ += is_mine() ? 1 : 0;
         return;
       case Kind::tcp_ack:
-        reached_by_tcp_ = reached_by_tcp_ || is_mine;
+        reached_by_tcp_ = reached_by_tcp_ || is_mine();
         return;
       case Kind::ack:
         if ((head.number & kForOthers) != 0) return pass_on(context, head.number);
-        if (!is_mine) return;
+        if (!is_mine()) return;
         waits_ = false;
         adjust_health(-1);
         return context.set_timer(kProbing, std::max(next_tick_, context.now()));
@@ -237,54 +236,51 @@ class MemberlistMember : public Member {
   // --- Beliefs -------------------------------------------------------------------------------
 
   // Most items change nothing, and nothing foretells which, so they are sifted without a branch.
-  void hear_many(Context& context, std::span<const std::byte> payload, bool is_state) {
-    for (std::size_t first = 0; first < count_items(payload); first += Letter::kMostItems) {
-      const std::size_t end = std::min(count_items(payload), first + Letter::kMostItems);
-      const Beliefs::Row row = held();
-      Heard* const heard = team_->heard.data();
+  template <typename Read>
+  void hear_many(Context& context, std::size_t items, const Read& item_at) {
+    std::array<std::uint32_t, Letter::kMostItems> left;
+    for (std::size_t next = 0; next < items;) {
+      const Beliefs::Row known = held();
       std::size_t count = 0;
-      bool repeats_death = false;
-      for (std::size_t i = first; i < end; ++i) {
-        const Item item = is_state ? merged(read_item(payload, i)) : read_item(payload, i);
-        const Claim known = row.of(item.about);
-        const Belief said = item.claim.belief();
-        const bool is_buried = (known.belief() == Belief::dead) & (said != Belief::alive);
-        const bool is_current = item.claim >= known;
-        repeats_death |= is_buried & is_current & (said == Belief::dead);
-        heard[count] = {item, known};
-        const bool may_tell_more = (item.claim != known) | (said == Belief::suspect);
-        count += (is_current & !is_buried & may_tell_more) ? 1u : 0u;
+      for (const std::size_t end = std::min(items, next + left.size()); next < end; ++next) {
+        const Item item = item_at(next);
+        // A suspicion that is known may still be confirmed.
+        const std::uint32_t is_suspicion = item.claim.belief() == Belief::suspect ? 1 : 0;
+        left[count] = static_cast<std::uint32_t>(next);
+        count += item.claim.word + is_suspicion > known.of(item.about).word ? 1u : 0u;
       }
-      moves_suspecting_ = moves_suspecting_ || repeats_death;
-      if (count > 0) hear_fetched(context, {heard, count});
+      if (count > 0) hear_fetched(context, {left.data(), count}, item_at);
     }
   }
 
   // What a large team holds is in no cache: fetched for many items at once, it is waited for once.
   // No two items of a letter are about the same member, so none changes what another one meets.
-  void hear_fetched(Context& context, std::span<Heard> heard) {
-    for (const Heard& each : heard) suspicions().expect(each.item.about);
+  template <typename Read>
+  void hear_fetched(Context& context, std::span<std::uint32_t> places, const Read& item_at) {
+    for (const std::uint32_t place : places) suspicions().expect(item_at(place).about);
     suspicions().expect_due();
     std::array<std::uint32_t, Letter::kMostItems> changing;
     std::size_t count = 0;
-    for (const Heard each : heard) {
-      const Item& item = each.item;
-      const bool is_suspicion = item.claim.belief() == Belief::suspect;
-      if (!is_suspicion) dead_.expect(item.about);
-      heard[count] = each;
-      changing[count] = item.about;
-      count += !is_suspicion || each.known.belief() != Belief::suspect ||
-               confirms(*suspicions().find(item.about), item.from);
+    for (const std::uint32_t place : places) {
+      const Item item = item_at(place);
+      const Suspicion* const suspicion = suspicions().find(item.about);
+      if (item.claim.belief() != Belief::suspect) {
+        dead_.expect(item.about);
+      } else if (suspicion != nullptr && !confirms(*suspicion, item.from)) {
+        continue;
+      }
+      if (suspicion != nullptr) suspicions().expect_due(*suspicion);
+      places[count] = place;
+      changing[count++] = item.about;
     }
     if (count == 0) return;
     news_.expect({changing.data(), count});
-    for (const Heard& each : heard.first(count)) hear(context, each.item, each.known);
+    for (const std::uint32_t place : places.first(count)) hear(context, item_at(place));
   }
 
   /// set_moved_timers() must follow.
-  void hear(Context& context, const Item& item) { hear(context, item, held(item.about)); }
-
-  void hear(Context& context, const Item& item, Claim known) {
+  void hear(Context& context, const Item& item) {
+    const Claim known = held(item.about);
     if (item.claim.revision() < known.revision()) return;
     if (item.about == self()) {
       if (item.claim > known) contradict(context, item.claim);
@@ -297,9 +293,11 @@ class MemberlistMember : public Member {
       return;
     }
     if (said == Belief::alive && item.claim.revision() == known.revision()) return;
-    moves_suspecting_ = true;
     if (said == Belief::dead && before == Belief::dead) return;
-    if (before == Belief::suspect) suspicions().drop(item.about);
+    if (before == Belief::suspect) {
+      suspicions().drop(item.about);
+      moves_suspecting_ = true;
+    }
     if (before == Belief::dead) dead_.remove(item.about);
     if (said == Belief::dead) dead_.add(item.about, context.now(), team_->dead_rows);
     hold(context, item.about, item.claim);
@@ -380,6 +378,7 @@ class MemberlistMember : public Member {
   }
 
   void gossip(Context& context) {
+    prefetch_all(std::span(this, 1));
     expect_news();
     const LocalInstant now = context.now();
     const auto fits = [&](std::uint32_t m) {
@@ -392,7 +391,8 @@ class MemberlistMember : public Member {
         held().expect(m);
         dead_.expect(m);
       });
-      news_.expect_letter();
+      news_.expect_letters(count *
+                           room_beside(kBytesOfKind[static_cast<std::size_t>(Kind::gossip)]));
     }
     for (const std::uint32_t to : some(context, count, fits)) {
       if (news_.empty()) break;
@@ -417,8 +417,9 @@ class MemberlistMember : public Member {
     std::vector<std::byte> payload(words.begin(), words.end());
     payload.resize(words.size() + disputed.size() * sizeof(Item));
     std::byte* at = payload.data() + words.size();
+    const Beliefs::Row claims = held();
     for (const std::uint32_t about : disputed) {
-      const Item item{about, held(about), self()};
+      const Item item{about, claims.of(about), self()};
       std::memcpy(at, &item, sizeof item);
       at += sizeof item;
     }
@@ -433,15 +434,18 @@ class MemberlistMember : public Member {
     return item;
   }
 
+  // For items, in a packet that has so many bytes already.
+  [[nodiscard]] std::size_t room_beside(std::int64_t bytes) const {
+    return static_cast<std::size_t>(std::max<std::int64_t>(0, settings_->udp_buffer_size - bytes) /
+                                    kItemBytes);
+  }
+
   void send(Context& context, std::uint32_t to, const Head& head) {
     Letter letter(head);
     const std::int64_t bytes = kBytesOfKind[head.kind];
-    if (!news_.empty()) [[unlikely]] {
-      const std::int64_t room =
-          std::max<std::int64_t>(0, settings_->udp_buffer_size - bytes) / kItemBytes;
-      news_.write(letter, static_cast<std::size_t>(room),
+    if (!news_.empty()) [[unlikely]]
+      news_.write(letter, room_beside(bytes),
                   retransmit_limit(settings_->retransmit_mult, known()));
-    }
     context.send(roster().member(to), letter.bytes(),
                  bytes + kItemBytes * static_cast<std::int64_t>(letter.items()));
   }

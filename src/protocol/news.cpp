@@ -34,6 +34,7 @@ class News::Many {
       latest_.add({item.about, number}, store_->rows_);
     }
     if (stacks_.size() <= times) stacks_.resize(times + 1);
+    least_times_ = std::min(least_times_, times);
     Stack& stack = stacks_[times];
     make_room(stack);
     stack.top->pieces[stack.in_top++] = {item, number};
@@ -46,7 +47,9 @@ class News::Many {
     expect_end(stacks_[0]);
   }
 
-  void expect_letter(std::size_t count) const {
+  void expect_letters(std::size_t count) {
+    if (count <= fetched_) return;
+    fetched_ = static_cast<std::uint32_t>(count);
     expect_tops(count);
     expect_replaced();
   }
@@ -82,17 +85,22 @@ class News::Many {
   static void expect_end(const Stack& stack) {
     if (stack.top != nullptr) prefetch(stack.top->pieces.data() + stack.in_top);
   }
-  // What the next letter takes, if that is so many pieces.
+  // What the next letters take, if that is so many pieces.
   void expect_tops(std::size_t count) const {
-    for (const Stack& stack : stacks_) {
+    const auto expect_last = [&](const Chunk& chunk, std::size_t pieces) {
+      const std::size_t taken = std::min(count, pieces);
+      prefetch_all(std::span(chunk.pieces).first(pieces).last(taken));
+      count -= taken;
+    };
+    for (std::size_t times = least_times_; times < stacks_.size(); ++times) {
+      const Stack& stack = stacks_[times];
       if (stack.top == nullptr) continue;
-      if (count == 0) return expect_end(stack);
-      const std::size_t from_top = std::min<std::size_t>(count, stack.in_top);
-      prefetch_all(std::span(stack.top->pieces).first(stack.in_top).last(from_top));
-      count -= from_top;
-      if (count == 0 || stack.second == nullptr) continue;
-      prefetch_all(std::span(stack.second, 1));
-      count -= std::min<std::size_t>(count, Chunk::kPieces);
+      // What is taken from the stack below goes here.
+      if (count == 0) return prefetch_all(std::span(stack.top->pieces).subspan(stack.in_top));
+      expect_last(*stack.top, stack.in_top);
+      if (stack.second == nullptr) continue;
+      prefetch(&stack.second->below);
+      expect_last(*stack.second, Chunk::kPieces);
     }
   }
 
@@ -145,19 +153,21 @@ class News::Many {
   }
 
   void pass_on(Letter& letter, std::size_t count) {
-    expect_letter(count);
+    expect_letters(count);
+    fetched_ -= static_cast<std::uint32_t>(count);
     std::array<Piece, Letter::kMostItems>& passed = store_->passed_;
     // What is taken from a stack goes onto the next one, after that one has given its share.
     std::span<const Piece> moving;
     std::size_t left = count;
-    for (std::size_t times = 0; left > 0 || !moving.empty(); ++times) {
+    for (std::size_t times = least_times_; left > 0 || !moving.empty(); ++times) {
       if (times == stacks_.size()) stacks_.emplace_back();
       Stack& stack = stacks_[times];
       if (stack.top == nullptr && moving.empty()) continue;
       const std::size_t before = std::exchange(left, pop(stack, {passed.data(), left}));
       push(stack, std::exchange(moving, {passed.data() + left, before - left}));
     }
-    letter.add_all(count, [&](std::size_t i) -> const Item& { return passed[count - 1 - i].item; });
+    while (count > 0 && stacks_[least_times_].top == nullptr) ++least_times_;
+    letter.add_backwards<Piece>({passed.data(), count});
   }
 
   // Where news comes faster than it is passed on, the bottom of a stack is never reached.
@@ -175,7 +185,9 @@ class News::Many {
   }
 
   Store* store_;
-  std::uint32_t numbers_ = 0;  // given so far
+  std::uint32_t numbers_ = 0;      // given so far
+  std::uint32_t least_times_ = 0;  // the stacks below are empty
+  std::uint32_t fetched_ = 0;      // so many of the next pieces are on their way from memory
   // A bit for each number; such a piece stays in its stack until it is met.
   std::vector<std::uint64_t> replaced_;
   PairMap<Latest> latest_;
@@ -200,8 +212,8 @@ void News::expect(std::span<const std::uint32_t> members) {
   if (many_) many_->expect(members);
 }
 
-void News::expect_letter() const {
-  if (many_) many_->expect_letter(Store::Chunk::kPieces);
+void News::expect_letters(std::size_t items) {
+  if (many_) many_->expect_letters(std::min(items, many_->size()));
 }
 
 void News::expect_many() const {

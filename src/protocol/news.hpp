@@ -50,21 +50,24 @@ class Letter {
     std::memcpy(bytes_.data() + size(), &item, sizeof item);
     ++items_;
   }
-  /// Adds item_at(0) to item_at(count - 1).
-  template <typename ItemAt>
-  void add_all(std::size_t count, ItemAt&& item_at) {
-    std::byte* const end = bytes_.data() + size();
-    for (std::size_t i = 0; i < count; ++i)
-      std::memcpy(end + i * sizeof(Item), &item_at(i), sizeof(Item));
-    items_ += count;
+  /// Adds the items that these begin with, the last first. Whole ones are copied, which is quicker.
+  template <typename Holder>
+  void add_backwards(std::span<const Holder> holders) {
+    static_assert(sizeof(Holder) == sizeof(Item) + kSpare);
+    std::byte* end = bytes_.data() + size();
+    for (std::size_t i = holders.size(); i-- > 0; end += sizeof(Item))
+      std::memcpy(end, &holders[i], sizeof(Holder));
+    items_ += holders.size();
   }
   [[nodiscard]] std::size_t items() const { return items_; }
   [[nodiscard]] std::span<const std::byte> bytes() const { return std::span(bytes_).first(size()); }
 
  private:
+  static constexpr std::size_t kSpare = 4;  // bytes after the last item
   [[nodiscard]] std::size_t size() const { return sizeof(HeadWords) + items_ * sizeof(Item); }
   std::size_t items_ = 0;
-  std::array<std::byte, sizeof(HeadWords) + kMostItems * sizeof(Item)> bytes_;  // not initialised
+  std::array<std::byte, sizeof(HeadWords) + kMostItems * sizeof(Item) + kSpare>
+      bytes_;  // not initialised
 };
 static_assert(sizeof(Item) == 12);
 
@@ -111,7 +114,7 @@ class News {
       std::uint32_t number = 0;
     };
     struct alignas(64) Chunk {
-      static constexpr std::uint32_t kPieces = 31;
+      static constexpr std::uint32_t kPieces = 63;
       Chunk* below = nullptr;
       std::array<Piece, kPieces> pieces;
     };
@@ -139,8 +142,8 @@ class News {
     if (many_) expect_many();
   }
 
-  /// Begins to fetch the pieces that the next letter takes.
-  void expect_letter() const;
+  /// Begins to fetch what the next letters take, if that is so many items.
+  void expect_letters(std::size_t items);
 
   /// Writes up to `room` items into a letter. What was passed on `limit` times is dropped.
   void write(Letter& letter, std::size_t room, std::uint32_t limit) {

@@ -19,12 +19,16 @@ class SuspicionTimes {
   /// REQUIRES: no more than the most members.
   [[nodiscard]] std::span<const Duration> among(std::uint32_t members) {
     const std::uint32_t gone = most_ - members;
-    if (gone >= by_gone_.size()) by_gone_.resize(gone + 1);
-    if (by_gone_[gone].empty()) by_gone_[gone] = computed(members);
+    if (gone >= by_gone_.size() || by_gone_[gone].empty()) [[unlikely]]
+      keep(gone);
     return by_gone_[gone];
   }
 
  private:
+  [[gnu::noinline]] void keep(std::uint32_t gone) {
+    if (gone >= by_gone_.size()) by_gone_.resize(gone + 1);
+    by_gone_[gone] = computed(most_ - gone);
+  }
   [[nodiscard]] std::vector<Duration> computed(std::uint32_t members) const {
     const std::int64_t expected = settings_->suspicion_mult - 2;
     const Duration min =

@@ -38,6 +38,7 @@ class Suspicions {
   void expect(std::uint32_t about) const { all_.expect(about); }
   /// Begins to fetch what noting a due touches.
   void expect_due() const { dues_.expect(); }
+  void expect_due(const Suspicion& suspicion) const { dues_.expect(suspicion.place); }
   /// REQUIRES: there is none of that member.
   Suspicion& add(Suspicion suspicion, LocalInstant due) {
     dues_.close_gaps([&](std::uint32_t about, std::uint32_t place) { find(about)->place = place; });

@@ -345,7 +345,8 @@ void Ledger::close_opinions(SimInstant end) {
   std::vector<std::array<std::int64_t, kLevels>> begun(books_->batches().per_replication());
   const auto close = [&](std::size_t level, Held& held, const Member& about) {
     if (!held.holds || !about.up || !about.watched) return;
-    if (held.mistake) end_mistake(level, held, about, end, false);
+    if (held.mistake && held.since <= books_->tally().first_mistakes.keeps_until(level))
+      end_mistake(level, held, about, end, false);
     const SimInstant from = std::max({held.since, about.since, about.watched_since, SimInstant{0}});
     if (from >= end || !books_->measured(from)) return;
     const std::size_t batch = books_->batch_of(from);
