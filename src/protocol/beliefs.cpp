@@ -23,7 +23,7 @@ Beliefs::Beliefs(std::uint32_t members)
     all_[member * kShared + kFewDiffer] = kAmongFew;
 }
 
-Claim Beliefs::among_few(std::uint32_t member, std::uint32_t about) const {
+[[gnu::noinline]] Claim Beliefs::among_few(std::uint32_t member, std::uint32_t about) const {
   const Open& open = open_[subjects_[about] - kOpen];
   const auto at = place_of(open.few, member);
   return at != open.few.end() && at->first == member ? at->second : open.common;
@@ -41,7 +41,8 @@ void Beliefs::set(std::uint32_t member, std::uint32_t about, Claim claim) {
   has_column(about) ? set_among_all(about, member, claim) : set_among_few(about, member, claim);
 }
 
-void Beliefs::set_among_few(std::uint32_t about, std::uint32_t member, Claim claim) {
+[[gnu::noinline]] void Beliefs::set_among_few(std::uint32_t about, std::uint32_t member,
+                                              Claim claim) {
   Open& open = open_of(about);
   const auto at = place_of(open.few, member);
   const bool is_there = at != open.few.end() && at->first == member;
@@ -161,7 +162,7 @@ void Beliefs::spread(std::uint32_t about) {
 }
 
 // Nearly all hold the newest claim: it is the common one from now on.
-void Beliefs::settle(std::uint32_t about) {
+[[gnu::noinline]] void Beliefs::settle(std::uint32_t about) {
   Open& open = open_of(about);
   decltype(open.few) few;
   for (std::uint32_t member = 0; member < subjects_.size(); ++member) {

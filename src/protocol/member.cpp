@@ -37,7 +37,8 @@ void Member::begin(Context& context) {
   }
 }
 
-void Member::hold(Context& context, std::uint32_t about, Claim claim) {
+// A partition calls this millions of times, so all but the rare steps are inlined.
+[[gnu::flatten]] void Member::hold(Context& context, std::uint32_t about, Claim claim) {
   const Belief before = held(about).belief();
   roster_->beliefs.set(self_, about, claim);
   if (claim.belief() != before && about != self_)

@@ -104,8 +104,10 @@ void Ledger::hold(Member& by, std::uint32_t about, protocol::Belief belief, SimI
 }
 
 // What only adds to an opinion need not wait until that has come from memory. False: it takes
-// something back, and nothing was done.
-bool Ledger::hold_worse(Member& by, std::uint32_t about, protocol::Belief belief, SimInstant now) {
+// something back, and nothing was done. A partition calls this millions of times, so all but the
+// rare steps are inlined.
+[[gnu::flatten]] bool Ledger::hold_worse(Member& by, std::uint32_t about, protocol::Belief belief,
+                                         SimInstant now) {
   const auto levels = static_cast<std::uint32_t>(belief);
   if (levels < kLevels && by.holds[about * kLevels + levels]) return false;
   if (begun_.size() >= kMostBegun) write_begun();
@@ -121,7 +123,7 @@ bool Ledger::hold_worse(Member& by, std::uint32_t about, protocol::Belief belief
 }
 
 // Comes before any opinion is read.
-void Ledger::write_begun() {
+[[gnu::noinline]] void Ledger::write_begun() {
   for (const Begun& begun : begun_) {
     Opinions& opinions = begun.by->opinions;
     Opinion* opinion = opinions.find(begun.about);
@@ -407,14 +409,19 @@ void Ledger::book_crash(std::size_t row, const Held* held, SimInstant crash, boo
   }
 }
 
-// What struck one of the two since the probe that failed can have begun. What one has found the
-// others mostly have from him, and so is the reason.
+// What one has found the others mostly have from him, and so is the reason.
 qos::Cause Ledger::cause_of(const Member& by, Member& about, SimInstant now) {
   // The reason of the first suspicion is that of all that follows from it.
   const Duration recent = 2 * pace_;
   if (about.blamed_at != SimInstant::before_all() &&
       (about.suspects > 0 || now - about.blamed_at <= recent))
     return about.blamed;
+  return find_cause(by, about, now, recent);
+}
+
+// What struck one of the two since the probe that failed can have begun.
+[[gnu::noinline]] qos::Cause Ledger::find_cause(const Member& by, Member& about, SimInstant now,
+                                                Duration recent) {
   const SimInstant from = now - 2 * recent;
   // A leader that has resigned is asked about later, when another one leads.
   SimInstant earliest = now;

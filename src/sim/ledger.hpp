@@ -143,6 +143,7 @@ class Ledger {
 
   void begin_batch(SimInstant now);
   qos::Cause cause_of(const Member& by, Member& about, SimInstant now);
+  qos::Cause find_cause(const Member& by, Member& about, SimInstant now, Duration recent);
 
   using Watched = protocol::TeamSettings::Watched;
 
