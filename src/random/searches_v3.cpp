@@ -49,7 +49,7 @@ FLATLINE_V3_PART __m256i crossed(Halves z, std::uint64_t factor) {
 class WideDraws {
  public:
   FLATLINE_V3_PART WideDraws(const Stream& stream, std::uint64_t first) : key_(all(stream.k1())) {
-    const auto steps = [](std::uint64_t n) { return static_cast<long long>(n * kWeyl); };
+    const auto steps = [](std::uint64_t n) { return std::bit_cast<long long>(n * kWeyl); };
     counter_a_ = _mm256_add_epi64(all(stream.k0() + first * kWeyl),
                                   _mm256_set_epi64x(steps(6), steps(5), steps(2), steps(1)));
     counter_b_ = _mm256_add_epi64(counter_a_, all(2 * kWeyl));
@@ -99,8 +99,8 @@ class WideDraws {
   }
 
   // `a` has draws 0, 1, 4 and 5, and `b` the others: halves() puts them in order.
-  __m256i key_, counter_a_, counter_b_, keyed_a_, keyed_b_;
-  Halves product_;
+  __m256i key_, counter_a_{}, counter_b_{}, keyed_a_{}, keyed_b_{};
+  Halves product_{};
 };
 
 /// Draws in plain registers, in order.
