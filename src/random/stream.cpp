@@ -9,8 +9,8 @@ namespace flatline::random {
 namespace {
 
 constexpr std::uint64_t mix(std::uint64_t z) {
-  z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9u;
-  z = (z ^ (z >> 27)) * 0x94d049bb133111ebu;
+  z = (z ^ (z >> 30)) * kFirstFactor;
+  z = (z ^ (z >> 27)) * kSecondFactor;
   return z ^ (z >> 31);
 }
 

@@ -5,6 +5,7 @@
 
 #include "flatline/base/check.hpp"
 #include "sim/event_nodes.hpp"
+#include "sim/stop_flag.hpp"
 
 namespace flatline::sim {
 
@@ -12,10 +13,6 @@ namespace {
 
 // The heartbeats that a pair gathers take 3 kB.
 constexpr std::size_t kMostPairsThatGather = 16'384;
-
-bool is_set(const std::atomic<bool>* flag) {
-  return flag != nullptr && flag->load(std::memory_order_relaxed);
-}
 
 bool gathers(const protocol::PushSettings& push, const Block& block, Judging judging) {
   return judging == Judging::together &&

@@ -6,6 +6,7 @@
 #include "sim/brief_mistakes.hpp"
 #include "sim/event_engine.hpp"
 #include "sim/sample.hpp"
+#include "sim/stop_flag.hpp"
 #include "sim/stream_engine.hpp"
 
 namespace flatline::sim {
@@ -85,7 +86,7 @@ qos::Tally run_events(const PreparedWorld& world, const std::vector<JudgedSettin
   for (part.first = block.first; part.first < block.last; part.first = part.last) {
     part.last = std::min(block.last, part.first + size);
     EventEngine engine(stage, part, {world.scenario().duration.ns}, tally, judging, nullptr);
-    if (!engine.run(stop) || (stop != nullptr && stop->load(std::memory_order_relaxed))) break;
+    if (!engine.run(stop) || is_set(stop)) break;
   }
   return tally;
 }
@@ -162,7 +163,7 @@ qos::Tally run_stream(Stage& stage, const Block& block, const std::atomic<bool>*
     WatchedNode& node = nodes.emplace_back();
     node.view = stage.open_view(i, books);
     for (const NodeId monitor : push.monitors_of(i)) {
-      if (stop != nullptr && stop->load(std::memory_order_relaxed)) return tally;
+      if (is_set(stop)) return tally;
       node.pairs.push_back(std::make_unique<StreamPair>(stage, push.from[i], monitor,
                                                         SimInstant{world.scenario().duration.ns},
                                                         books, node.view.get()));

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/stop_flag.hpp"
+
 namespace flatline::sim {
 
 NodeFaults::Track::Track(world::Timeline faults, Kind begin, Kind end)
@@ -252,7 +254,7 @@ void StreamPair::wake(Process& process, world::OnWake on_wake) {
 bool StreamPair::run_until(SimInstant until, const std::atomic<bool>* stop) {
   const SimInstant last = std::min(until, end_);
   for (;;) {
-    if (stop != nullptr && stop->load(std::memory_order_relaxed)) return false;
+    if (is_set(stop)) return false;
     if (pause_ > 0) --pause_;
     if (pause_ == 0 && may_run() && !run_many(last, stop)) return false;
     const SimInstant fault = std::min(sender_.faults.at(), monitor_.faults.at());

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/stop_flag.hpp"
 #include "sim/stream_engine.hpp"
 
 namespace flatline::sim {
@@ -74,7 +75,7 @@ bool StreamPair::run_many(SimInstant last, const std::atomic<bool>* stop) {
                 *std::min_element(buffer.at.data(), buffer.at.data() + buffer.count) >=
                     arrivals_before(before);
       if (timer_ >= before) break;
-      stopped = stop != nullptr && stop->load(std::memory_order_relaxed);
+      stopped = is_set(stop);
     }
     give_back_flights(buffer);
   }
