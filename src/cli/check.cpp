@@ -104,7 +104,7 @@ int check_command(const Command& command, const Arguments& arguments) {
     fail(kUsage, "a configuration is missing; usage: flatline " + std::string(command.usage));
   const Delivery delivery = delivery_of(values);
   const Simulation simulation = simulation_of(values);
-  RulesFile rules(values, {"file", "against", "evidence"});
+  RulesFile rules(values);
   study::CheckRequest request;
   request.targets = targets_of(values);
   request.files = config_files(values, "file");

@@ -4,7 +4,9 @@
 
 #include <boost/program_options.hpp>
 #include <string>
+#include <vector>
 
+#include "cli/file_options.hpp"
 #include "flatline/study/answer.hpp"
 
 namespace flatline::cli {
@@ -15,17 +17,17 @@ struct Delivery {
   std::string out;                       ///< A folder for everything; empty: none.
   std::string document = "answer.json";  ///< What the answer is called there.
   bool quiet = false;                    ///< Data only.
+  std::vector<std::string> side_files;   ///< The files in `out` that are known before the work.
+  std::vector<NamedPath> named;          ///< The other files of the command line.
 };
-
-/// Refuses a file that cannot be written before the work, not after it. Throws Failure.
-void require_place(const std::string& path, const std::string& option);
 
 /// Adds --format, --html, --out and --quiet.
 void add_delivery_options(boost::program_options::options_description& options);
 
 /// What they say. Checks them before any work is done: throws Failure(kUsage) for an unknown
 /// format, Failure(kInputOutput) for a page or a folder that cannot be written.
-Delivery delivery_of(const boost::program_options::variables_map& values);
+Delivery delivery_of(const boost::program_options::variables_map& values,
+                     std::vector<std::string> side_files = {});
 
 /// Prints the answer, writes its files, and gives the exit code.
 int deliver(const study::Answer& answer, const Delivery& delivery);

@@ -2,7 +2,6 @@
 
 #include "flatline/paper/figure.hpp"
 
-#include <algorithm>
 #include <filesystem>
 #include <iostream>
 
@@ -73,25 +72,15 @@ std::string replay_for_figure(const po::variables_map& values,
   return done.folder.path();
 }
 
-void write_figure_files(const std::string& folder, const std::vector<study::SideFile>& files) {
+void write_figure_files(const std::string& folder, const std::vector<study::SideFile>& files,
+                        bool quiet) {
   std::error_code error;
-  for (const study::SideFile& file : files) {
-    const std::string path = folder + "/" + file.name;
-    if (fs::exists(path, error) && !study::is_made_by_figure(path))
-      fail(kInputOutput, path + ": this file is not flatline's; expected another --out");
-  }
   fs::create_directories(folder, error);
   if (error) fail(kInputOutput, folder + ": " + error.message());
-  for (const study::SideFile& file : files)
-    value_or_fail(results::write_file(folder + "/" + file.name, file.text), kInputOutput);
-  // What an earlier call wrote beyond these would pass for a part of this figure.
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
-    const std::string name = entry.path().filename().string();
-    const auto is_it = [&](const study::SideFile& file) { return file.name == name; };
-    if (study::is_figure_file(name) && std::none_of(files.begin(), files.end(), is_it) &&
-        study::is_made_by_figure(entry.path().string()))
-      fs::remove(entry.path(), error);
-  }
+  std::vector<results::OwnFile> own;
+  own.reserve(files.size());
+  for (const study::SideFile& file : files) own.push_back({file.name, file.text});
+  tell_of(value_or_fail(results::OwnFiles(folder, "figure").replace(own), kInputOutput), quiet);
 }
 
 int figure_command(const Command& command, const Arguments& arguments) {
@@ -122,7 +111,7 @@ int figure_command(const Command& command, const Arguments& arguments) {
   }
   study::Answer answer = study::figures_of(request);
   const std::string folder = option_or(values, "out", request.folders.front());
-  write_figure_files(folder, answer.files);
+  write_figure_files(folder, answer.files, delivery.quiet);
   std::string names;
   for (const study::SideFile& file : answer.files) names += " " + file.name;
   answer.remarks.push_back("in " + folder + ":" + names);

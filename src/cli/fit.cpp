@@ -2,8 +2,7 @@
 
 #include "flatline/recordings/fit.hpp"
 
-#include <filesystem>
-
+#include "cli/answer_folder.hpp"
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"
 #include "cli/output.hpp"
@@ -14,7 +13,6 @@
 namespace flatline::cli {
 
 namespace po = boost::program_options;
-namespace fs = std::filesystem;
 
 namespace {
 
@@ -36,23 +34,19 @@ fit::LawChoice law_choice(const po::variables_map& values) {
   return word == "recorded" ? fit::LawChoice::recorded : fit::LawChoice::automatic;
 }
 
-// Where the results go: as asked, or the first default name that is free or holds this very fit.
-std::string folder_for(const std::string& out, const study::Fitted& fitted) {
-  const auto is_ours = [&](const std::string& folder) {
-    const auto text = results::read_file(folder + "/fit.json");
-    return text.ok() && text.value().find(fitted.identity) != std::string::npos;
-  };
-  if (!out.empty()) {
-    if (fs::exists(out) && !fs::is_empty(out) && !is_ours(out)) {
-      fail(kInputOutput,
-           out + ": holds other files; expected a new folder, or that of the same fit");
-    }
-    return out;
-  }
+// Whether the folder is free for this fit, or holds it already.
+bool takes_fit(const Delivery& delivery, const study::Fitted& fitted) {
+  const auto text = results::read_file(delivery.out + "/" + delivery.document);
+  return takes_answer(delivery) &&
+         (!text.ok() || text.value().find(fitted.identity) != std::string::npos);
+}
+
+// The first default name that can take the fit. A folder in which the user has edited a file
+// cannot.
+std::string default_folder(Delivery delivery, const study::Fitted& fitted) {
   for (int i = 1;; ++i) {
-    const std::string folder =
-        "results/fit-" + fitted.name + (i == 1 ? "" : "-" + std::to_string(i));
-    if (!fs::exists(folder) || is_ours(folder)) return folder;
+    delivery.out = "results/fit-" + fitted.name + (i == 1 ? "" : "-" + std::to_string(i));
+    if (takes_fit(delivery, fitted) && protected_files(delivery).empty()) return delivery.out;
   }
 }
 
@@ -96,9 +90,17 @@ int fit_command(const Command& command, const Arguments& arguments) {
   delivery.format = format_of(values);
   delivery.quiet = values.contains("quiet");
   delivery.document = "fit.json";
+  delivery.side_files = {"scenario.json"};
+  delivery.named = input_files(values);
+  delivery.out = option_or(values, "out");
+  if (!delivery.out.empty()) require_answer_folder(delivery);
   request.input = trace_input_of(values, path);
   study::Fitted fitted = study::fit_file(request);
-  delivery.out = folder_for(option_or(values, "out"), fitted);
+  if (delivery.out.empty()) delivery.out = default_folder(delivery, fitted);
+  if (!takes_fit(delivery, fitted)) {
+    fail(kInputOutput,
+         delivery.out + ": holds other files; expected a new folder, or that of the same fit");
+  }
   fitted.answer.files.push_back({"scenario.json", std::move(fitted.scenario)});
   fitted.answer.remarks.push_back("to find settings: flatline sweep " + delivery.out +
                                   "/scenario.json");

@@ -2,12 +2,16 @@
 
 #include <spawn.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <filesystem>
 
 #include "cli/command.hpp"
+#include "cli/file_options.hpp"
+#include "flatline/results/store.hpp"
 
 extern char** environ;
 
@@ -36,22 +40,27 @@ bool convert(const std::string& from, const std::string& to) {
 
 }  // namespace
 
-std::vector<std::string> write_pngs(const std::vector<std::string>& svg_files) {
-  std::vector<std::string> out;
-  for (const std::string& svg : svg_files) {
-    std::filesystem::path png = svg;
-    png.replace_extension(".png");
-    // A name of its own until it is whole.
-    const std::string unfinished = png.string() + ".tmp";
+std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
+                                    bool quiet) {
+  namespace fs = std::filesystem;
+  const std::string scratch = folder + "/.flatline-png-" + std::to_string(::getpid());
+  std::vector<results::OwnFile> pictures;
+  for (const std::string& svg : page.paths) {
+    if (!svg.ends_with(".svg")) continue;
     std::error_code error;
-    if (!convert(std::filesystem::absolute(svg, error).string(), unfinished)) {
-      std::filesystem::remove(unfinished, error);
-      return out;  // What does not work once will not work the next time.
-    }
-    std::filesystem::rename(unfinished, png, error);
-    if (!error) out.push_back(png.string());
+    const bool is_made = convert(fs::absolute(svg, error).string(), scratch);
+    auto png = results::read_file(scratch);
+    fs::remove(scratch, error);
+    if (!is_made || !png) break;  // What does not work once will not work the next time.
+    const bool follows_earlier =
+        std::find(page.set_aside.begin(), page.set_aside.end(), svg) != page.set_aside.end();
+    pictures.push_back(
+        {fs::path(svg).stem().string() + ".png", std::move(png).value(), true, follows_earlier});
   }
-  return out;
+  const auto written = results::OwnFiles(folder, "pictures").replace(pictures);
+  if (!written) return {};
+  tell_of(written.value(), quiet);
+  return written.value().paths;
 }
 
 }  // namespace flatline::cli

@@ -4,10 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "flatline/results/own_files.hpp"
+
 namespace flatline::cli {
 
-/// Turns each SVG file into a PNG beside it, if rsvg-convert is installed (Debian: librsvg2-bin).
-/// Gives the paths of those that were made; one that fails is left out.
-std::vector<std::string> write_pngs(const std::vector<std::string>& svg_files);
+/// Turns each SVG file of a page that was written into `folder` into a PNG beside it, if
+/// rsvg-convert is installed (Debian: librsvg2-bin). Deletes the unchanged pictures of an earlier
+/// page. Gives the paths of those that were made; one that fails is left out.
+std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
+                                    bool quiet);
 
 }  // namespace flatline::cli

@@ -76,8 +76,8 @@ ReplayedInto replay_into(const std::string& out, study::Replay& replay,
   const auto [folder, taken] = study::claim_folder(out, replay.plan(), digest);
   if (taken == results::ResultsFolder::Taken::complete) return {folder, true};
   replay.run();
-  const auto keep = [path = folder.path()](const char* name, const results::Table& table) {
-    value_or_fail(results::write_file(path + "/" + name, results::write_csv(table)), kInputOutput);
+  const auto keep = [into = folder](const char* name, const results::Table& table) {
+    value_or_fail(into.keep_table(name, results::write_csv(table)), kInputOutput);
   };
   keep(study::kLastHeartbeatFile, replay.last_heartbeat_times());
   if (!replay.traces().empty()) {

@@ -6,6 +6,7 @@
 #include <iostream>
 
 #include "cli/command.hpp"
+#include "cli/file_options.hpp"
 #include "cli/pictures.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/study/results_folder.hpp"
@@ -57,7 +58,9 @@ int report_command(const Command& command, const Arguments& arguments) {
   if (!remark.empty() && !values.contains("quiet")) std::cerr << remark << "\n";
   std::cout << written.html << "\n";
   for (const std::string& chart : written.charts) std::cout << chart << "\n";
-  for (const std::string& picture : write_pngs(written.charts)) std::cout << picture << "\n";
+  tell_of(written.files, values.contains("quiet"));
+  for (const std::string& picture : write_pngs(folder, written.files, values.contains("quiet")))
+    std::cout << picture << "\n";
   return kOk;
 }
 

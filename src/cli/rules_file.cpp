@@ -1,12 +1,10 @@
 #include "cli/rules_file.hpp"
 
-#include <filesystem>
 #include <iostream>
 
 #include "cli/command.hpp"
-#include "cli/deliver.hpp"
+#include "cli/file_options.hpp"
 #include "flatline/check/rules.hpp"
-#include "flatline/results/store.hpp"
 
 namespace flatline::cli {
 
@@ -18,18 +16,7 @@ void add_rules_option(po::options_description& options) {
                         "--at-most allows; for kubernetes, etcd and haproxy");
 }
 
-RulesFile::RulesFile(const po::variables_map& values, std::initializer_list<const char*> inputs)
-    : path_(option_or(values, "rules")) {
-  if (!values.contains("rules")) return;
-  require_place(path_, "--rules");
-  for (const char* option : inputs) {
-    for (const std::string& input : texts_of(values, option)) {
-      std::error_code error;
-      if (std::filesystem::equivalent(input, path_, error))
-        fail(kUsage, "--rules " + path_ + " would replace an input; expected another file");
-    }
-  }
-}
+RulesFile::RulesFile(const po::variables_map& values) : path_(option_or(values, "rules")) {}
 
 void RulesFile::make(const systems::System& system, const std::vector<scenario::Target>& targets,
                      std::size_t nodes) {
@@ -39,7 +26,7 @@ void RulesFile::make(const systems::System& system, const std::vector<scenario::
 void RulesFile::write(bool quiet) const {
   if (!is_wanted()) return;
   if (text_.empty()) fail(kInvalid, "--rules: no setting could be judged, so nothing is promised");
-  value_or_fail(results::write_file(path_, text_), kInputOutput);
+  write_output(path_, results::sealed(text_, results::Comments::yaml), quiet);
   if (!quiet) std::cerr << "rules in " << path_ << "\n";
 }
 

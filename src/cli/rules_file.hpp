@@ -3,7 +3,6 @@
 
 #include <boost/program_options.hpp>
 #include <cstddef>
-#include <initializer_list>
 #include <string>
 #include <vector>
 
@@ -17,9 +16,8 @@ void add_rules_option(boost::program_options::options_description& options);
 /// Rules are made before the work, so that a refusal comes at once, and written after it.
 class RulesFile {
  public:
-  /// Throws Failure if the file cannot be written, or is among those of the options `inputs`.
-  RulesFile(const boost::program_options::variables_map& values,
-            std::initializer_list<const char*> inputs);
+  /// delivery_of has checked the file.
+  explicit RulesFile(const boost::program_options::variables_map& values);
 
   [[nodiscard]] bool is_wanted() const { return !path_.empty(); }
   /// Throws Failure(kUsage) if there are none for this product or these targets.

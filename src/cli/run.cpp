@@ -7,6 +7,7 @@
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"
 #include "cli/estimate.hpp"
+#include "cli/file_options.hpp"
 #include "cli/folder.hpp"
 #include "cli/output.hpp"
 #include "cli/plugins.hpp"
@@ -92,7 +93,7 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   request.out = option_or(values, "out");
   request.record = option_or(values, "record");
   request.levels = option_or(values, "levels");
-  if (values.contains("levels")) require_place(request.levels, "--levels");
+  require_output_files(values);
   request.until_decided = values.contains("until-decided");
   request.with_detection = !values.contains(kNoDetection);
   request.shard = shard_of(values);
@@ -139,10 +140,10 @@ void write_recording(const std::string& path, const sweep::World& world, bool qu
             << (cut_short ? ", up to the first crash of either" : "") << "\n";
 }
 
-void write_levels(const std::string& path, const sweep::Plan& plan) {
+void write_levels(const std::string& path, const sweep::Plan& plan, bool quiet) {
   const auto levels = sweep::simulated_levels(plan);
   if (!levels) fail(kUsage, "--levels: " + text_of(levels.problems()));
-  value_or_fail(results::write_file(path, levels.value()), kInputOutput);
+  write_output(path, levels.value(), quiet);
 }
 
 int report_shard(const RunRequest& request, const std::string& path, const std::string& what) {
@@ -275,7 +276,7 @@ int simulate(const RunRequest& request) {
     return kOk;
   }
   if (!request.record.empty()) write_recording(request.record, plan.world(0), request.quiet);
-  if (!request.levels.empty()) write_levels(request.levels, plan);
+  if (!request.levels.empty()) write_levels(request.levels, plan, request.quiet);
   if (request.until_decided) {
     const int code = run_until_decided(request, loaded, plan);
     print_notes(request, loaded);

@@ -257,9 +257,9 @@ int tune_command(const Command& command, const Arguments& arguments) {
   add_options(options);
   po::variables_map values;
   if (!parse(command, arguments, options, {"input..."}, values)) return kOk;
-  const Delivery delivery = delivery_of(values);
+  const Delivery delivery = delivery_of(values, {"scenario.json", "settings.csv"});
   if (values.contains("preview")) require_plain_question(values);
-  RulesFile rules(values, {"input"});
+  RulesFile rules(values);
   Simulation simulation = simulation_of(values);
   simulation.overrides.axes = texts_of(values, "axis");
   simulation.overrides.is_searched = true;

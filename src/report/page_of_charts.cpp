@@ -1,13 +1,12 @@
 #include "flatline/report/page_of_charts.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "bar_chart.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/results/store.hpp"
 #include "line_chart.hpp"
 #include "page.hpp"
+#include "page_files.hpp"
 #include "page_parts.hpp"
 #include "slider.hpp"
 #include "waterfall.hpp"
@@ -114,16 +113,6 @@ std::string figures(const std::vector<Chart>& charts) {
   return out + (in_row ? "</div>\n" : "");
 }
 
-bool is_plain_svg_name(std::string_view file) {
-  constexpr std::string_view kEnd = ".svg";
-  if (file.size() <= kEnd.size() || !file.ends_with(kEnd)) return false;
-  file.remove_suffix(kEnd.size());
-  return std::all_of(file.begin(), file.end(), [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
-           c == '-';
-  });
-}
-
 Chart beats_of(const BeatChart& beats) {
   constexpr std::size_t kMostLanes = 2;
   const Result<Timeline> timeline = read_timeline(beats.events, kMostLanes, beats.labels);
@@ -166,28 +155,15 @@ std::string page_html(const ChartPage& page, const std::vector<Chart>& charts, b
          "</p></footer>\n</main>\n" + page_end();
 }
 
-Result<WrittenPage> write_page(const std::string& folder, const ChartPage& page,
-                               std::vector<Chart> charts) {
+std::vector<results::OwnFile> page_files(const ChartPage& page, std::vector<Chart> charts) {
   const std::string html = page_html(page, charts, true);
   if (page.slider) charts.push_back(slider_chart(*page.slider));
   for (Chart& chart : early_charts_of(page)) charts.push_back(std::move(chart));
-  std::set<std::string> files;
-  for (const Chart& chart : charts) {
-    FLATLINE_CHECK(is_plain_svg_name(chart.file), "a chart's file is a plain name in .svg");
-    FLATLINE_CHECK(files.insert(chart.file).second, "each chart has a file of its own");
-  }
-  WrittenPage out;
-  for (const Chart& chart : charts) {
-    if (!chart.svg) continue;
-    out.charts.push_back(folder + "/" + chart.file);
-    const auto written = results::write_file(out.charts.back(), chart.svg->file_text());
-    if (!written) return written.problems();
-  }
-  // The page last: who sees it finds its charts.
-  out.html = folder + "/report.html";
-  const auto written = results::write_file(out.html, html);
-  if (!written) return written.problems();
-  return out;
+  return files_of_page(html, charts);
+}
+
+std::vector<results::OwnFile> chart_page_files(const ChartPage& page) {
+  return page_files(page, charts_of(page));
 }
 
 std::string chart_page_html(const ChartPage& page) {

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "begun_digests.hpp"
 #include "files.hpp"
 #include "parts.hpp"
 
@@ -13,6 +14,19 @@ namespace {
 
 std::string note_in(const std::string& folder) {
   return folder + "/" + std::string(kWorking) + "begun";
+}
+
+constexpr const char* kWritten = "written";
+
+// No object if there is no note.
+nlohmann::ordered_json read_note(const std::string& folder) {
+  const auto text = read_file(note_in(folder));
+  return nlohmann::ordered_json::parse(text ? text.value() : "", nullptr, false);
+}
+
+Result<std::monostate> keep_note(const std::string& folder, const nlohmann::ordered_json& note) {
+  return keep_text(note_in(folder),
+                   note.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
 }
 
 // What a file of parts says of who writes it.
@@ -52,17 +66,33 @@ const char* name_of(State state) {
 
 Result<std::monostate> note_begun(const std::string& folder, const Begun& begun) {
   const nlohmann::ordered_json note{
-      {"worlds", begun.worlds},   {"command", begun.command},
-      {"version", begun.version}, {"engine", begun.engine},
-      {"edition", begun.edition}, {"with_detection", begun.with_detection}};
-  return keep_text(note_in(folder),
-                   note.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+      {"worlds", begun.worlds},         {"command", begun.command},
+      {"version", begun.version},       {"engine", begun.engine},
+      {"edition", begun.edition},       {"with_detection", begun.with_detection},
+      {kWritten, digests_noted(folder)}};
+  return keep_note(folder, note);
+}
+
+std::set<std::string> digests_noted(const std::string& folder) {
+  const auto note = read_note(folder);
+  std::set<std::string> digests;
+  if (!note.contains(kWritten)) return digests;
+  for (const auto& digest : note[kWritten]) {
+    if (digest.is_string()) digests.insert(digest.get<std::string>());
+  }
+  return digests;
+}
+
+Result<std::monostate> note_digest(const std::string& folder, const std::string& sha256) {
+  auto note = read_note(folder);
+  std::set<std::string> digests = digests_noted(folder);
+  if (!note.is_object() || !digests.insert(sha256).second) return std::monostate{};
+  note[kWritten] = digests;
+  return keep_note(folder, note);
 }
 
 std::optional<Begun> read_begun(const std::string& folder) {
-  const auto text = read_file(note_in(folder));
-  if (!text) return std::nullopt;
-  const auto note = nlohmann::json::parse(text.value(), nullptr, false);
+  const auto note = read_note(folder);
   Begun begun;
   if (!note.is_object() || !note.contains("worlds") || !note["worlds"].is_number_unsigned())
     return std::nullopt;

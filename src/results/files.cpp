@@ -9,10 +9,14 @@
 #include <array>
 #include <atomic>
 #include <cerrno>
+#include <charconv>
+#include <filesystem>
 #include <system_error>
+#include <tuple>
 #include <utility>
 
 #include "flatline/base/check.hpp"
+#include "flatline/results/sha256.hpp"
 #include "flatline/results/store.hpp"
 
 namespace flatline::results {
@@ -33,10 +37,21 @@ class Descriptor {
   int fd_;
 };
 
-std::string folder_of(const std::string& path) {
-  const auto slash = path.find_last_of('/');
-  if (slash == std::string::npos) return ".";
-  return slash == 0 ? "/" : path.substr(0, slash);
+// The file behind symbolic links, even if it does not exist yet.
+std::string behind_links(const std::string& path) {
+  constexpr int kMostLinks = 40;
+  std::filesystem::path target = path;
+  std::error_code error;
+  for (int i = 0; i < kMostLinks && std::filesystem::is_symlink(target, error); ++i)
+    target = target.parent_path() / std::filesystem::read_symlink(target, error);
+  return target.string();
+}
+
+// Some file systems have neither owners nor permissions, and only root may give a file away.
+void take_permissions(int fd, const struct stat& of) {
+  if (::fchown(fd, of.st_uid, of.st_gid) != 0)
+    std::ignore = ::fchown(fd, static_cast<uid_t>(-1), of.st_gid);
+  std::ignore = ::fchmod(fd, of.st_mode & (S_IRWXU | S_IRWXG | S_IRWXO));
 }
 
 // 0, or the error.
@@ -53,6 +68,25 @@ int write_all(int fd, std::string_view bytes) {
 }
 
 }  // namespace
+
+std::string folder_of(const std::string& path) {
+  const auto slash = path.find_last_of('/');
+  if (slash == std::string::npos) return ".";
+  return slash == 0 ? "/" : path.substr(0, slash);
+}
+
+std::optional<int> descriptor_named(std::string_view path) {
+  if (path == "/dev/stdout") return STDOUT_FILENO;
+  if (path == "/dev/stderr") return STDERR_FILENO;
+  for (const std::string_view folder : {"/dev/fd/", "/proc/self/fd/"}) {
+    if (!path.starts_with(folder)) continue;
+    int fd = 0;
+    const char* const end = path.data() + path.size();
+    const auto read = std::from_chars(path.data() + folder.size(), end, fd);
+    if (read.ec == std::errc() && read.ptr == end) return fd;
+  }
+  return std::nullopt;
+}
 
 Problem system_problem(const std::string& path, const std::string& what, int error) {
   Problem p;
@@ -91,21 +125,18 @@ Problem FileWriter::problem(int error) const {
 }
 
 Result<FileWriter> FileWriter::create(const std::string& path) {
-  std::string target = path;
   struct stat there {};
-  if (::stat(path.c_str(), &there) == 0) {
-    if (S_ISDIR(there.st_mode)) return system_problem(path, "cannot write", EISDIR);
-    // A rename would put a file in the place of the device.
-    if (!S_ISREG(there.st_mode)) {
-      const int fd = ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
-      if (fd < 0) return system_problem(path, "cannot write", errno);
-      return FileWriter(path, path, "", fd);
-    }
-    if (char* resolved = ::realpath(path.c_str(), nullptr); resolved != nullptr) {
-      target = resolved;
-      ::free(resolved);  // NOLINT: realpath allocates with malloc
-    }
+  const bool exists = ::stat(path.c_str(), &there) == 0;
+  if (exists && S_ISDIR(there.st_mode)) return system_problem(path, "cannot write", EISDIR);
+  // A rename would put a file in the place of a device, or of the file that stdout appends to.
+  const std::optional<int> open_already = descriptor_named(path);
+  if (open_already || (exists && !S_ISREG(there.st_mode))) {
+    const int fd = open_already ? ::fcntl(*open_already, F_DUPFD_CLOEXEC, 0)
+                                : ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
+    if (fd < 0) return system_problem(path, "cannot write", errno);
+    return FileWriter(path, path, "", fd);
   }
+  const std::string target = behind_links(path);
   static std::atomic<unsigned> counter{0};
   std::string temporary;
   int fd = -1;
@@ -115,6 +146,7 @@ Result<FileWriter> FileWriter::create(const std::string& path) {
     fd = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
   } while (fd < 0 && errno == EEXIST);
   if (fd < 0) return system_problem(path, "cannot write", errno);
+  if (exists) take_permissions(fd, there);
   return FileWriter(path, target, temporary, fd);
 }
 
@@ -169,6 +201,28 @@ Result<std::string> read_file(const std::string& path) {
   const auto done = read_pieces(path, [&](std::string_view piece) { bytes += piece; });
   if (!done) return done.problems();
   return bytes;
+}
+
+std::string sha256_of_file(const std::string& path) {
+  Sha256 digest;
+  const auto read = read_pieces(path, [&](std::string_view piece) { digest.update(piece); });
+  return read ? digest.hex() : "";
+}
+
+Result<std::string> set_aside(const std::string& path) {
+  const std::string target = behind_links(path);
+  for (int number = 1;; ++number) {
+    std::string aside = target + ".~" + std::to_string(number) + "~";
+    struct stat there {};
+    if (::lstat(aside.c_str(), &there) == 0) continue;
+    if (::rename(target.c_str(), aside.c_str()) != 0)
+      return system_problem(path, "cannot rename", errno);
+    // An empty file hands the permissions on to the next one. Every command may replace it.
+    const Descriptor empty(::open(target.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
+    if (empty.get() >= 0 && ::stat(aside.c_str(), &there) == 0)
+      take_permissions(empty.get(), there);
+    return aside;
+  }
 }
 
 Result<std::monostate> keep_text(const std::string& path, std::string_view bytes) {

@@ -15,8 +15,10 @@
 
 #include "files.hpp"
 #include "flatline/base/check.hpp"
+#include "flatline/results/own_files.hpp"
 #include "flatline/results/sha256.hpp"
 #include "parts.hpp"
+#include "run_files.hpp"
 
 namespace flatline::results {
 namespace {
@@ -149,13 +151,14 @@ Result<std::monostate> write_tables(const std::string& path, const FinishedFiles
     }
   }
   for (std::size_t i = 0; i < writers.size(); ++i) {
+    if (auto made = make_room(path, kTables[tables[i]], digests[i].hex()); !made) return made;
     if (auto done = writers[i].commit(); !done) return done;
     manifest.*kDigests[tables[i]] = digests[i].hex();
   }
   if (files.with_detection) return std::monostate{};
   // One that an earlier preview has left would not fit these rows.
   std::error_code error;
-  fs::remove(path + "/" + std::string(kTables[1]), error);
+  if (is_own_run_file(path, kTables[1])) fs::remove(path + "/" + std::string(kTables[1]), error);
   manifest.detection_sha256.clear();
   return std::monostate{};
 }
@@ -167,7 +170,8 @@ Result<std::monostate> remove_work(const std::string& path) {
   std::vector<fs::path> left;
   for (const auto& entry : fs::directory_iterator(path, error)) {
     const std::string name = entry.path().filename().string();
-    if (name.starts_with(kWorking) || shard_of(name)) left.push_back(entry.path());
+    if ((name.starts_with(kWorking) && name != kListOfFiles) || shard_of(name))
+      left.push_back(entry.path());
   }
   left.emplace_back(path + "/plan.json");
   for (const fs::path& file : left) {
@@ -221,15 +225,14 @@ bool ResultsFolder::complete() const {
     if (!fs::is_regular_file(path_ + "/" + std::string(name), error)) return false;
   }
   for (const std::size_t i : tables_of(has_detection)) {
-    Sha256 digest;
-    const auto read = read_pieces(path_ + "/" + std::string(kTables[i]),
-                                  [&](std::string_view piece) { digest.update(piece); });
-    if (!read || digest.hex() != manifest.value().*kDigests[i]) return false;
+    if (sha256_of_file(path_ + "/" + std::string(kTables[i])) != manifest.value().*kDigests[i])
+      return false;
   }
   return true;
 }
 
 Result<std::monostate> ResultsFolder::reopen() const {
+  if (auto checked = check_run_files(path_); !checked) return checked;
   if (auto noted = note_plan(0); !noted) return noted;
   std::error_code error;
   fs::remove(path_ + "/manifest.json", error);
@@ -265,6 +268,7 @@ Result<std::monostate> ResultsFolder::lock() const {
 
 Result<ResultsFolder::Taken> ResultsFolder::take() const {
   if (work_->parts) return Taken::ours;
+  if (auto checked = check_run_files(path_); !checked && !complete()) return checked.problems();
   if (Result<std::monostate> locked = lock(); !locked) return locked.problems();
   // Looked at again: another run may have come and gone before the lock was ours.
   const Result<Holds> holds = inspect(path_, plan_sha256_);
@@ -308,6 +312,7 @@ Result<ResultsFolder::Taken> ResultsFolder::join(const Shard& shard) const {
   const Result<Holds> holds = inspect(path_, plan_sha256_);
   if (!holds) return holds.problems();
   if (complete()) return Taken::complete;
+  if (auto checked = check_run_files(path_); !checked) return checked.problems();
   if (Result<std::monostate> made = create_folder(path_); !made) return made.problems();
   if (const auto noted = note_plan(shard.of); !noted) return noted.problems();
   // Looked at again: all may have been finished since.
@@ -373,7 +378,12 @@ Result<std::monostate> ResultsFolder::deliver(const std::vector<std::uint64_t>& 
 
 Result<std::monostate> ResultsFolder::keep_scenario(const std::string& text) const {
   FLATLINE_CHECK(work_->parts != nullptr, "the folder was taken");
-  return keep_text(path_ + "/" + std::string(kScenario), text);
+  return write_run_file(path_, kScenario, text);
+}
+
+Result<std::monostate> ResultsFolder::keep_table(const std::string& name,
+                                                 const std::string& csv) const {
+  return write_run_file(path_, name, csv);
 }
 
 Result<std::monostate> ResultsFolder::keep_file(const std::string& name,
@@ -381,14 +391,7 @@ Result<std::monostate> ResultsFolder::keep_file(const std::string& name,
   FLATLINE_CHECK(work_->parts != nullptr, "the folder was taken");
   const fs::path to = fs::path(path_) / name;
   if (Result<std::monostate> made = create_folder(to.parent_path()); !made) return made;
-  Result<FileWriter> file = FileWriter::create(to.string());
-  if (!file) return file.problems();
-  Result<std::monostate> added = std::monostate{};
-  const auto read = read_pieces(from, [&](std::string_view piece) {
-    if (added) added = file.value().add(piece);
-  });
-  if (!read || !added) return read ? added : read;
-  return file.value().commit();
+  return copy_run_file(path_, name, from);
 }
 
 bool ResultsFolder::is_result(const std::string& name) {
@@ -439,7 +442,9 @@ Result<std::monostate> ResultsFolder::renew_texts(const std::string& name,
   if (!is_new && !fs::exists(path_ + "/plan.json", error)) return std::monostate{};
   if (Result<std::monostate> locked = lock(); !locked) return locked;
   Result<std::monostate> done = std::monostate{};
-  if (is_new) {
+  // A scenario.json that the user has edited stays.
+  if (is_new && (is_own_run_file(path_, kScenario) ||
+                 sha256_of_file(path_ + "/" + std::string(kScenario)) == sha256)) {
     manifest.value().name = name;
     manifest.value().scenario_sha256 = sha256;
     done = write_file(path_ + "/" + std::string(kScenario), scenario);
@@ -461,13 +466,10 @@ Result<Manifest> ResultsFolder::write_results(const FinishedFiles& files, Manife
     return written.problems();
   manifest.scenario_sha256 = sha256_hex(files.scenario);
   manifest.plan_sha256 = plan_sha256_;
-  const std::string text = to_json(manifest);
-  for (const auto& [name, content] :
-       {std::pair(kTimeline, &files.timeline), std::pair(kScenario, &files.scenario),
-        std::pair(std::string_view("manifest.json"), &text)}) {
-    const auto done = write_file(path_ + "/" + std::string(name), *content);
-    if (!done) return done.problems();
-  }
+  Result<std::monostate> done = write_run_file(path_, kTimeline, files.timeline);
+  if (done) done = write_run_file(path_, kScenario, files.scenario);
+  if (done) done = write_file(path_ + "/manifest.json", to_json(manifest));
+  if (!done) return done.problems();
   return manifest;
 }
 

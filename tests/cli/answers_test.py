@@ -20,6 +20,7 @@ class Answers(ProgramTest):
         # Whether there are PNG files is up to the machine.
         files = sorted(p.name for p in made.iterdir() if p.suffix != ".png")
         self.assertEqual(files, sorted(p.name for p in (SHIPPED / name).iterdir() if p.suffix != ".png"))
+        files.remove(".flatline-files")  # It lists the PNG files too.
         different = [file for file in files if (made / file).read_bytes() != (SHIPPED / name / file).read_bytes()]
         self.assertEqual(different, [], "if that is meant, run the commands of results/README.md and look at the pages")
 

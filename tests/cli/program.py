@@ -3,6 +3,7 @@
 import copy
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -66,6 +67,12 @@ class ProgramTest(unittest.TestCase):
         done = self.flatline(*arguments, **environment)
         self.assertEqual(done.code, 0, done)
         return done
+
+    def helps(self):
+        """The help of every command, and of the topics of explain that have options of their own."""
+        listed = self.succeed("help").out.split("Commands:\n")[1].split("\n\n")[0]
+        commands = [*re.findall(r"^  ([a-z]+) ", listed, re.MULTILINE), "explain causes", "explain lease"]
+        return {command: self.succeed(*command.split(), "--help").out for command in commands}
 
     def refuse(self, code, arguments, *fragments):
         """It ends with `code`, prints no data, says all `fragments` and leaves the folder as it was."""

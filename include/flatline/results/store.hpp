@@ -22,7 +22,8 @@ namespace flatline::results {
 /// Puts `bytes` into the file `path`, replacing it, so that a reader or a crash sees the old bytes
 /// or the new ones and never a part: a temporary file in the same folder, fsync, rename, fsync of
 /// the folder. The temporary is gone if anything fails. A symbolic link is followed; a device or a
-/// pipe is written directly.
+/// pipe is written directly. A file keeps its permissions. This replaces any file: commands write
+/// through own_files.hpp or ResultsFolder, which protect the files of users.
 Result<std::monostate> write_file(const std::string& path, std::string_view bytes);
 
 /// The same for a file that comes in pieces: it appears at commit(), whole, and not at all without.
@@ -153,7 +154,8 @@ class ResultsFolder {
   enum class Taken : std::uint8_t { ours, complete, delivered };
   /// Creates the folder and keeps other processes out until finish(), or until the last copy of
   /// this is gone. Fails, and says who it is, if another process is at work there. Nothing is taken
-  /// if another process has finished the run.
+  /// if another process has finished the run. Refuses a folder whose scenario.json or tables were
+  /// changed, as join() and reopen() do.
   [[nodiscard]] Result<Taken> take() const;
 
   /// Joins the others that work on this plan. Nobody is kept out: what two do twice is the same.
@@ -180,6 +182,8 @@ class ResultsFolder {
   Result<std::monostate> deliver(const std::vector<std::uint64_t>& numbers) const;
   /// Keeps scenario.json, so that the folder says what is run in it.
   Result<std::monostate> keep_scenario(const std::string& text) const;
+  /// Writes a table that only some runs have.
+  Result<std::monostate> keep_table(const std::string& name, const std::string& csv) const;
   /// Copies the file `from` into the folder as `name`, where it stays. REQUIRES: not
   /// is_result(name).
   Result<std::monostate> keep_file(const std::string& name, const std::string& from) const;

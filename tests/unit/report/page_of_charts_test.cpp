@@ -215,7 +215,7 @@ TEST_CASE("equal pages give equal bytes, in files that appear whole") {
   REQUIRE(write_chart_page(a.path.string(), small_page()).ok());
   REQUIRE(write_chart_page(b.path.string(), small_page()).ok());
   // No temporary file stays behind.
-  const std::set<std::string> expected{"delay_tail.svg", "report.html"};
+  const std::set<std::string> expected{".flatline-files", "delay_tail.svg", "report.html"};
   REQUIRE(a.files() == expected);
   REQUIRE(b.files() == expected);
   for (const std::string& file : expected) {

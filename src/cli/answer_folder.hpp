@@ -1,0 +1,24 @@
+#pragma once
+// The folder that --out fills with an answer, its page and its data.
+
+#include <string>
+
+#include "cli/deliver.hpp"
+
+namespace flatline::cli {
+
+/// Whether the folder is new, empty, or holds an answer of this kind, even an unfinished one.
+bool takes_answer(const Delivery& delivery);
+
+/// A refusal for each file of the user's that the answer is known to need the name of.
+Problems protected_files(const Delivery& delivery);
+
+/// Throws Failure if the folder cannot take the answer, as far as that is known before the work.
+void require_answer_folder(const Delivery& delivery);
+
+/// Writes the answer, whose document is `json`. Gives the title of another answer that it replaced;
+/// empty if there was none. Throws Failure.
+std::string write_answer_folder(const study::Answer& answer, const std::string& json,
+                                const Delivery& delivery);
+
+}  // namespace flatline::cli
