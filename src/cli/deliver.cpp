@@ -5,6 +5,7 @@
 #include "cli/answer_folder.hpp"
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/terminal.hpp"
 
 namespace flatline::cli {
 
@@ -21,7 +22,8 @@ std::string text_of(const study::Answer& answer, const std::string& format) {
   if (format == "ndjson")
     return answer.ndjson.empty() ? results::to_ndjson(answer.rows) : answer.ndjson;
   if (format == "csv") return results::write_csv(answer.rows);
-  return format == "markdown" ? report::markdown(answer.page) : report::plain_text(answer.page);
+  return format == "markdown" ? report::markdown(answer.page)
+                              : report::plain_text(answer.page, terminal_width());
 }
 
 }  // namespace
@@ -61,11 +63,11 @@ int deliver(const study::Answer& answer, const Delivery& delivery) {
   if (!delivery.quiet) {
     // Who sends the data elsewhere still reads what it says.
     if (delivery.format != "table" && delivery.format != "markdown")
-      for (const std::string& sentence : answer.page.summary) std::cerr << sentence << "\n";
-    for (const std::string& remark : answer.remarks) std::cerr << remark << "\n";
-    if (!delivery.html.empty()) std::cerr << "page in " << delivery.html << "\n";
-    if (!replaced.empty()) std::cerr << "replaced in " << delivery.out << ": " << replaced << "\n";
-    if (!delivery.out.empty()) std::cerr << "page in " << delivery.out << "/report.html\n";
+      for (const std::string& sentence : answer.page.summary) print_remark(sentence);
+    for (const std::string& remark : answer.remarks) print_remark(remark);
+    if (!delivery.html.empty()) print_remark("page in " + delivery.html);
+    if (!replaced.empty()) print_remark("replaced in " + delivery.out + ": " + replaced);
+    if (!delivery.out.empty()) print_remark("page in " + delivery.out + "/report.html");
   }
   return answer.targets_met ? kOk : kTargetsNotMet;
 }

@@ -3,7 +3,6 @@
 #include "flatline/paper/figure.hpp"
 
 #include <filesystem>
-#include <iostream>
 
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"
@@ -11,6 +10,7 @@
 #include "cli/output.hpp"
 #include "cli/plugins.hpp"
 #include "cli/replaying.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/paper/usual_detectors.hpp"
 #include "flatline/study/load.hpp"
 
@@ -62,12 +62,13 @@ std::string replay_for_figure(const po::variables_map& values,
   const std::vector<study::TraceInput> traces = traces_of(values, paths);
   if (request.detectors.empty() && !study::add_usual_detectors(traces, request) &&
       !values.contains("quiet"))
-    std::cerr << "Chen's and Bertier's detectors are left out: they need sequence numbers and one "
-                 "interval\n";
+    print_remark(
+        "Chen's and Bertier's detectors are left out: they need sequence numbers and one "
+        "interval");
   study::Replay replay(study::judged_of(request), traces);
   const ReplayedInto done = replay_into(option_or(values, "out"), replay, plugins, command_line);
   if (!values.contains("quiet")) {
-    for (const std::string& remark : replay.remarks()) std::cerr << remark << "\n";
+    for (const std::string& remark : replay.remarks()) print_remark(remark);
   }
   return done.folder.path();
 }

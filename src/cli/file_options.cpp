@@ -6,10 +6,10 @@
 #include <array>
 #include <cerrno>
 #include <filesystem>
-#include <iostream>
 #include <string_view>
 
 #include "cli/command.hpp"
+#include "cli/terminal.hpp"
 
 namespace flatline::cli {
 
@@ -100,7 +100,7 @@ void require_output_files(const po::variables_map& values) {
 
 void tell_of(const results::Written& written, bool quiet) {
   if (quiet) return;
-  for (const std::string& remark : written.remarks) std::cerr << remark << "\n";
+  for (const std::string& remark : written.remarks) print_remark(remark);
 }
 
 void write_output(const std::string& path, std::string bytes, bool quiet) {

@@ -1,9 +1,9 @@
 #include "cli/folder.hpp"
 
 #include <filesystem>
-#include <iostream>
 
 #include "cli/output.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/shards/submit.hpp"
 #include "flatline/sweep/rows.hpp"
@@ -44,8 +44,8 @@ int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan,
   // A folder that cannot be written keeps its old texts: its rows are none the worse. One of an
   // earlier flatline stays as it is, so that that can read it.
   if (remark.empty()) (void)folder.renew_texts(plan.base.name, plan.resolved);
-  if (!quiet) std::cerr << folder.path() << " already contains this result\n";
-  if (!quiet && !remark.empty()) std::cerr << remark << "\n";
+  if (!quiet) print_remark(folder.path() + " already contains this result");
+  if (!quiet && !remark.empty()) print_remark(remark);
   // From now on it is the latest; where nothing may be written it is not, and no harm is done.
   std::error_code error;
   std::filesystem::last_write_time(folder.path(), std::filesystem::file_time_type::clock::now(),
@@ -65,10 +65,10 @@ int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan,
   const int code = print_stored(folder, plan, format, quiet);
   if (quiet) return code;
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
-  std::cerr << "results in " << folder.path() << " (" << manifest.engine
-            << (manifest.engine == study::kReplay ? "" : " engine") << ", digest "
-            << manifest.digest.substr(0, 12) << "); for the report: flatline report "
-            << study::for_shell(folder.path()) << "\n";
+  print_remark("results in " + folder.path() + " (" + manifest.engine +
+               (manifest.engine == study::kReplay ? "" : " engine") + ", digest " +
+               manifest.digest.substr(0, 12) + "); for the report: flatline report " +
+               study::for_shell(folder.path()));
   return code;
 }
 

@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <iostream>
 #include <optional>
+#include <sstream>
 
 #include "cli/guess.hpp"
-#include "flatline/report/page_of_charts.hpp"
+#include "cli/terminal.hpp"
+#include "flatline/base/layout.hpp"
 
 namespace flatline::cli {
 
@@ -35,6 +37,11 @@ constexpr std::array kExitCodes{
 
 constexpr const char* kHelpFormats = "text|man";
 
+constexpr const char* kFirstSteps =
+    "  flatline list systems   find your product\n"
+    "  flatline tune kubernetes --within 60s --at-most 1/month   find a setting for your targets\n"
+    "  flatline tune ping.txt --within 10s --at-most 1/month   the same for your own network\n";
+
 // Where help_of wants what --help would print.
 std::optional<CommandHelp>* wanted_help = nullptr;
 
@@ -53,48 +60,60 @@ OptionHelp help_of(const po::option_description& option) {
   return help;
 }
 
-void print_help(const CommandHelp& help) {
-  constexpr std::size_t kIndent = 32;
-  std::cout << help.command.summary << "\n\n"
-            << report::wrapped("Usage: flatline " + std::string(help.command.usage), 0);
-  if (*help.command.examples != '\0') std::cout << "\nExamples:\n" << help.command.examples;
-  std::cout << "\nOptions:\n";
-  for (const OptionHelp& option : help.options) {
-    std::string text = report::wrapped(meaning_of(option), kIndent);
-    std::string head = "  " + head_of(option);
-    if (head.size() < kIndent) {
-      text.replace(0, head.size(), head);
-      head.clear();
+// Each line of `examples` is a command; after three blanks or more, a remark may follow.
+std::string examples_text(const std::string& examples, std::size_t width) {
+  std::string out, command;
+  std::istringstream lines(examples);
+  for (std::string line; std::getline(lines, line);) {
+    command += line.substr(line.find_first_not_of(' '));
+    if (command.ends_with('\\')) {
+      command.pop_back();
+      continue;
     }
-    std::cout << head << (head.empty() ? "" : "\n") << text;
+    const std::size_t gap = command.find("   ");
+    if (gap != std::string::npos) out += layout::paragraph(command.substr(gap), width, "  # ");
+    out += layout::command(command.substr(0, gap), width, 2);
+    command.clear();
   }
+  return out;
+}
+
+void print_help(const CommandHelp& help) {
+  constexpr std::size_t kIndent = 29;
+  const std::size_t width = terminal_width();
+  std::cout << layout::paragraph(help.command.summary, width) << "\n"
+            << layout::paragraph("Usage: flatline " + std::string(help.command.usage), width);
+  if (*help.command.examples != '\0')
+    std::cout << "\nExamples:\n" << examples_text(help.command.examples, width);
+  std::cout << "\nOptions:\n";
+  for (const OptionHelp& option : help.options)
+    std::cout << layout::entry("  " + head_of(option), meaning_of(option), kIndent, width);
 }
 
 }  // namespace
 
-void print_overview(std::ostream& out) {
-  out << "flatline recommends heartbeat settings: it simulates a cluster, runs failure detectors "
-         "against\nit, and weighs how soon a crash is noticed against false alarms.\n\nUsage: "
-         "flatline COMMAND [arguments]\n\nCommands:\n";
-  std::size_t width = 0;
+std::string overview(std::size_t width) {
+  std::string out = layout::lines(
+      "flatline recommends heartbeat settings: it simulates a cluster, runs failure detectors "
+      "against it, and weighs how soon a crash is noticed against false alarms.\n\n"
+      "Usage: flatline COMMAND [arguments]\n\nCommands:\n",
+      width);
+  std::size_t longest = 0;
   for (const Command* command : kCommands)
-    width = std::max(width, std::string(command->name).size());
-  for (const Command* command : kCommands) {
-    const std::string name = command->name;
-    out << "  " << name << std::string(width + 3 - name.size(), ' ') << command->summary << "\n";
-  }
-  out << "\nStart here:\n  flatline list systems                                    find your "
-         "product\n  flatline tune kubernetes --within 60s --at-most 1/month  find a setting for "
-         "your targets\n  flatline tune ping.txt --within 10s --at-most 1/month    the same for "
-         "your own network\n\nA TIME is written 30s, 1m30s or \"1.5 min\", a RATE 1/month, \"3 per "
-         "90 days\" or \"20 a "
-         "week\".\nEvery command takes --color auto|always|never (errors on a terminal "
-         "are coloured; NO_COLOR is honoured).\nData goes to stdout, everything else to stderr. "
-         "Exit codes:\n";
-  for (const ExitCode& one : kExitCodes) {
-    const std::string code = std::to_string(one.code);
-    out << "  " << code << std::string(6 - code.size(), ' ') << one.meaning << "\n";
-  }
+    longest = std::max(longest, std::string(command->name).size());
+  for (const Command* command : kCommands)
+    out += layout::entry(std::string("  ") + command->name, command->summary, longest + 5, width);
+  out += "\nStart here:\n" + examples_text(kFirstSteps, width) + "\n";
+  out += layout::lines(
+      "A TIME is written 30s, 1m30s or \"1.5 min\", a RATE 1/month, \"3 per 90 days\" or "
+      "\"20 a week\".\n"
+      "Every command takes --color auto|always|never (errors on a terminal are coloured; NO_COLOR "
+      "is honoured). Text fits the terminal, or COLUMNS.\n"
+      "Data goes to stdout, everything else to stderr. Exit codes:\n",
+      width);
+  for (const ExitCode& one : kExitCodes)
+    out += layout::entry("  " + std::to_string(one.code), one.meaning, 8, width);
+  return out;
 }
 
 namespace {
@@ -112,7 +131,7 @@ int help_command(const Command& self, const Arguments& arguments) {
     return kOk;
   }
   if (name.empty()) {
-    print_overview(std::cout);
+    std::cout << overview(terminal_width());
     return kOk;
   }
   Arguments meant = with_command({name});

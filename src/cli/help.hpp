@@ -2,7 +2,6 @@
 // What the program says of its commands, from the options that they are made of: for a terminal,
 // for the manual page and for completion.
 
-#include <iosfwd>
 #include <span>
 #include <string>
 #include <vector>
@@ -41,7 +40,7 @@ CommandHelp help_of(const Command& command, const std::string& topic = {});
 void give_help(const Command& command, const boost::program_options::options_description& options);
 
 /// The help of the program as a whole.
-void print_overview(std::ostream& out);
+std::string overview(std::size_t width);
 
 struct ExitCode {
   int code;

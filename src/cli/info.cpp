@@ -6,6 +6,7 @@
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"
 #include "cli/simulation.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/explain/lists.hpp"
 #include "flatline/study/version.hpp"
@@ -33,10 +34,10 @@ int validate_command(const Command& command, const Arguments& arguments) {
   if (values.contains("resolved")) std::cout << plan.resolved;
   if (!values.contains("quiet")) {
     print_remarks(loaded);
-    std::cerr << path << " is valid: " << plan.worlds.size()
-              << (plan.worlds.size() == 1 ? " world, " : " worlds, ") << plan.cells
-              << (plan.cells == 1 ? " cell, " : " cells, ") << plan.rows
-              << (plan.rows == 1 ? " row\n" : " rows\n");
+    print_remark(path + " is valid: " + std::to_string(plan.worlds.size()) +
+                 (plan.worlds.size() == 1 ? " world, " : " worlds, ") + std::to_string(plan.cells) +
+                 (plan.cells == 1 ? " cell, " : " cells, ") + std::to_string(plan.rows) +
+                 (plan.rows == 1 ? " row" : " rows"));
   }
   return kOk;
 }

@@ -1,7 +1,6 @@
 // flatline: which heartbeat settings to run.
 
 #include <malloc.h>
-#include <unistd.h>
 
 #include <cstdlib>
 #include <iostream>
@@ -9,6 +8,7 @@
 #include "cli/command.hpp"
 #include "cli/guess.hpp"
 #include "cli/help.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/base/check.hpp"
 
 namespace flatline::cli {
@@ -20,7 +20,7 @@ Colour colour_mode = Colour::automatic;  // --color; set once, before anything i
 bool use_colour() {
   if (colour_mode != Colour::automatic) return colour_mode == Colour::always;
   const char* no_colour = std::getenv("NO_COLOR");
-  return (no_colour == nullptr || *no_colour == '\0') && isatty(STDERR_FILENO) == 1;
+  return (no_colour == nullptr || *no_colour == '\0') && is_terminal(Stream::err);
 }
 
 // --color belongs to every command: it is taken out before the command sees its arguments.
@@ -49,13 +49,14 @@ Arguments without_colour(const Arguments& arguments) {
 }
 
 void print_error(const std::string& message) {
-  const bool colour = use_colour();
-  std::cerr << (colour ? "\033[1;31mflatline:\033[0m " : "flatline: ") << message << "\n";
+  const std::string name = "flatline:";
+  const std::string text = error_text(name + " " + message);
+  std::cerr << (use_colour() ? "\033[1;31m" + name + "\033[0m" + text.substr(name.size()) : text);
 }
 
 int dispatch(const Arguments& arguments) {
   if (arguments.empty()) {
-    print_overview(std::cerr);
+    std::cerr << overview(terminal_width(Stream::err));
     return kUsage;
   }
   Arguments meant = arguments;

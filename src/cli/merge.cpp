@@ -1,13 +1,13 @@
 // flatline merge: what shards have done becomes the tables of one sweep.
 
 #include <filesystem>
-#include <iostream>
 #include <optional>
 
 #include "cli/command.hpp"
 #include "cli/folder.hpp"
 #include "cli/output.hpp"
 #include "cli/simulation.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/shards/shards.hpp"
 #include "flatline/sweep/execute.hpp"
@@ -53,7 +53,7 @@ std::string incomplete(const std::string& folder, std::size_t missing, std::size
   const std::string so_far =
       results::shards_of(folder) == 0
           ? folder + ": to continue: " + results::read_begun(folder)->command + "\n"
-          : report::plain_text(study::status(folder, 0).page);
+          : report::plain_text(study::status(folder, 0).page, terminal_width(Stream::err));
   return so_far + "\n" + done +
          (missing == worlds ? "; there is nothing to combine yet"
                             : "; --partial makes tables of them");
@@ -104,10 +104,10 @@ int merge_command(const Command& command, const Arguments& arguments) {
       folder, plan, sweep::stored_files(plan, folder, missing),
       {begun->engine, begun->command, missing, digests_of(plan.base, plugins)}, format, quiet);
   if (!quiet && was_left_out && !values.contains(kNoDetection))
-    std::cerr << "there is no detection.csv: the work was done with --" << kNoDetection << "\n";
+    print_remark("there is no detection.csv: the work was done with --" +
+                 std::string(kNoDetection));
   if (!quiet && !missing.empty())
-    std::cerr << "THESE ARE NOT ALL ROWS. " << incomplete(path, missing.size(), plan.worlds.size())
-              << "\n";
+    print_remark("THESE ARE NOT ALL ROWS. " + incomplete(path, missing.size(), plan.worlds.size()));
   return code;
 }
 

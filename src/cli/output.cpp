@@ -1,12 +1,12 @@
 #include "cli/output.hpp"
 
-#include <unistd.h>
-
 #include <cmath>
 #include <iostream>
 #include <utility>
 
 #include "cli/command.hpp"
+#include "cli/terminal.hpp"
+#include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
 
@@ -19,9 +19,18 @@ namespace {
 constexpr std::chrono::milliseconds kRewriteEvery(100);
 // A recorder calls about once a second; half of that is tolerance.
 constexpr std::chrono::milliseconds kLineEvery(9500);
-constexpr std::size_t kBarWidth = 30;
 constexpr const char* kFormats = "table|json|ndjson|csv|markdown";
 constexpr std::size_t kLot = 1000;  // rows of a file in memory
+
+// It takes what the longest text beside it leaves, so that it keeps its length.
+std::string bar_of(double done) {
+  constexpr std::size_t kBeside = 54, kShortest = 10, kLongest = 30;
+  const std::size_t width = terminal_width(Stream::err);
+  if (width < kBeside + kShortest) return {};
+  const std::size_t length = std::min(width - kBeside, kLongest);
+  const auto filled = static_cast<std::size_t>(done * static_cast<double>(length));
+  return "[" + std::string(filled, '#') + std::string(length - filled, '.') + "] ";
+}
 
 report::TableLots lots_of(const std::string& path) {
   return [path](const report::UseLot& use) { return results::read_csv_lots(path, kLot, use); };
@@ -102,12 +111,12 @@ int print_cells(const report::TableLots& rows, const study::Judging& judging,
   }
   print_lots(study::judged(rows, judging), format);
   const study::Outcome outcome = value_or_fail(study::outcome_of(rows, judging), kInputOutput);
-  if (!quiet) std::cerr << outcome.sentence << "\n";
+  if (!quiet) print_remark(outcome.sentence);
   return outcome.meeting > 0 ? kOk : kTargetsNotMet;
 }
 
 StatusLine::StatusLine(bool quiet)
-    : quiet_(quiet), terminal_(isatty(STDERR_FILENO) == 1), last_(Clock::now()) {}
+    : quiet_(quiet), terminal_(is_terminal(Stream::err)), last_(Clock::now()) {}
 
 bool StatusLine::is_due() const {
   return !quiet_ && Clock::now() - last_ >= (terminal_ ? kRewriteEvery : kLineEvery);
@@ -117,10 +126,12 @@ void StatusLine::show(const std::string& text) {
   if (!is_due()) return;
   last_ = Clock::now();
   if (terminal_) {
-    std::cerr << "\r\033[K" << text << std::flush;
+    // A line that reaches the last column would wrap, and could not be rewritten.
+    std::cerr << "\r\033[K" << layout::shortened(text, terminal_width(Stream::err) - 1)
+              << std::flush;
     shown_ = true;
   } else {
-    std::cerr << text << "\n";
+    print_remark(text);
   }
 }
 
@@ -152,7 +163,7 @@ std::string TimeLeft::text(double elapsed, double worked, double done) {
 
 void ProgressMeter::begin(const std::string& what) {
   line_.finish();
-  if (!quiet_) std::cerr << what << "\n";
+  if (!quiet_) print_remark(what);
   begin_ = Clock::now();
   left_ = {};
   is_step_ = true;
@@ -163,8 +174,8 @@ void ProgressMeter::operator()(const sweep::Progress& progress) {
   if (done_at_begin_ < 0) {
     done_at_begin_ = progress.done;
     if (progress.resumed && !quiet_) {
-      std::cerr << "resuming: " << progress.worlds_done << " of " << progress.worlds
-                << " worlds are done\n";
+      print_remark("resuming: " + std::to_string(progress.worlds_done) + " of " +
+                   std::to_string(progress.worlds) + " worlds are done");
     }
   }
   if (!line_.is_due()) return;
@@ -177,10 +188,7 @@ void ProgressMeter::operator()(const sweep::Progress& progress) {
             " worlds";
   }
   if (!left.empty()) text += ", " + left + (is_step_ ? " of this step" : "");
-  const auto filled = static_cast<std::size_t>(progress.done * kBarWidth);
-  const std::string bar =
-      "[" + std::string(filled, '#') + std::string(kBarWidth - filled, '.') + "] ";
-  line_.show((line_.is_on_terminal() ? bar : "") + text);
+  line_.show((line_.is_on_terminal() ? bar_of(progress.done) : "") + text);
 }
 
 }  // namespace flatline::cli

@@ -5,11 +5,11 @@
 #include <array>
 #include <chrono>
 #include <ctime>
-#include <iostream>
 
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"
 #include "cli/output.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/live/options.hpp"
 #include "flatline/live/summary.hpp"
@@ -75,10 +75,11 @@ int listen(const po::variables_map& values, const std::string& format, bool quie
   }
   options.on_ready = [&](std::uint16_t port) {
     if (quiet) return;
-    std::cerr << "listening on " << (place.host.empty() ? "" : place.host + " ") << "UDP port "
-              << port << "; writing " << options.out
-              << " from the first heartbeat on\non the other host: flatline record --to THIS_HOST:"
-              << port << " --interval 100ms\n";
+    print_remark(
+        "listening on " + (place.host.empty() ? "" : place.host + " ") + "UDP port " +
+        std::to_string(port) + "; writing " + options.out +
+        " from the first heartbeat on\non the other host: flatline record --to THIS_HOST:" +
+        std::to_string(port) + " --interval 100ms");
   };
   const live::StampError stamps = live::measure_stamps();
   catch_signals();
@@ -99,7 +100,7 @@ int listen(const po::variables_map& values, const std::string& format, bool quie
   const std::string kept = options.out + " holds " + std::to_string(done.received) +
                            " heartbeats; next: flatline fit " + options.out;
   if (!complete) fail(kInterrupted, "interrupted; " + kept);
-  if (!quiet) std::cerr << kept << "\n";
+  if (!quiet) print_remark(kept);
   return kOk;
 }
 
@@ -113,10 +114,11 @@ std::string silence_of(const live::SendProgress& done) {
 }
 
 void warn_of_silence(const live::SendProgress& done) {
-  if (done.unheard > 0) std::cerr << silence_of(done) << "\n";
+  if (done.unheard > 0) print_remark(silence_of(done));
   if (!done.acknowledged) {
-    std::cerr << "the receiver did not confirm the end; its recording may run on until it is "
-                 "interrupted\n";
+    print_remark(
+        "the receiver did not confirm the end; its recording may run on until it is "
+        "interrupted");
   }
 }
 

@@ -10,6 +10,7 @@
 #include "cli/output.hpp"
 #include "cli/plugins.hpp"
 #include "cli/replaying.hpp"
+#include "cli/terminal.hpp"
 #include "cli/trace_input.hpp"
 #include "flatline/recordings/query.hpp"
 
@@ -53,12 +54,14 @@ void print_across_traces(const results::Table& traces, const results::Table& win
   report::ChartPage page;
   page.tables = {study::spread_of(traces)};
   if (!wins.rows.empty()) page.tables.push_back(study::wins_of(wins));
-  std::cout << "\n" << (format == "table" ? report::plain_text(page) : report::markdown(page));
+  std::cout << "\n"
+            << (format == "table" ? report::plain_text(page, terminal_width())
+                                  : report::markdown(page));
 }
 
 void print_remarks_of(const study::Replay& replay, const po::variables_map& values) {
   if (values.contains("quiet") || format_of(values) != "table") return;
-  for (const std::string& remark : replay.remarks()) std::cerr << remark << "\n";
+  for (const std::string& remark : replay.remarks()) print_remark(remark);
 }
 
 int replay_and_keep(study::Replay& replay, const po::variables_map& values,

@@ -8,6 +8,7 @@
 #include "cli/command.hpp"
 #include "cli/file_options.hpp"
 #include "cli/pictures.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/study/results_folder.hpp"
 
@@ -43,7 +44,7 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
     fail(kUsage, "a folder is missing, and " + std::string(study::kResults) +
                      "/ holds no results yet; usage: flatline " + command.usage);
   }
-  if (!values.contains("quiet")) std::cerr << "report on the latest results, " << latest << "\n";
+  if (!values.contains("quiet")) print_remark("report on the latest results, " + latest);
   return latest;
 }
 
@@ -55,7 +56,7 @@ int report_command(const Command& command, const Arguments& arguments) {
   const std::string folder = folder_of(values, command);
   const auto written = value_or_fail(report::write_report(folder), kInputOutput);
   const std::string remark = study::remark_on_edition(folder);
-  if (!remark.empty() && !values.contains("quiet")) std::cerr << remark << "\n";
+  if (!remark.empty() && !values.contains("quiet")) print_remark(remark);
   std::cout << written.html << "\n";
   for (const std::string& chart : written.charts) std::cout << chart << "\n";
   tell_of(written.files, values.contains("quiet"));

@@ -1,9 +1,8 @@
 #include "cli/rules_file.hpp"
 
-#include <iostream>
-
 #include "cli/command.hpp"
 #include "cli/file_options.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/check/rules.hpp"
 
 namespace flatline::cli {
@@ -27,7 +26,7 @@ void RulesFile::write(bool quiet) const {
   if (!is_wanted()) return;
   if (text_.empty()) fail(kInvalid, "--rules: no setting could be judged, so nothing is promised");
   write_output(path_, results::sealed(text_, results::Comments::yaml), quiet);
-  if (!quiet) std::cerr << "rules in " << path_ << "\n";
+  if (!quiet) print_remark("rules in " + path_);
 }
 
 }  // namespace flatline::cli

@@ -14,6 +14,7 @@
 #include "cli/shard.hpp"
 #include "cli/simulation.hpp"
 #include "cli/stored_replay.hpp"
+#include "cli/terminal.hpp"
 #include "cli/until_decided.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/recordings/recording.hpp"
@@ -136,8 +137,8 @@ void print_plan(const sweep::Plan& plan, sweep::Engine engine) {
 void write_recording(const std::string& path, const sweep::World& world, bool quiet) {
   const bool cut_short = study::write_recording(path, world);
   if (quiet) return;
-  std::cerr << "heartbeats of the first pair in " << path
-            << (cut_short ? ", up to the first crash of either" : "") << "\n";
+  print_remark("heartbeats of the first pair in " + path +
+               (cut_short ? ", up to the first crash of either" : ""));
 }
 
 void write_levels(const std::string& path, const sweep::Plan& plan, bool quiet) {
@@ -149,10 +150,10 @@ void write_levels(const std::string& path, const sweep::Plan& plan, bool quiet) 
 int report_shard(const RunRequest& request, const std::string& path, const std::string& what) {
   if (request.quiet) return kOk;
   const std::string folder = study::for_shell(path);
-  std::cerr << "shard " << request.shard->number << " of " << request.shard->of << " " << what
-            << "; flatline status " << folder
-            << " shows the others; when all are done, flatline merge " << folder
-            << " makes the tables\n";
+  print_remark("shard " + std::to_string(request.shard->number) + " of " +
+               std::to_string(request.shard->of) + " " + what + "; flatline status " + folder +
+               " shows the others; when all are done, flatline merge " + folder +
+               " makes the tables");
   return kOk;
 }
 
@@ -179,13 +180,15 @@ void print_notes(const RunRequest& request, const Loaded& loaded) {
   // Targets are told so with their own words.
   if (const std::string missing = study::missing_crashes(loaded.scenario);
       !missing.empty() && loaded.scenario.targets.empty())
-    std::cerr << missing << "\n";
+    print_remark(missing);
   if (!loaded.system || request.axes) return;
   const auto besides = study::set_besides(*loaded.system, request.simulation.overrides.set);
   report::ChartPage notes;
   notes.summary = {"False alarms come from troubles of the network and its nodes. " +
                    study::assumptions(*loaded.system, besides)};
-  std::cout << "\n" << report::plain_text(notes) << study::chain_text(*loaded.system);
+  std::cout << "\n"
+            << report::plain_text(notes, terminal_width())
+            << study::chain_text(*loaded.system, terminal_width());
 }
 
 // The scenario as it was loaded, with its targets, and so many replications.
@@ -263,7 +266,7 @@ int simulate(const RunRequest& request) {
         request.until_decided && sim::fair_duration(loaded.scenario) == loaded.scenario.duration;
     const std::string rare = is_mended ? "" : sim::too_short(loaded.scenario);
     if (!rare.empty())
-      std::cerr << "This run is too short to say how often false alarms come: " << rare << ".\n";
+      print_remark("This run is too short to say how often false alarms come: " + rare + ".");
   }
   // A scheduler's signal may come while much is planned: it ends the run as one that comes later.
   if (!request.dry_run && request.record.empty()) catch_signals();
@@ -286,7 +289,7 @@ int simulate(const RunRequest& request) {
       request.out, plan, digest_of(plan, request.simulation.plugins), request.shard);
   // A shard prints no rows, even if all are done.
   if (taken == Taken::complete && request.shard) {
-    if (!request.quiet) std::cerr << folder.path() << " already contains the whole result\n";
+    if (!request.quiet) print_remark(folder.path() + " already contains the whole result");
     return kOk;
   }
   if (taken == Taken::delivered && !(plan.with_detection && left_out_detection(plan, folder))) {
@@ -307,9 +310,10 @@ int simulate(const RunRequest& request) {
 
   if (const std::string earlier = study::earlier_rows(folder.path());
       !earlier.empty() && !request.quiet)
-    std::cerr << "an earlier flatline began this, whose numbers differ: all is simulated again, "
-                 "and its rows stay in "
-              << earlier << "\n";
+    print_remark(
+        "an earlier flatline began this, whose numbers differ: all is simulated again, "
+        "and its rows stay in " +
+        earlier);
   ProgressMeter meter(request.quiet);
   auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
   meter.finish();

@@ -1,10 +1,10 @@
 #include "cli/simulation.hpp"
 
 #include <algorithm>
-#include <iostream>
 #include <thread>
 
 #include "cli/command.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::cli {
@@ -44,7 +44,7 @@ void add_set_option(po::options_description& options) {
 
 void print_remarks(const Loaded& loaded) {
   if (!loaded.system) return;
-  for (const std::string& remark : loaded.system->remarks()) std::cerr << remark << "\n";
+  for (const std::string& remark : loaded.system->remarks()) print_remark(remark);
 }
 
 Simulation simulation_of(const po::variables_map& values) {

@@ -18,6 +18,7 @@
 #include "cli/folder.hpp"
 #include "cli/plugins.hpp"
 #include "cli/simulation.hpp"
+#include "cli/terminal.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/results/store.hpp"
@@ -216,8 +217,8 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
                            static_cast<double>(what.cpus);
     if (what.shards == 0) what.shards = shards_for(work.plan, seconds);
     if (seconds < kShort) {
-      std::cerr << "all of it takes about " << format_number(std::max(1.0, seconds), 2)
-                << " s on one machine; flatline sweep needs no cluster for that\n";
+      print_remark("all of it takes about " + format_number(std::max(1.0, seconds), 2) +
+                   " s on one machine; flatline sweep needs no cluster for that");
     }
     work.time = limit_for(seconds / static_cast<double>(what.shards));
   }
@@ -301,16 +302,16 @@ int submit_command(const Command& command, const Arguments& arguments) {
   const std::string& out = work.what.out;
   const std::string name = taker.name;
   if (name != "kubernetes" && results::is_finished(out)) {
-    std::cerr << out << " already contains this result\n";
+    print_remark(out + " already contains this result");
     return kOk;
   }
   const int code = hand_over(taker, script);
   if (name == "slurm") {
-    std::cerr << "once the first shard runs, this command shows the progress: flatline status "
-              << study::for_shell(out) << "\n";
+    print_remark("once the first shard runs, this command shows the progress: flatline status " +
+                 study::for_shell(out));
   } else if (name == "kubernetes") {
-    std::cerr << "to combine the results when all shards are done:\n"
-              << study::kubernetes_merge_command(work.what) << "\n";
+    print_remark("to combine the results when all shards are done:\n  " +
+                 study::kubernetes_merge_command(work.what));
   }
   return code;
 }

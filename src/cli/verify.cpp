@@ -10,6 +10,7 @@
 #include "cli/folder.hpp"
 #include "cli/output.hpp"
 #include "cli/plugins.hpp"
+#include "cli/terminal.hpp"
 
 namespace flatline::cli {
 
@@ -59,7 +60,7 @@ int verify_command(const Command& command, const Arguments& arguments) {
   for (const LoadedPlugin& plugin : load_plugins(values))
     request.plugins[plugin.info->name] = plugin.sha256;
   request.repeat = [&](const std::string& out, bool with_axes, bool with_detection) {
-    if (!delivery.quiet) std::cerr << "making " << request.folder << " again\n";
+    if (!delivery.quiet) print_remark("making " + request.folder + " again");
     const std::string scenario =
         std::filesystem::absolute(request.folder + "/scenario.json").string();
     Arguments again{scenario, "--out", out, "--quiet", "--format", "csv"};

@@ -2,13 +2,12 @@
 
 #include "flatline/watch/watch.hpp"
 
-#include <unistd.h>
-
 #include <iostream>
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
 #include "cli/plugins.hpp"
+#include "cli/terminal.hpp"
 #include "cli/trace_input.hpp"
 #include "flatline/base/text.hpp"
 
@@ -70,7 +69,7 @@ int watch_command(const Command& command, const Arguments& arguments) {
   request.metrics = option_or(values, "metrics");
   if (word_of(values, "format", kWatchFormats) != "table") {
     request.output = study::WatchOutput::json;
-  } else if (isatty(STDOUT_FILENO) == 1) {
+  } else if (is_terminal(Stream::out)) {
     request.output = study::WatchOutput::screen;
   }
   request.print = [&](const std::string& text) {
@@ -79,13 +78,14 @@ int watch_command(const Command& command, const Arguments& arguments) {
     if (!(std::cout << text << std::flush)) fail(kInputOutput, "cannot write to stdout");
   };
   request.remark = [&](const std::string& text) {
-    if (!values.contains("quiet")) std::cerr << text << std::endl;
+    if (!values.contains("quiet")) print_remark(text);
   };
   request.on_open = [&] {
     catch_signals();
     if (request.path != "-") request.remark("watching " + request.path + "; Ctrl-C ends it");
   };
   request.is_stopped = [] { return interrupted().load(); };
+  request.width = [] { return terminal_width(); };
   study::watch(request);
   return kOk;
 }

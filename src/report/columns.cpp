@@ -3,13 +3,6 @@
 #include <algorithm>
 
 namespace flatline::report {
-
-std::size_t width_of(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) {
-    return (static_cast<unsigned char>(c) & 0xc0) != 0x80;
-  }));
-}
-
 namespace {
 
 std::string padded(const std::string& text, std::size_t width, bool right) {

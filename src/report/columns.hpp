@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "flatline/base/layout.hpp"
 #include "flatline/report/text.hpp"
 
 namespace flatline::report {
@@ -16,8 +17,7 @@ struct Column {
   std::vector<std::string> values;
 };
 
-/// Characters, not bytes: labels may be UTF-8.
-std::size_t width_of(std::string_view text);
+using layout::width_of;
 
 /// A label with a line break or an escape sequence must not break the table or the terminal.
 std::string printable(std::string text);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/study/failure.hpp"
@@ -153,10 +154,14 @@ void add_chain(const systems::System& system, const std::vector<ChainStep>& chai
 }
 
 std::string chain_text(const systems::System& system) {
+  return chain_text(system, layout::kUsualWidth);
+}
+
+std::string chain_text(const systems::System& system, std::size_t width) {
   const std::vector<ChainStep> chain = chain_of(system);
   report::ChartPage page;
   add_chain(system, chain, page);
-  return chain.empty() ? "" : "\n" + report::plain_text(page);
+  return chain.empty() ? "" : "\n" + report::plain_text(page, width);
 }
 
 }  // namespace flatline::study

@@ -2,24 +2,22 @@
 
 #include <algorithm>
 
+#include "flatline/base/layout.hpp"
 #include "systems/filled.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {
 namespace {
 
-// A sentence as comment lines that fit a terminal.
+// A sentence as comment lines. They are part of what is pasted, so their width is fixed.
 std::string as_comment(const Snippet& snippet, std::string_view sentence) {
-  constexpr std::size_t kWidth = 92;
-  const std::string_view end = snippet.comment.starts_with("<!--") ? " -->\n" : "\n";
+  constexpr std::size_t kMargin = 2;  // of a block in plain text
+  const std::string_view end = snippet.comment.starts_with("<!--") ? " -->" : "";
+  const std::size_t room = layout::kUsualWidth - kMargin - snippet.comment.size() - end.size();
   std::string out;
-  while (!sentence.empty()) {
-    const std::size_t blank =
-        sentence.size() > kWidth ? sentence.rfind(' ', kWidth) : std::string_view::npos;
-    const std::string_view line = sentence.substr(0, blank);
-    out.append(snippet.comment).append(line).append(end);
-    sentence.remove_prefix(std::min(line.size() + 1, sentence.size()));
-  }
+  if (sentence.empty()) return out;
+  for (const std::string& line : layout::lines_of(sentence, room))
+    out.append(snippet.comment).append(line).append(end).push_back('\n');
   return out;
 }
 

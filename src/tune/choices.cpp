@@ -91,8 +91,7 @@ std::string basis_text(const TuneRequest& request, const Chosen& one, const qos:
     case Basis::counted:
       return "as you count";
     case Basis::assumed:
-      return request.seen ? "assumed: troubles as below, as often as you count"
-                          : "assumed: troubles as below";
+      return request.seen ? "assumed, scaled" : "assumed";
     case Basis::none_seen:
       break;
   }

@@ -16,7 +16,7 @@ struct WatchContext {
 };
 
 // Each ends with a line end. REQUIRES: a heartbeat has come.
-std::string watch_table(const Scoreboard& board, const WatchContext& context);
+std::string watch_table(const Scoreboard& board, const WatchContext& context, std::size_t width);
 std::string watch_line(const Scoreboard& board, const WatchContext& context);
 std::string watch_json(const Scoreboard& board, const WatchContext& context);
 

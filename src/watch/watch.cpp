@@ -6,6 +6,7 @@
 #include <climits>
 #include <utility>
 
+#include "flatline/base/layout.hpp"
 #include "flatline/live/metrics_server.hpp"
 #include "flatline/study/failure.hpp"
 #include "watch/growing_log.hpp"
@@ -51,13 +52,16 @@ class Watcher {
     }
     if (!has_heartbeats())
       fail(kInvalid, name_ + ": no heartbeat has come; expected a line for each heartbeat");
-    request_.print(request_.output == WatchOutput::json ? watch_json(*board_, context_)
-                                                        : watch_table(*board_, context_));
+    request_.print(request_.output == WatchOutput::json ? watch_json(*board_, context_) : table());
     if (problem) fail(kInvalid, Problems{*problem});
   }
 
  private:
   [[nodiscard]] bool has_heartbeats() const { return board_ && !board_->senders().empty(); }
+
+  [[nodiscard]] std::string table() const {
+    return watch_table(*board_, context_, request_.width ? request_.width() : layout::kUsualWidth);
+  }
 
   // Serves Prometheus and the screen; whether the watch goes on.
   bool look_around() {
@@ -65,7 +69,7 @@ class Watcher {
       server_->serve([&] { return watch_metrics(has_heartbeats() ? &*board_ : nullptr); });
     if (request_.output == WatchOutput::screen && is_changed_ && has_heartbeats() &&
         log_.now() >= draw_at_) {
-      request_.print(watch_table(*board_, context_));
+      request_.print(table());
       draw_at_ = log_.now() + seconds(1).ns;
       is_changed_ = false;
     }

@@ -95,7 +95,7 @@ std::string name_of(const WatchedCandidates& candidates, std::size_t row) {
   return out;
 }
 
-std::string watch_table(const Scoreboard& board, const WatchContext& context) {
+std::string watch_table(const Scoreboard& board, const WatchContext& context, std::size_t width) {
   const WatchSummary summary = summary_of(board);
   const std::string began = time_in_log(board, context, board.first());
   report::ChartPage page;
@@ -120,7 +120,7 @@ std::string watch_table(const Scoreboard& board, const WatchContext& context) {
         "Add --at-most 1/month to learn when a setting can promise so few false alarms.");
   for (const std::string& note : context.notes) said.push_back(harmless(capital(note)) + ".");
   page.tables.push_back(table_of(board, summary));
-  return report::plain_text(page);
+  return report::plain_text(page, width);
 }
 
 std::string watch_line(const Scoreboard& board, const WatchContext& context) {

@@ -4,7 +4,7 @@ import json
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
-from program import ProgramTest, main
+from program import ProgramTest, flowing, main
 
 BEGIN = datetime(2026, 3, 2, 22, 10, 5, 250_000, tzinfo=timezone.utc)
 
@@ -363,7 +363,7 @@ class Alarms(ProgramTest):
         self.assertEqual(self.told("a.json", answer([removed, series({"shows": "recoveries"}, "1" * 99)])), (0, 1, []))
         self.assertNotIn("cannot be told", self.succeed("inspect", "a.json").err)
         self.assertEqual(self.told("a.json", answer([removed, series({}, "1" * 99)])), (1, 0, [45]))
-        self.assertIn("removed cannot be told from one that recovered", self.succeed("inspect", "a.json").err)
+        self.assertIn("removed cannot be told from one that recovered", flowing(self.succeed("inspect", "a.json").err))
 
     def test_other_alerts_are_left_out(self):
         def alert(name, state, values, begin=0):
@@ -372,7 +372,7 @@ class Alarms(ProgramTest):
         others = [alert(name, "firing", "1" * 9, 50) for name in ("KubePodNotReady", "NodeFilesystemSpaceFillingUp")]
         own = [alert("KubeNodeNotReady", "pending", "111"), alert("KubeNodeNotReady", "firing", "1", 3)]
         self.assertEqual(self.told("a.json", answer(own + others)), (1, 0, [60]))
-        self.assertIn("left out: KubePodNotReady, NodeFilesystem", self.succeed("inspect", "a.json").err)
+        self.assertIn("left out: KubePodNotReady, NodeFilesystem", flowing(self.succeed("inspect", "a.json").err))
         self.refuse(3, ["inspect", self.write("a.json", answer(others))], "left out: KubePodNotReady")
 
     def test_the_usual_value_is_the_healthy_one(self):

@@ -12,7 +12,7 @@ import time
 from pathlib import Path
 
 import program
-from program import ProgramTest, main, small
+from program import WIDE, ProgramTest, main, small
 
 FLAPPING = Path(__file__).resolve().parent.parent.parent / "scenarios" / "flapping-causes.json"
 
@@ -141,7 +141,7 @@ class Causes(ProgramTest):
         table = list(csv.DictReader(io.StringIO(self.succeed("explain", "causes", name, "--format", "csv").out)))
         self.assertEqual([row["mistakes"] for row in table], [str(row["mistakes"]) for row in rows])
         self.assertEqual([row["without"] or None for row in table], [row["without"] for row in rows])
-        text = self.succeed("explain", "causes", name).out
+        text = self.succeed("explain", "causes", name, **WIDE).out
         markdown = self.succeed("explain", "causes", name, "--format", "markdown").out
         for row in rows:
             without = row["without"]
@@ -149,7 +149,7 @@ class Causes(ProgramTest):
                 continue
             self.assertRegex(text, re.escape(without) + r" +" + str(row["mistakes"]) + r"  +")
             self.assertIn("| " + without.replace("|", "\\|") + " | " + str(row["mistakes"]) + " |", markdown)
-        self.assertLessEqual(max(map(len, text.splitlines())), 130)
+        self.assertLessEqual(max(map(len, self.succeed("explain", "causes", name).out.splitlines())), 80)
         self.assertIn("# What remains", markdown)
         columns = {line.count("|") - line.count("\\|") for line in markdown.splitlines() if line.startswith("| ")}
         self.assertLessEqual(len(columns), 2)

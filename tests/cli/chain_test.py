@@ -5,7 +5,7 @@ import json
 import re
 
 from products import FILES, NAMES, ProductTest
-from program import ProgramTest, main
+from program import WIDE, ProgramTest, main
 
 GRACE = "node-monitor-grace-period"
 
@@ -191,7 +191,7 @@ class Choices(ProgramTest):
 
     def told(self, name, axis, *more):
         """The rows as data, and what a person reads."""
-        done = self.succeed("tune", name, "--axis", axis, *more, "--out", "told", "-q")
+        done = self.succeed("tune", name, "--axis", axis, *more, "--out", "told", "-q", **WIDE)
         return json.loads((self.folder / "told" / "answer.json").read_text()), done.out
 
     def test_kubernetes_40_50_or_60_seconds(self):

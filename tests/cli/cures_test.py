@@ -26,7 +26,7 @@ class Cures(ProductTest):
     def test_the_first_three_lines_point_to_the_cure(self):
         for name, thread, cure in THREADS:
             with self.subTest(thread=thread):
-                out = self.succeed("tune", name, "--within", "1d", "--at-most", "100000/month", "-q").out
+                out = self.succeed("tune", name, "--within", "1d", "--at-most", "100000/month", "-q", COLUMNS="100").out
                 first = " ".join(out.splitlines()[:3])
                 for words in cure:
                     self.assertIn(words, first)

@@ -6,7 +6,7 @@ import json
 import math
 import re
 
-from program import ProgramTest, main, small
+from program import ProgramTest, flowing, main, small
 
 
 class Explain(ProgramTest):
@@ -27,8 +27,8 @@ class Explain(ProgramTest):
         text = self.succeed("list", "detectors").out
         heads = [line.split()[0] for line in text.splitlines() if re.match(r"\S", line)]
         self.assertEqual(heads, [*names, "flatline"])  # the last line tells of explain
-        self.assertEqual(text.count("Source: "), len(names))
-        self.assertLessEqual(max(map(len, text.splitlines())), 100)
+        self.assertEqual(flowing(text).count("Source: "), len(names))
+        self.assertLessEqual(max(map(len, text.splitlines())), 80)
 
     def test_every_list_comes_in_every_format(self):
         for topic, name in (("detectors", "akka"), ("distributions", '"20ms"'), ("measures", "mistakes")):

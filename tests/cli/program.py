@@ -22,6 +22,14 @@ SMALL = {
     "duration": "1h",
 }
 
+# The environment of a terminal on which every sentence and every row of a table has one line.
+WIDE = {"COLUMNS": "1000"}
+
+
+def flowing(text):
+    """The text without the line breaks and the padding that fit it to a terminal."""
+    return " ".join(text.split())
+
 
 def small(**changes):
     """SMALL with other values for some keys, as a dictionary of its own."""
@@ -45,7 +53,7 @@ class ProgramTest(unittest.TestCase):
         folder = tempfile.TemporaryDirectory(prefix="flatline-cli-")
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
-        self.environment = {k: v for k, v in os.environ.items() if k not in ("NO_COLOR", "FLATLINE_DATA")}
+        self.environment = {k: v for k, v in os.environ.items() if k not in ("NO_COLOR", "FLATLINE_DATA", "COLUMNS")}
 
     def write(self, name, content):
         path = self.folder / name

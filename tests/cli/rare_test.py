@@ -4,7 +4,7 @@
 import json
 import math
 
-from program import ProgramTest, main, small
+from program import ProgramTest, flowing, main, small
 
 CALM = {"delay": "1ms"}
 # Each 20 days all nodes are cut off, for 40 s on average; each 5 minutes a node pauses for half a second.
@@ -47,7 +47,7 @@ class Rare(ProgramTest):
         asked = ["run", "s.json", "--at-most", "2/month", "--format", "json"]
         done = self.flatline(*asked, "--out", "short")
         self.assertEqual(json.loads(done.out)[0]["targets"], "undecided")
-        self.assertIn("stalls first come after about 7d", done.err)
+        self.assertIn("stalls first come after about 7d", flowing(done.err))
         row = json.loads(self.flatline(*asked, "--set", "replications=1", "--until-decided", "--out", "long").out)[0]
         self.assertEqual(row["targets"], "missed")
         self.assertAlmostEqual(row["false_alarms_per_node_month"], 30 / 7, delta=0.01)

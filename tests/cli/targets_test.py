@@ -3,7 +3,7 @@
 
 import json
 
-from program import ProgramTest, digest, main, small
+from program import ProgramTest, digest, flowing, main, small
 
 SWEEP = ["--axis", "timeout=1500ms,2500ms,4500ms", "--quiet"]
 
@@ -44,7 +44,7 @@ class Targets(ProgramTest):
         done = self.flatline("sweep", "s.json", "--out", "r", *SWEEP[:2], "--at-most", "2000/month")
         self.assertEqual(done.code, 10, done)
         self.assertIn("beyond the evidence", done.out)
-        self.assertIn("Record 2 times as long", done.err)
+        self.assertIn("Record 2 times as long", flowing(done.err))
 
     def test_targets_of_the_scenario_decide_no_row(self):
         first = self.standings()

@@ -4,7 +4,7 @@
 import json
 import re
 
-from program import ProgramTest, main, small
+from program import WIDE, ProgramTest, main, small
 
 SECONDS = {"d": 86400, "h": 3600, "min": 60, "s": 1, "ms": 1e-3, "us": 1e-6, "days": 86400, "hours": 3600}
 TIME = re.compile(r"(\d[\d,.]*) (d|h|min|s|ms|us|days|hours)\b")
@@ -39,14 +39,14 @@ class Typed(ProgramTest):
 
     def test_what_bound_prints_can_be_typed(self):
         bound = ["bound", "--seen", "0", "--in", "3h", "--on", "20", "--claim-for"]
-        printed = self.succeed(*bound, "1000 nodes, 30d").out
+        printed = self.succeed(*bound, "1000 nodes, 30d", **WIDE).out
         self.check_times(printed, 2)
         (month,) = re.findall(r"at most [\d,.]+ a month", printed)
         (week,) = re.findall(r"at most [\d,.]+ a week", printed)
         self.assertEqual(self.target(month), "false_alarms <= 45 per node-month")
         self.assertEqual(self.target(week + " per cluster"), "false_alarms <= 210 per cluster-week")
         (extent,) = re.findall(r"30 days on 1,000 nodes", printed)
-        self.assertEqual(self.succeed(*bound, extent).out, printed)
+        self.assertEqual(self.succeed(*bound, extent, **WIDE).out, printed)
 
     def test_settings_scenarios_and_products_take_the_same_words(self):
         self.write("s.json", small(duration="10 min"))

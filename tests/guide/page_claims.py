@@ -40,7 +40,10 @@ class Reader:
 
     def table(self, words):
         """The rows that the first command with these words printed: (noticed after, false alarms) by the setting."""
-        lines = [line.strip() for line in self.text(words).splitlines()]
+        command = next(command for command, _ in self.said if words in command)
+        wide = subprocess.run(["bash", "-c", command], cwd=self.folder, env={**self.environment, "COLUMNS": "1000"},
+                              capture_output=True, text=True, check=True)  # each row on one line
+        lines = [line.strip() for line in wide.stdout.splitlines()]
         head, *lines = lines[next(i for i, line in enumerate(lines) if "  false alarms" in line):]
         alarms = next(i for i, name in enumerate(re.split(r" {2,}", head)) if name.startswith("false alarms"))
         rows = [re.split(r" {2,}", line) for line in lines if re.match(r"\d\S*,? .* {2}", line)]

@@ -105,7 +105,8 @@ class Runner:
         programs = Path(folder, "programs")
         programs.mkdir()
         (programs / "flatline").symlink_to(Path(flatline).resolve())
-        inherited = {key: value for key, value in os.environ.items() if key not in ("NO_COLOR", "FLATLINE_DATA")}
+        left_out = ("NO_COLOR", "FLATLINE_DATA", "COLUMNS")
+        inherited = {key: value for key, value in os.environ.items() if key not in left_out}
         self.environment = {**inherited, "PATH": f"{programs}:{os.environ['PATH']}"}
 
     def keep_files(self, page):

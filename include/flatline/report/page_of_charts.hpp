@@ -206,11 +206,12 @@ std::vector<results::OwnFile> chart_page_files(const ChartPage& page);
 std::string chart_page_html(const ChartPage& page);
 
 /// Its sentences, checks and tables for a terminal, or as Markdown. Charts, code and notes are left
-/// out.
+/// out. Plain text fits `width` columns, 80 unless told; only lines to paste may be wider.
 std::string plain_text(const ChartPage& page);
+std::string plain_text(const ChartPage& page, std::size_t width);
 std::string markdown(const ChartPage& page);
 
-/// `text` in lines of 100 columns, each after `indent` blanks.
+/// `text` in lines of 80 columns, each after `indent` blanks.
 std::string wrapped(const std::string& text, std::size_t indent);
 
 }  // namespace flatline::report

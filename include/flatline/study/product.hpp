@@ -98,5 +98,6 @@ void judge_by_product(const systems::System& system, std::vector<scenario::Targe
 
 /// The steps from a crash until the product has acted, as text; empty if its file names none.
 std::string chain_text(const systems::System& system);
+std::string chain_text(const systems::System& system, std::size_t width);
 
 }  // namespace flatline::study

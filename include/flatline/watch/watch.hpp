@@ -31,6 +31,7 @@ struct WatchRequest {
   std::function<void(const std::string&)> remark;  ///< Takes what the user should know at once.
   std::function<void()> on_open;                   ///< The log is open, and nothing is read yet.
   std::function<bool()> is_stopped;
+  std::function<std::size_t()> width;  ///< Of the terminal, which may change. Without it: 80.
 };
 
 /// Follows the log until a pipe ends or it is stopped. Throws Failure.

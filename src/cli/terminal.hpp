@@ -1,0 +1,28 @@
+#pragma once
+// The width of the terminal, and sentences on stdout and stderr that fit it.
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace flatline::cli {
+
+enum class Stream : std::uint8_t { out, err };
+
+bool is_terminal(Stream stream);
+
+/// The columns that text may take: COLUMNS, else the size of the terminal, else 80.
+std::size_t terminal_width(Stream stream = Stream::out);
+
+/// Prints text for people on stdout. Each of its lines is a paragraph.
+void print_text(std::string_view text);
+
+/// The same on stderr.
+void print_remark(std::string_view text);
+
+/// An error as stderr shows it. Programs search errors line by line. So a message stays on one line
+/// where no width is known, and one that begins with "file:line:" is broken only on a terminal.
+std::string error_text(std::string_view message);
+
+}  // namespace flatline::cli
