@@ -31,8 +31,14 @@ bool is_first_byte(char c) {
   return (static_cast<unsigned char>(c) & 0xc0) != 0x80;
 }
 
-// `quotes`: the characters that open and close a quotation.
-Words words_of(std::string_view text, std::string_view quotes = "\"`") {
+// An apostrophe inside a word opens no quotation.
+bool opens_quote(std::string_view text, std::size_t at) {
+  const char sign = text[at];
+  const bool is_first = at == 0 || std::string_view(" =('").find(text[at - 1]) != std::string_view::npos;
+  return (sign == '"' || sign == '`' || (sign == '\'' && is_first)) && text.find(sign, at + 1) != std::string_view::npos;
+}
+
+Words words_of(std::string_view text) {
   Words words;
   char open = 0;
   std::size_t end = 0;
@@ -44,8 +50,7 @@ Words words_of(std::string_view text, std::string_view quotes = "\"`") {
     for (std::size_t i = at; i < end; ++i) {
       if (text[i] == open) {
         open = 0;
-      } else if (open == 0 && quotes.find(text[i]) != std::string_view::npos &&
-                 text.find(text[i], i + 1) != std::string_view::npos) {
+      } else if (open == 0 && opens_quote(text, i)) {
         open = text[i];
       }
     }
@@ -65,7 +70,7 @@ bool is_option(std::string_view word) {
 
 // An option, a file, a number, a placeholder or a sign of the shell.
 bool is_argument(std::string_view word) {
-  return bare(word).find_first_not_of("abcdefghijklmnopqrstuvwxyz'") != std::string_view::npos;
+  return word.starts_with('\'') || bare(word).find_first_not_of("abcdefghijklmnopqrstuvwxyz'") != std::string_view::npos;
 }
 
 bool is_unit(std::string_view word) {
@@ -193,7 +198,7 @@ std::size_t width_of(std::string_view text) {
 
 std::size_t longest_word(std::string_view text) {
   std::size_t longest = 0;
-  for (const Word& word : words_of(text, "")) longest = std::max(longest, width_of(word.text));
+  for (const Word& word : words_of(text)) longest = std::max(longest, width_of(word.text));
   return longest;
 }
 
@@ -243,7 +248,7 @@ std::string command(std::string_view text, std::size_t width, std::size_t indent
   constexpr std::size_t kFurther = 4, kBackslash = 2;
   const std::string margin(indent, ' ');
   if (indent + width_of(text) <= width) return margin + std::string(text) + "\n";
-  Words words = words_of(text, "\"'");
+  Words words = words_of(text);
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (is_option(words[i - 1].text) && !is_option(words[i].text)) words[i].tie = Tie::loose;
     if (words[i].is_quoted) words[i].tie = Tie::firm;
