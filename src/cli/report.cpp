@@ -1,16 +1,16 @@
 // flatline report.
 
-#include "flatline/report/report.hpp"
-
 #include <filesystem>
 #include <iostream>
 
 #include "cli/command.hpp"
 #include "cli/file_options.hpp"
+#include "cli/output.hpp"
 #include "cli/pictures.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/study/results_folder.hpp"
+#include "flatline/tune/conclusion.hpp"
 
 namespace flatline::cli {
 
@@ -50,28 +50,41 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
 
 int report_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
-  options.add_options()("quiet,q", "no messages");
+  add_targets(options);
+  options.add_options()(
+      "summary",
+      "print the conclusion in place of the names of the charts (default on a terminal)")(
+      "quiet,q", "no messages");
   po::variables_map values;
   if (!parse(command, arguments, options, {"folder"}, values)) return kOk;
+  const std::vector<scenario::Target> targets = targets_of(values);
   const std::string folder = folder_of(values, command);
-  const auto written = value_or_fail(report::write_report(folder), kInputOutput);
+  const report::Conclusion conclusion = study::conclude(folder, study::judging_in(folder, targets));
+  const report::WrittenPage written = study::write_report(folder, conclusion);
+  const bool quiet = values.contains("quiet");
+  tell_of(written.files, quiet);
+  const std::vector<std::string> pictures = write_pngs(folder, written.files, quiet);
   const std::string remark = study::remark_on_edition(folder);
-  if (!remark.empty() && !values.contains("quiet")) print_remark(remark);
+  if (!remark.empty() && !quiet) print_remark(remark);
+  if (values.contains("summary") || (is_terminal(Stream::out) && !quiet)) {
+    std::cout << report::summary_text(conclusion, terminal_width(Stream::out))
+              << "Curves: " << written.html << "\n";
+    return kOk;
+  }
   std::cout << written.html << "\n";
   for (const std::string& chart : written.charts) std::cout << chart << "\n";
-  tell_of(written.files, values.contains("quiet"));
-  for (const std::string& picture : write_pngs(folder, written.files, values.contains("quiet")))
-    std::cout << picture << "\n";
+  for (const std::string& picture : pictures) std::cout << picture << "\n";
   return kOk;
 }
 
 }  // namespace
 
 const Command commands::report{
-    "report", "turn a results folder into one HTML page and SVG charts",
+    "report", "draw the curves of a results folder: an HTML page and SVG charts",
     "report [FOLDER] [options]",
     "  flatline report                                 the latest results in results/\n"
-    "  flatline report results/timeout-multiples-lan\n",
+    "  flatline report results/timeout-multiples-lan\n"
+    "  flatline report results/mine --within 10s --at-most 1/month\n",
     report_command};
 
 }  // namespace flatline::cli

@@ -9,32 +9,9 @@
 
 #include "charts.hpp"
 #include "flatline/report/page_of_charts.hpp"
-#include "flatline/results/store.hpp"
+#include "flatline/report/source.hpp"
 
 namespace flatline::report {
-
-/// What manifest.json and scenario.json say, as text.
-struct Source {
-  std::string name;
-  std::string why;
-  std::string expect;
-  std::string command;
-  std::string version;
-  std::string duration;
-  std::string seed;
-  std::uint64_t replications = 0;
-  bool replayed = false;  ///< A recorded trace, not a simulation.
-  std::string scenario_sha256;
-  std::string digest;
-  bool complete = true;
-  bool has_detection = true;  ///< The run wrote detection.csv.
-  bool earlier = false;       ///< An earlier edition counted.
-  std::vector<std::pair<std::string, std::string>>
-      facts;             ///< Name and value, for "how to reproduce".
-  std::string scenario;  ///< The JSON as it stands in the folder.
-};
-/// Fails if the scenario is not a JSON object.
-Result<Source> read_source(const results::Manifest& manifest, const std::string& scenario);
 
 /// Everything that a report shows.
 struct Report {

@@ -77,6 +77,12 @@ struct MeasurePlace {
   int hi = -1;
 };
 
+// The same for the columns after the measures.
+struct FurtherPlaces {
+  int targets = -1, evidence = -1, estimated = -1, tripped_by = -1;
+  std::vector<int> causes, shares;
+};
+
 int index_of(const std::vector<std::string>& columns, const std::string& name) {
   const auto at = std::find(columns.begin(), columns.end(), name);
   return at == columns.end() ? -1 : static_cast<int>(at - columns.begin());
@@ -165,7 +171,7 @@ std::string join_parameters(const Rows& rows, const Row& row, WriteValue write, 
 Result<Row> read_row(const results::Table& table, std::size_t at, int line,
                      std::size_t first_measure,
                      const std::array<MeasurePlace, kMeasureColumns.size()>& places,
-                     const std::vector<int>& causes) {
+                     const FurtherPlaces& more) {
   const std::vector<results::Cell>& fields = table.rows[at];
   if (fields.size() != table.columns.size()) {
     return bad_cells(line, "", "the row has " + std::to_string(fields.size()) + " fields",
@@ -191,17 +197,19 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
                        read_measure(fields, places[m].lo, line, table.columns, problems),
                        read_measure(fields, places[m].hi, line, table.columns, problems)};
   }
-  for (const int column : causes) {
+  for (const int column : more.causes)
     row.causes.push_back(read_measure(fields, column, line, table.columns, problems));
-  }
+  for (const int column : more.shares)
+    row.shares.push_back(read_measure(fields, column, line, table.columns, problems));
   if (!problems.empty()) return problems;
-  if (const int column = index_of(table.columns, "targets"); column >= 0)
-    row.targets = results::cell_text(fields[static_cast<std::size_t>(column)]);
-  if (const int column = index_of(table.columns, "evidence"); column >= 0) {
-    const std::string evidence = results::cell_text(fields[static_cast<std::size_t>(column)]);
-    row.has_record = !evidence.empty();
-    row.assumed = evidence == "assumed";
-  }
+  const auto text_at = [&](int column) {
+    return column < 0 ? "" : results::cell_text(fields[static_cast<std::size_t>(column)]);
+  };
+  row.targets = text_at(more.targets);
+  row.has_record = !text_at(more.evidence).empty();
+  row.assumed = text_at(more.evidence) == "assumed";
+  row.estimated = text_at(more.estimated);
+  row.tripped_by = text_at(more.tripped_by);
   return row;
 }
 
@@ -238,6 +246,17 @@ qos::Estimate Row::measured(Measure m) const {
   return {known(of(m).mean), known(of(m).lo), known(of(m).hi)};
 }
 
+std::vector<double> Row::cause_shares() const {
+  std::vector<double> out = estimated.empty() ? causes : shares;
+  double all = 0;
+  for (double& part : out) {
+    if (!(part > 0)) part = 0;
+    all += part;
+  }
+  for (double& part : out) part = all > 0 ? part / all : 0;
+  return out;
+}
+
 Result<std::monostate> RowsReader::add(const results::Table& lot) {
   Problems problems = check_header(lot.columns);
   if (!problems.empty()) return problems;
@@ -251,15 +270,22 @@ Result<std::monostate> RowsReader::add(const results::Table& lot) {
     places[m] = {index_of(lot.columns, name), index_of(lot.columns, name + "_lo"),
                  index_of(lot.columns, name + "_hi")};
   }
-  std::vector<int> causes;
+  FurtherPlaces more{index_of(lot.columns, "targets"),
+                     index_of(lot.columns, "evidence"),
+                     index_of(lot.columns, "estimated"),
+                     index_of(lot.columns, "tripped_by"),
+                     {},
+                     {}};
   rows_.causes.clear();
   for (std::size_t i = first_measure; i < lot.columns.size(); ++i) {
     if (!lot.columns[i].starts_with(kCausePrefix)) continue;
-    causes.push_back(static_cast<int>(i));
+    more.causes.push_back(static_cast<int>(i));
     rows_.causes.push_back(lot.columns[i].substr(kCausePrefix.size()));
+    if (more.estimated >= 0)
+      more.shares.push_back(index_of(lot.columns, "share_by_" + rows_.causes.back()));
   }
   for (std::size_t i = 0; i < lot.rows.size(); ++i) {
-    Result<Row> row = read_row(lot, i, static_cast<int>(++lines_), first_measure, places, causes);
+    Result<Row> row = read_row(lot, i, static_cast<int>(++lines_), first_measure, places, more);
     if (!row) {
       problems.insert(problems.end(), row.problems().begin(), row.problems().end());
       if (problems.size() > 20) return problems;
@@ -297,7 +323,8 @@ std::string name_of(const Rows& rows, const Row& row) {
 }
 
 std::string rate_text(const Row& row, const Estimate& rate) {
-  return readable_rate(rate, row.mistakes()) + (row.assumed ? " assumed" : "");
+  return (row.estimated.empty() ? readable_rate(rate, row.mistakes()) : readable_number(rate)) +
+         (row.assumed ? " assumed" : "");
 }
 
 std::string parameter_value(const Parameter& parameter, const std::string& text) {

@@ -70,6 +70,12 @@ std::optional<std::size_t> dial_of(const detect::DetectorInfo& info) {
   return std::nullopt;
 }
 
+std::string dial_of_kind(const std::string& kind) {
+  const detect::DetectorInfo* info = detect::find_detector(kind);
+  const auto dial = info == nullptr ? std::nullopt : dial_of(*info);
+  return dial ? info->parameters[*dial].name : "";
+}
+
 std::vector<Value> values_between(const ParameterInfo& parameter, const Value& from,
                                   const Value& to, std::size_t count) {
   const double first = std::max(1e-9, place_of(parameter, from));

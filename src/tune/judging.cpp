@@ -69,6 +69,7 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
   if (simulated) out.simulated = scenario.duration;
   out.missing = missing_crashes(scenario);
   out.replications = scenario.replications;
+  out.can_estimate = simulated && !scenario.team && !scenario.evidence;
   return out;
 }
 

@@ -16,6 +16,9 @@ using results::Table;
 LotJudge::LotJudge(const Table& lot, const Judging& judging)
     : rows_(value_or_fail(report::read_rows(lot), kInvalid).rows), judging_(judging) {}
 
+LotJudge::LotJudge(std::span<const report::Row> rows, const Judging& judging)
+    : rows_(rows.begin(), rows.end()), judging_(judging) {}
+
 std::vector<SettingRows> LotJudge::settings() const {
   std::vector<SettingRows> out;
   for (std::size_t r = 0; r < rows_.size(); ++r) {
@@ -64,24 +67,6 @@ std::optional<double> LotJudge::rarest(const scenario::Target& target,
   const auto of_node = row.measured(Measure::alarms_of_node).hi;
   const auto of_cluster = row.measured(Measure::alarms_of_cluster).hi;
   return of_node && of_cluster && *of_node > 0 ? monthly * *of_cluster / *of_node : monthly;
-}
-
-report::TableLots whole_settings(const report::TableLots& rows) {
-  return [rows](const report::UseLot& use) -> Result<std::monostate> {
-    Table waiting;  // the last setting, of which more may come
-    const auto done = rows([&](const Table& lot) -> Result<std::monostate> {
-      waiting.columns = lot.columns;
-      waiting.rows.insert(waiting.rows.end(), lot.rows.begin(), lot.rows.end());
-      std::size_t whole = waiting.rows.size();
-      while (whole > 0 && waiting.rows[whole - 1].front() == waiting.rows.back().front()) --whole;
-      if (whole == 0) return std::monostate{};
-      const auto last = waiting.rows.begin() + static_cast<std::ptrdiff_t>(whole);
-      const Table ready{lot.columns, {waiting.rows.begin(), last}};
-      waiting.rows.erase(waiting.rows.begin(), last);
-      return use(ready);
-    });
-    return done && !waiting.columns.empty() ? use(waiting) : done;
-  };
 }
 
 }  // namespace flatline::study

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,7 @@ class LotJudge {
  public:
   /// Throws Failure if the table is none of cells.
   LotJudge(const results::Table& lot, const Judging& judging);
+  LotJudge(std::span<const report::Row> rows, const Judging& judging);
 
   [[nodiscard]] const report::Row& row(std::size_t number) const { return rows_[number]; }
   [[nodiscard]] std::vector<SettingRows> settings() const;
@@ -49,7 +51,9 @@ class LotJudge {
   const Judging& judging_;
 };
 
-/// The same rows in lots that part no setting.
-report::TableLots whole_settings(const report::TableLots& rows);
+using report::whole_settings;
+
+/// What decides whether a target is met: "simulate 3 times as long to know (--set duration=3d)".
+std::string to_decide(const Judging& judging, std::size_t target, const qos::Estimate& measured);
 
 }  // namespace flatline::study

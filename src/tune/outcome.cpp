@@ -70,23 +70,6 @@ double times_as_long(const scenario::Target& target, const qos::Estimate& e) {
   return room > 0 ? std::pow(reach / room, 2) : kMuchLonger;
 }
 
-// What decides whether the target is met.
-std::string longer(const Judging& judging, const TargetJudged& judged) {
-  const std::string what = judging.simulated ? "simulate " : "take a trace ";
-  const double times =
-      std::max(2.0, std::ceil(times_as_long(judging.targets[judged.target], judged.measured)));
-  // No simulation narrows what the record leaves open.
-  if (times >= kMuchLonger || judging.rarest_per_hour) return what + "much longer to know";
-  const std::string out = what + plain_number(times) + " times as long to know";
-  if (judging.simulated && judging.replications > 1)
-    return out + " (--set replications=" + format_number(times * judging.replications) + ")";
-  const bool fits =
-      judging.simulated && judging.simulated->seconds() * times < (kLongestTime / 2).seconds();
-  if (!fits) return out;
-  const Duration duration = *judging.simulated * static_cast<std::int64_t>(times);
-  return out + " (--set duration=" + format_duration(duration) + ")";
-}
-
 std::string met(const Outcome& outcome, const std::string& name, double p99) {
   const std::string noticed = "99 % of crashes within " + report::readable_time(p99);
   if (outcome.settings == 1) return "The targets are met.";
@@ -122,7 +105,7 @@ std::string not_met(const Judging& judging, const Outcome& outcome, const std::s
   if (!is_measured && !judging.missing.empty()) return judging.missing;
   if (worst.standing == Standing::undecided) {
     return (is_alone ? "" : none + "clearly meets the targets. ") + who + " may still miss " +
-           asked + ": " + longer(judging, worst) + ".";
+           asked + ": " + to_decide(judging, worst.target, worst.measured) + ".";
   }
   const double value = worst.measured.mean.value_or(report::kAbsent);
   return (is_alone ? "" : none + "meets the targets. ") + who + " misses " + asked + " with " +
@@ -131,6 +114,21 @@ std::string not_met(const Judging& judging, const Outcome& outcome, const std::s
 }
 
 }  // namespace
+
+std::string to_decide(const Judging& judging, std::size_t target, const qos::Estimate& measured) {
+  const std::string what = judging.simulated ? "simulate " : "take a trace ";
+  const double times = std::max(2.0, std::ceil(times_as_long(judging.targets[target], measured)));
+  // No simulation narrows what the record leaves open.
+  if (times >= kMuchLonger || judging.rarest_per_hour) return what + "much longer to know";
+  const std::string out = what + plain_number(times) + " times as long to know";
+  if (judging.simulated && judging.replications > 1)
+    return out + " (--set replications=" + format_number(times * judging.replications) + ")";
+  const bool fits =
+      judging.simulated && judging.simulated->seconds() * times < (kLongestTime / 2).seconds();
+  if (!fits) return out;
+  const Duration duration = *judging.simulated * static_cast<std::int64_t>(times);
+  return out + " (--set duration=" + format_duration(duration) + ")";
+}
 
 Result<double> times_to_decide(const report::TableLots& rows, const Judging& judging) {
   double times = 1;

@@ -2,20 +2,6 @@
 
 namespace flatline::study {
 
-std::string_view name_of(Standing standing) {
-  switch (standing) {
-    case Standing::met:
-      return "met";
-    case Standing::undecided:
-      return "undecided";
-    case Standing::beyond_evidence:
-      return "beyond_evidence";
-    case Standing::missed:
-      break;
-  }
-  return "missed";
-}
-
 Standing standing_of(const scenario::Target& target, const qos::Estimate& measured,
                      std::optional<double> rarest) {
   // Between the edges of a histogram's bins a detection time is known to four digits.

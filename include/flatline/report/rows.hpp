@@ -107,6 +107,15 @@ struct Row {
   bool counts = false;    ///< Its state is the one that counts of its setting.
   bool is_alone = false;  ///< One monitor watched, where other rows have several.
 
+  // With --down-to, rates are estimates, and counts come from the ordinary run.
+  std::string estimated = {};  ///< "down to 1/year"; empty if the rates are counted.
+  std::vector<double> shares =
+      {};                       ///< Estimated share of each of Rows::causes; NaN without a rate.
+  std::string tripped_by = {};  ///< "partition at 1h; restart": what the rates leave out.
+
+  /// The share of each of Rows::causes in the false alarms. All are 0 if there are none.
+  [[nodiscard]] std::vector<double> cause_shares() const;
+
   /// Whether the row tells of this state. What a single monitor finds is what the first of all,
   /// most and all of them find. Where other settings hold nodes dead and this one cannot, a
   /// suspicion is what it acts on.

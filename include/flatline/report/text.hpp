@@ -28,7 +28,13 @@ Result<std::string> text_table(const results::Table& table, TableStyle style = T
 using UseLot = std::function<Result<std::monostate>(const results::Table&)>;
 using TableLots = std::function<Result<std::monostate>(const UseLot&)>;
 
-/// The same text for a table that is too large for memory: goes through the rows three times and
+/// The lots of a CSV file.
+TableLots file_lots(const std::string& path);
+
+/// The rows of cells.csv in lots that part no setting.
+TableLots whole_settings(const TableLots& rows);
+
+/// text_table() for a table that is too large for memory: goes through the rows three times and
 /// hands each piece of text to print().
 Result<std::monostate> print_text_table(const TableLots& lots,
                                         const std::function<void(std::string_view)>& print,

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "flatline/detect/registry.hpp"
@@ -17,6 +18,9 @@ double size_of(const detect::Value& value);
 
 /// Where the dial stands among the parameters; nothing if the detector has none.
 std::optional<std::size_t> dial_of(const detect::DetectorInfo& info);
+
+/// The name of the dial of a kind of detector; empty if the kind is unknown or has none.
+std::string dial_of_kind(const std::string& kind);
 
 /// About `count` values between two, evenly by ratio, each with three digits at most; both ends are
 /// among them. Ascending. REQUIRES: both of the parameter's type, from <= to.

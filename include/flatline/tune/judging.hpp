@@ -38,6 +38,7 @@ struct Judging {
   std::optional<Duration> simulated;
   std::string missing;  ///< missing_crashes()
   std::uint32_t replications = 1;
+  bool can_estimate = false;  ///< --down-to serves the scenario.
 };
 /// By the targets of a scenario; `simulated`: it was, and no trace replayed.
 Judging judging_of(const scenario::Scenario& scenario, bool simulated);

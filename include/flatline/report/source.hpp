@@ -1,0 +1,55 @@
+#pragma once
+// Where results come from: what manifest.json and scenario.json say.
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "flatline/base/result.hpp"
+#include "flatline/report/units.hpp"
+#include "flatline/results/store.hpp"
+
+namespace flatline::report {
+
+/// The faults of one kind that happen once, at a set time. They have no rate.
+struct OneOffs {
+  std::string name;                 ///< "the partition at 1 h", "the 3 scripted stalls"
+  std::vector<std::string> causes;  ///< Of their false alarms, as in mistakes_by_CAUSE.
+  bool is_only_source = false;      ///< Nothing else in the scenario has these causes.
+  /// Start and end of each, in seconds. Empty if the scenario does not fix them.
+  std::vector<std::pair<double, double>> spans;
+};
+
+struct Source {
+  std::string name;
+  std::string why;
+  std::string expect;
+  std::string command;
+  std::string version;
+  std::string duration;
+  std::string seed;
+  std::uint64_t replications = 0;
+  bool replayed = false;  ///< A recorded trace, not a simulation.
+  std::string scenario_sha256;
+  std::string digest;
+  bool complete = true;
+  bool has_detection = true;  ///< The run wrote detection.csv.
+  bool earlier = false;       ///< An earlier edition counted.
+  /// Name and value, for "how to reproduce".
+  std::vector<std::pair<std::string, std::string>> facts;
+  std::string scenario;  ///< The JSON as it stands in the folder.
+
+  std::vector<std::string> conditions;  ///< Columns that no operator sets.
+  std::vector<std::string> targets;     ///< As the scenario writes them.
+  std::vector<std::string> faults;      ///< Their kinds, each once: "partitions".
+  std::vector<OneOffs> one_offs;
+  double nodes = 0;  ///< Of all groups together.
+};
+
+/// Fails if the scenario is not a JSON object.
+Result<Source> read_source(const results::Manifest& manifest, const std::string& scenario);
+/// The same from a results folder.
+Result<Source> read_source(const std::string& folder);
+
+}  // namespace flatline::report

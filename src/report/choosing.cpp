@@ -1,0 +1,197 @@
+#include "choosing.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <limits>
+#include <tuple>
+
+#include "flatline/report/rates.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr double kSameTime = 1.03, kSameMessages = 1.1, kSameRate = 1.5;
+constexpr double kClearlyFewer = 0.75;  // of the messages
+constexpr double kRoundingOfLimit = 1 + 1e-4;
+constexpr std::size_t kNeighbours = 3;  // on each side of the best
+
+double time_or_never(const GridPoint& point) {
+  return point.time.has_mean() ? point.time.mean : std::numeric_limits<double>::infinity();
+}
+
+// 0 if none was seen, and infinite if nothing is known.
+double level_of(const GridPoint& point) {
+  if (point.rate.has_mean()) return point.rate.mean;
+  return point.rate.has_hi() ? 0 : std::numeric_limits<double>::infinity();
+}
+
+template <typename Wanted>
+Candidates those_of(const Candidates& all, Wanted wanted) {
+  Candidates out;
+  std::copy_if(all.begin(), all.end(), std::back_inserter(out),
+               [&](const GridPoint* point) { return wanted(*point); });
+  return out;
+}
+
+// Those whose cost is at most `factor` times the least.
+template <typename Cost>
+Candidates near_least(const Candidates& all, double factor, Cost cost) {
+  double least = std::numeric_limits<double>::infinity();
+  for (const GridPoint* point : all) least = std::fmin(least, cost(*point));
+  return those_of(all, [&](const GridPoint& point) { return !(cost(point) > factor * least); });
+}
+
+// Rates below what --down-to was asked for count as equal.
+Candidates quietest_among(const Grid& grid, const Candidates& all) {
+  return near_least(all, kSameRate, [&](const GridPoint& point) {
+    return std::fmax(level_of(point), grid.down_to / kSameRate);
+  });
+}
+
+// The ground of a choice, and the settings that it holds for.
+struct Field {
+  Ground ground = Ground::nothing;
+  Candidates settings;
+};
+
+Field field_without_targets(const Grid& grid, const Candidates& all) {
+  Candidates quiet = those_of(all, [](const GridPoint& p) { return surely_keeps(p, kOnceAMonth); });
+  if (!quiet.empty()) return {Ground::surely_quiet, quiet};
+  quiet = those_of(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceAMonth); });
+  if (!quiet.empty()) return {Ground::seems_quiet, quiet};
+  quiet = those_of(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceADay); });
+  if (!quiet.empty()) return {Ground::quietest, quietest_among(grid, quiet)};
+  return {Ground::too_noisy, quietest_among(grid, all)};
+}
+
+Field field_with_targets(const Grid& grid, const Asked& asked, const Candidates& all) {
+  Standing counted = Standing::missed, apart = Standing::missed;
+  for (const GridPoint* point : all) {
+    counted = std::min(counted, point->counted.standing);
+    apart = std::min(apart, point->apart.standing);
+  }
+  if (counted == Standing::met)
+    return {Ground::met,
+            those_of(all, [](const GridPoint& p) { return p.counted.standing == Standing::met; })};
+  const Ground ground = apart < counted                        ? Ground::tripped
+                        : counted == Standing::undecided       ? Ground::open
+                        : counted == Standing::beyond_evidence ? Ground::unproven
+                                                               : Ground::nearest;
+  const Candidates best =
+      those_of(all, [&](const GridPoint& p) { return p.apart.standing == apart; });
+  const double most = rate_limit(grid, asked), within = time_limit(grid, asked);
+  const Candidates likely = those_of(best, [&](const GridPoint& p) {
+    return apart != Standing::missed && (std::isnan(most) || seems_to_keep(p, most)) &&
+           !(p.time.mean > within);
+  });
+  if (!likely.empty()) return {ground, likely};
+  return {ground, near_least(best, kSameTime, [](const GridPoint& p) { return p.apart.excess; })};
+}
+
+// Both neighbours of the best are clearly slower and quieter, or faster and noisier, than it is.
+std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best,
+                                         const Candidates& all) {
+  std::vector<GridPoint> out{best};
+  for (std::size_t n = 0; n < kNeighbours && best.time.has_mean(); ++n) {
+    const GridPoint& last = out.back();
+    const Candidates quieter = those_of(all, [&](const GridPoint& p) {
+      return level_of(p) * kSameRate < level_of(last) && p.time.mean > last.time.mean &&
+             !(level_of(last) < grid.down_to);
+    });
+    if (quieter.empty()) break;
+    out.push_back(*fastest_of(quieter));
+  }
+  constexpr double kClearlyFaster = 1.2;
+  for (std::size_t n = 0; n < kNeighbours; ++n) {
+    const double time = time_or_never(out.front());
+    const Candidates faster =
+        those_of(all, [&](const GridPoint& p) { return p.time.mean * kClearlyFaster < time; });
+    if (faster.empty()) break;
+    out.insert(out.begin(), *fastest_of(near_least(faster, 1, level_of)));
+  }
+  return out;
+}
+
+void add_both_ends(const Grid& grid, const Asked& asked, const Candidates& all, Choice& choice) {
+  const double most = rate_limit(grid, asked), within = time_limit(grid, asked);
+  if (std::isnan(most) || std::isnan(within)) return;
+  const Candidates fast =
+      those_of(all, [&](const GridPoint& p) { return p.time.mean <= within * kRoundingOfLimit; });
+  if (!fast.empty()) choice.in_time = *fastest_of(quietest_among(grid, fast));
+  Candidates quiet = those_of(all, [&](const GridPoint& p) { return surely_keeps(p, most); });
+  if (quiet.empty())
+    quiet = those_of(all, [&](const GridPoint& p) { return seems_to_keep(p, most); });
+  if (!quiet.empty()) choice.quiet_enough = *fastest_of(quiet);
+}
+
+}  // namespace
+
+const GridPoint* fastest_of(const Candidates& candidates) {
+  const Candidates cheap =
+      near_least(near_least(candidates, kSameTime, time_or_never), kSameMessages,
+                 [](const GridPoint& point) { return point.messages; });
+  return *std::min_element(cheap.begin(), cheap.end(), [](const GridPoint* a, const GridPoint* b) {
+    return std::tuple(a->detector, level_of(*a), time_or_never(*a)) <
+           std::tuple(b->detector, level_of(*b), time_or_never(*b));
+  });
+}
+
+bool surely_keeps(const GridPoint& point, double most) {
+  return point.rate.hi <= most * kRoundingOfLimit;
+}
+
+bool seems_to_keep(const GridPoint& point, double most) {
+  return level_of(point) <= most * kRoundingOfLimit;
+}
+
+double time_limit(const Grid& grid, const Asked& asked) {
+  for (const Limit& limit : asked.limits) {
+    if (limit.measure == grid.time_measure) return limit.most;
+  }
+  return kAbsent;
+}
+
+double rate_limit(const Grid& grid, const Asked& asked) {
+  for (const Limit& limit : asked.limits) {
+    if (limit.is_rate()) return limit.most * (grid.is_of_cluster ? kOnceAWeek : kOnceAMonth);
+  }
+  return kAbsent;
+}
+
+Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
+  Choice out;
+  out.settings = all.size();
+  const bool has_targets = !asked.limits.empty();
+  for (const GridPoint* point : all)
+    out.meeting += has_targets && point->counted.standing == Standing::met ? 1U : 0U;
+  const Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
+  if (usable.empty()) return out;
+  const Field field =
+      has_targets ? field_with_targets(grid, asked, usable) : field_without_targets(grid, usable);
+  if (out.meeting > 0 && field.ground != Ground::met) return out;
+  // A limit on time alone leaves the false alarms to decide.
+  const bool wants_quiet = has_targets && std::isnan(rate_limit(grid, asked));
+  const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {
+    const Candidates some = those_of(field.settings, wanted);
+    if (some.empty()) return std::nullopt;
+    return *fastest_of(wants_quiet ? quietest_among(grid, some) : some);
+  };
+  out.ground = field.ground;
+  const GridPoint best =
+      *fastest_of(wants_quiet ? quietest_among(grid, field.settings) : field.settings);
+  out.best = best;
+  out.cheaper =
+      best_of([&](const GridPoint& p) { return p.messages < kClearlyFewer * best.messages; });
+  out.second = best_of([&](const GridPoint& p) { return p.index != best.index; });
+  for (std::size_t d = 0; d < grid.detectors.size(); ++d) {
+    const auto rival =
+        best_of([&](const GridPoint& p) { return p.detector == d && d != best.detector; });
+    if (rival) out.rivals.push_back(*rival);
+  }
+  if (field.ground == Ground::nearest) add_both_ends(grid, asked, usable, out);
+  out.trade_offs = trade_offs_around(grid, best, usable);
+  return out;
+}
+
+}  // namespace flatline::report

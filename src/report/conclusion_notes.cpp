@@ -1,0 +1,128 @@
+#include "conclusion_notes.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "flatline/base/text.hpp"
+#include "flatline/report/rates.hpp"
+
+namespace flatline::report {
+namespace {
+
+template <typename Wanted>
+std::size_t count_points(const Grid& grid, Wanted wanted) {
+  return static_cast<std::size_t>(std::count_if(grid.points.begin(), grid.points.end(), wanted));
+}
+
+// Which settings a one-off fault tripped.
+std::string tripped_by(const Conclusion& c, const std::string& fault) {
+  const Grid& grid = c.grid;
+  const auto is_tripped = [&](const GridPoint& point) {
+    const std::vector<std::string>& trips = grid.trips[point.tripped];
+    return std::find(trips.begin(), trips.end(), fault) != trips.end();
+  };
+  const std::size_t count = count_points(grid, is_tripped);
+  if (count == grid.points.size()) return count == 1 ? "the setting" : "every setting";
+  double slowest = 0;
+  for (const GridPoint& point : grid.points) {
+    if (is_tripped(point)) slowest = std::fmax(slowest, point.time.mean);
+  }
+  std::string out = std::to_string(count) + " of " + plural(grid.points.size(), "setting");
+  if (slowest > 0 && std::isfinite(slowest))
+    out += ", none slower than " + time_rounded_up(slowest);
+  if (c.choice.best && is_tripped(*c.choice.best)) out += ", this one too";
+  return out;
+}
+
+void add_left_out(const Conclusion& c, std::vector<Remark>& out) {
+  std::map<std::string, std::size_t> counts;
+  for (const GridPoint& point : c.grid.points) {
+    for (const std::string& fault : c.grid.trips[point.tripped]) ++counts[fault];
+  }
+  std::vector<std::pair<std::string, std::size_t>> faults(counts.begin(), counts.end());
+  std::stable_sort(faults.begin(), faults.end(),
+                   [](const auto& a, const auto& b) { return a.second > b.second; });
+  for (std::size_t i = 0; i < faults.size(); ++i) {
+    const std::string& fault = faults[i].first;
+    const bool are_many = fault.ends_with('s') && fault.find(" at ") == std::string::npos;
+    out.push_back({i == 0 && fault != "restarts" ? Weight::important : Weight::page_only,
+                   "Left out of the rates: " + fault +
+                       (are_many ? ", which trip " : ", which trips ") + tripped_by(c, fault) +
+                       "."});
+  }
+  if (!faults.empty() && !c.grid.is_estimated)
+    out.push_back({Weight::page_only,
+                   "A fault that happens once has no rate. cells.csv and the table of all rows "
+                   "still count its false alarms."});
+  if (c.grid.mixed > 0)
+    out.push_back(
+        {Weight::important, "The rates of " + plural(c.grid.mixed, "setting") +
+                                " may still include a scripted fault; --down-to leaves it out."});
+}
+
+std::string gray_caution(const Grid& grid) {
+  return "In a gray failure a service dies while its heartbeats go on. Of " +
+         readable_count(grid.gray_failures) + " in the run, no setting noticed " +
+         (grid.gray_found == 0 ? "any" : "more than " + readable_count(grid.gray_found)) +
+         ": check the service itself as well.";
+}
+
+}  // namespace
+
+std::string capitalised(std::string text) {
+  if (!text.empty() && text[0] >= 'a' && text[0] <= 'z')
+    text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  return text;
+}
+
+std::vector<Remark> cautions_of(const Conclusion& c) {
+  const Grid& grid = c.grid;
+  std::vector<Remark> out;
+  add_left_out(c, out);
+  if (c.choice.best && c.choice.best->is_assumed)
+    out.push_back({Weight::important,
+                   "The rate is assumed: the record behind the scenario is too short to know it."});
+  if (grid.gray_failures > 0) out.push_back({Weight::important, gray_caution(grid)});
+  if (c.choice.best && c.choice.best->misses_crashes)
+    out.push_back(
+        {Weight::page_only, "Some crashed nodes were back before this setting noticed them."});
+  const std::size_t hasty =
+      count_points(grid, [](const GridPoint& p) { return p.always_suspects; });
+  if (hasty > 0 && hasty < grid.points.size())
+    out.push_back({Weight::page_only,
+                   plural(hasty, "setting") + (hasty == 1 ? " errs" : " err") +
+                       " at more than one heartbeat in ten, as a timeout below the interval does. "
+                       "Such a setting is never chosen."});
+  return out;
+}
+
+std::vector<std::string> facts_of(const Conclusion& c) {
+  const Source& source = c.input.source;
+  const std::size_t conditions = c.grid.conditions.size();
+  std::vector<std::string> out;
+  if (conditions == 1) {
+    out.push_back(plural(c.grid.points.size(), "setting"));
+  } else if (c.choice.settings * conditions == c.grid.points.size()) {
+    out.push_back(plural(c.choice.settings, "setting") + " under " +
+                  plural(conditions, "condition"));
+  } else {
+    out.push_back(plural(c.grid.points.size(), "setting") + " in " +
+                  plural(conditions, "condition"));
+  }
+  const auto duration = parse_duration(source.duration);
+  const std::string length =
+      duration.ok() ? span_said(duration.value().seconds()) : source.duration;
+  if (source.replayed) {
+    out.push_back(length + " replayed");
+    return out;
+  }
+  if (source.nodes > 0) out.push_back(plural(static_cast<std::uint64_t>(source.nodes), "node"));
+  const std::string runs =
+      source.replications > 1 ? std::to_string(source.replications) + " runs of " : "";
+  if (!length.empty()) out.push_back(runs + length + " simulated");
+  if (c.grid.down_to > 0) out.push_back("rates down to " + limit_said(c.grid.down_to));
+  return out;
+}
+
+}  // namespace flatline::report

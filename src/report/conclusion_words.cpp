@@ -1,0 +1,468 @@
+#include "conclusion_words.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "choosing.hpp"
+#include "conclusion_notes.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/report/rates.hpp"
+#include "grid_roles.hpp"
+
+namespace flatline::report {
+namespace {
+
+struct TimePart {
+  std::string_view crashes, column;
+};
+
+TimePart time_part(Measure measure) {
+  switch (measure) {
+    case Measure::detection_mean:
+      return {"a crash on average", "mean"};
+    case Measure::detection_p50:
+      return {"half of crashes", "50 %"};
+    case Measure::detection_p90:
+      return {"90 % of crashes", "90 %"};
+    case Measure::detection_p999:
+      return {"99.9 % of crashes", "99.9 %"};
+    case Measure::detection_max:
+      return {"all simulated crashes", "all"};
+    default:
+      return {"99 % of crashes", "99 %"};
+  }
+}
+
+std::string crashes_within(Measure measure) {
+  return std::string(time_part(measure).crashes) + " within";
+}
+
+std::string limit_words(const Limit& limit) {
+  const std::string state = limit.state.empty() ? "" : " (state " + limit.state + ")";
+  if (!limit.is_rate()) return crashes_within(limit.measure) + " " + exact_time(limit.most) + state;
+  const bool of_cluster = limit.measure == Measure::alarms_of_cluster;
+  return "a false alarm at most " +
+         limit_said(limit.most * (of_cluster ? kOnceAWeek : kOnceAMonth)) +
+         (of_cluster ? " in the cluster" : "") + state;
+}
+
+std::string messages_cell(const GridPoint& point) {
+  constexpr int kDigits = 2;
+  return plain_number(in_digits(point.messages, kDigits));
+}
+
+// "half the messages", "a quarter of the messages".
+std::string share_of_messages(double share) {
+  constexpr double kNear = 0.04;
+  for (const auto& [parts, words] : {std::pair{2, "half"},
+                                     {3, "a third of"},
+                                     {4, "a quarter of"},
+                                     {5, "a fifth of"},
+                                     {8, "an eighth of"},
+                                     {10, "a tenth of"}}) {
+    if (std::fabs(share * parts - 1) < kNear) return std::string(words) + " the messages";
+  }
+  return readable_percent(share) + " of the messages";
+}
+
+class ConclusionWriter {
+ public:
+  explicit ConclusionWriter(const Conclusion& c) : c_(c), grid_(c.grid), choice_(c.choice) {}
+
+  ConclusionWords words() {
+    if (choice_.best) {
+      out_.headline = headline(*choice_.best);
+      add_figures(*choice_.best);
+      add_alternatives(*choice_.best);
+      add_rule();
+      add_advice(*choice_.best);
+    } else {
+      add_nothing();
+    }
+    for (Remark& caution : cautions_of(c_)) out_.grounds.push_back(std::move(caution));
+    add_table();
+    out_.facts = facts_of(c_);
+    return std::move(out_);
+  }
+
+ private:
+  [[nodiscard]] std::string name(const GridPoint& point) const {
+    return setting_name(grid_, point);
+  }
+  [[nodiscard]] bool has_conditions() const { return !c_.by_condition.empty(); }
+  [[nodiscard]] bool is_single() const { return choice_.settings == 1; }
+  [[nodiscard]] bool is_sure() const {
+    return choice_.ground == Ground::met || choice_.ground == Ground::surely_quiet;
+  }
+
+  // "Send every 250 ms, with a timeout of 5 s"
+  [[nodiscard]] std::string order(const GridPoint& point) const {
+    const GridDetector& detector = grid_.detectors[point.detector];
+    std::string every;
+    std::vector<std::string> knobs;
+    for (const std::size_t p : detector.named) {
+      const GridValue& value = grid_.value_of(point, p);
+      if (value.said.empty()) continue;
+      const bool is_timeout = grid_.table.parameters[p].name == "timeout";
+      if (p == grid_.interval) {
+        every = "Send every " + value.said;
+      } else {
+        knobs.push_back(is_timeout ? "a timeout of " + value.said : knob_name(grid_, p, value));
+      }
+    }
+    const std::string with = joined(knobs, " and ");
+    if (detector.name == "fixed_timeout" && with.starts_with("a timeout"))
+      return every.empty() ? "Use " + with : every + ", with " + with;
+    return (every.empty() ? "Use " : every + ", and use ") + detector.name +
+           (with.empty() ? "" : " with " + with);
+  }
+
+  [[nodiscard]] std::string one_offs_of(const GridPoint& point) const {
+    const std::vector<std::string>& trips = grid_.trips[point.tripped];
+    return trips.size() == 1 ? trips.front() : "the scripted faults";
+  }
+
+  [[nodiscard]] std::string headline(const GridPoint& best) const {
+    const std::string always = has_conditions() ? " under every condition" : "";
+    switch (choice_.ground) {
+      case Ground::met:
+        return is_single() ? "The setting meets the targets" + always : order(best);
+      case Ground::tripped:
+        return (is_single() ? "The targets are not surely met"
+                            : "No setting surely meets the targets") +
+               always + ", because of " + one_offs_of(best);
+      case Ground::open:
+        return (is_single() ? "The setting is not proved" : "No setting is proved") +
+               std::string(" to meet the targets") + always;
+      case Ground::unproven:
+        return "The record is too short to promise the targets";
+      case Ground::nearest:
+        return is_single() ? "The setting misses the targets" +
+                                 std::string(has_conditions() ? " under some condition" : "")
+                           : "No setting meets the targets" + always;
+      default:
+        break;
+    }
+    if (is_single() && best.time.has_mean() && std::isfinite(best.time.mean))
+      return "The setting notices " + time_words(grid_) + " " + time_said(best);
+    if (is_single()) return "The run cannot tell how soon a crash is noticed";
+    if (choice_.ground == Ground::surely_quiet) return order(best);
+    if (choice_.ground == Ground::too_noisy)
+      return "No setting made fewer than one false alarm a day" + always;
+    if (choice_.ground == Ground::quietest) return "Best of these: " + name(best);
+    return (best.rate.has_mean() ? "Fastest with few false alarms: "
+                                 : "Fastest without a false alarm: ") +
+           name(best);
+  }
+
+  // The interval is named if it is wider than two bins of the histogram.
+  [[nodiscard]] std::string time_said(const GridPoint& point) const {
+    constexpr double kNarrow = 1.04;
+    const Estimate& time = point.time;
+    if (!time.has_hi() && time.has_lo())
+      return "about " + round_time(time.mean) + " (too few crashes to be sure)";
+    if (time.hi > kNarrow * time.mean)
+      return "about " + round_time(time.mean) +
+             (std::isinf(time.hi) ? " (too few crashes to be sure)"
+                                  : " (at most " + time_rounded_up(time.hi) + ")");
+    return time_of(point);
+  }
+
+  // Rounding does not carry a time past its limit.
+  [[nodiscard]] std::string time_of(const GridPoint& point) const {
+    const double within = time_limit(grid_, c_.asked);
+    const bool is_just_within =
+        point.time.mean <= within && time_rounded_up(within) == time_cell(point);
+    return is_just_within ? exact_time(within) : time_cell(point);
+  }
+
+  [[nodiscard]] std::string alarms_said(const GridPoint& point) const {
+    if (!point.rate.has_mean() && !point.rate.has_hi())
+      return "The run cannot tell how often it errs.";
+    const std::string who = grid_.is_of_cluster ? "some healthy node of the cluster is called dead "
+                            : point.is_of_pair  ? "one monitor calls a given healthy node dead "
+                                                : "a healthy node is called dead ";
+    const std::string claim = who + times_said(point.rate) + ".";
+    if (point.rate.has_mean() || grid_.is_estimated) return capitalised(claim);
+    return (point.tripped == 0 ? "No" : "Apart from " + one_offs_of(point) + ", no") +
+           " false alarm was seen. That shows only that " + claim;
+  }
+
+  void add_figures(const GridPoint& best) {
+    std::string text;
+    const Ground ground = choice_.ground;
+    if (is_single()) {
+      text = "It is " + name(best) + ". ";
+    } else if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest) {
+      text = "The nearest is " + name(best) + ". ";
+    } else if (ground == Ground::too_noisy) {
+      text = "The quietest is " + name(best) + ". ";
+    }
+    if (ground == Ground::tripped)
+      text += "Apart from that, " + (is_single() ? "it" : name(best)) +
+              (best.apart.standing == Standing::met ? " meets them. " : " may meet them. ");
+    if (!best.time.has_mean()) {
+      if (!is_single() || !c_.asked.limits.empty())
+        text += "The run cannot tell how soon it notices a crash. ";
+    } else if (std::isinf(best.time.mean)) {
+      text += "It never notices some crashes. ";
+    } else if (!is_single() || !c_.asked.limits.empty()) {
+      text += "It notices " + time_words(grid_) + " " + time_said(best) + ". ";
+    }
+    text += alarms_said(best);
+    if (best.messages > 0)
+      text += " All nodes together send " + messages_cell(best) + " messages a second.";
+    out_.answer.push_back({Weight::essential, text});
+    if (has_conditions())
+      out_.answer.push_back({Weight::important, "These are its worst figures under " +
+                                                    plural(grid_.conditions.size(), "condition") +
+                                                    "."});
+  }
+
+  void add_alternatives(const GridPoint& best) {
+    const bool is_acceptable =
+        is_sure() || choice_.ground == Ground::seems_quiet || choice_.ground == Ground::quietest;
+    if (const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
+        next && is_acceptable) {
+      std::vector<std::string> costs;
+      if (next->time.has_mean()) costs.push_back("takes " + time_of(*next));
+      if (choice_.cheaper)
+        costs.push_back("needs " + share_of_messages(next->messages / best.messages));
+      out_.answer.push_back(
+          {Weight::important, "Next best: " + name(*next) + "." +
+                                  (costs.empty() ? "" : " That " + joined(costs, " and ") + ".")});
+    }
+    if (is_acceptable && grid_.detectors.size() > 1) add_rivals(best);
+    if (best.cause_share > 0) {
+      const std::string cause = cause_in_words(grid_.table.causes[best.cause]);
+      out_.grounds.push_back({is_single() ? Weight::useful : Weight::page_only,
+                              "The main cause of its false alarms: " + cause + " (" +
+                                  readable_percent(best.cause_share) + ")."});
+    }
+  }
+
+  void add_rivals(const GridPoint& best) {
+    constexpr std::size_t kMostRivals = 3;
+    constexpr double kAlike = 1.15;
+    std::vector<GridPoint> rivals = choice_.rivals;
+    std::stable_sort(rivals.begin(), rivals.end(), [](const GridPoint& a, const GridPoint& b) {
+      return a.time.has_mean() && !(b.time.mean <= a.time.mean);
+    });
+    std::vector<std::string> parts, others;
+    for (std::size_t i = 0; i < std::min(kMostRivals, rivals.size()); ++i)
+      parts.push_back(grid_.detectors[rivals[i].detector].name + " " + time_of(rivals[i]));
+    for (std::size_t d = 0; d < grid_.detectors.size(); ++d) {
+      const auto is_it = [&](const GridPoint& point) { return point.detector == d; };
+      if (d != best.detector && std::none_of(rivals.begin(), rivals.end(), is_it))
+        others.push_back(grid_.detectors[d].name);
+    }
+    std::string text;
+    if (rivals.size() == 1 && rivals[0].time.has_mean()) {
+      const bool is_alike = rivals[0].time.mean < kAlike * best.time.mean &&
+                            best.time.mean < kAlike * rivals[0].time.mean;
+      text = (is_alike ? "About as fast with another detector: "
+                       : "The best with another detector: ") +
+             name(rivals[0]) + " (" + time_of(rivals[0]) + ").";
+    } else if (!rivals.empty() && rivals[0].time.has_mean()) {
+      text = "The best of other detectors: " + joined(parts, ", ") + ".";
+    }
+    if (!others.empty())
+      text +=
+          (text.empty() ? "No setting of " : " No setting of ") +
+          (others.size() > kMostRivals ? plural(others.size(), "other detector")
+                                       : joined(others, " or ")) +
+          (c_.asked.limits.empty() ? " was shown to be as quiet." : " surely meets the targets.");
+    if (!text.empty()) out_.answer.push_back({Weight::useful, text});
+  }
+
+  [[nodiscard]] std::string asked_words() const {
+    std::vector<std::string> limits;
+    for (const Limit& limit : c_.asked.limits) limits.push_back(limit_words(limit));
+    return "Asked: " + joined(limits, ", and ") + ".";
+  }
+
+  void add_rule() {
+    if (!c_.asked.limits.empty()) {
+      std::string text = asked_words();
+      if (choice_.ground == Ground::met && choice_.meeting > 1) {
+        text += " " + std::to_string(choice_.meeting) + " of " +
+                plural(choice_.settings, "setting") + " meet that; this is the " +
+                (std::isnan(rate_limit(grid_, c_.asked)) ? "fastest of the quietest." : "fastest.");
+      } else if (choice_.ground == Ground::met && !is_single()) {
+        text += " Only this one of " + plural(choice_.settings, "setting") + " surely meets that.";
+      } else if (choice_.ground != Ground::met && c_.meeting > 0) {
+        text += " Some settings meet that under some conditions.";
+      }
+      out_.grounds.insert(out_.grounds.begin(), {Weight::essential, text});
+      return;
+    }
+    if (is_single()) return;
+    const std::string how = " Set your own targets with --within and --at-most.";
+    std::string text =
+        "This is the fastest setting that surely makes at most one false alarm a node and month." +
+        how;
+    if (choice_.ground == Ground::seems_quiet)
+      text = "It is the fastest setting that made at most one false alarm a node and month, but " +
+             std::string(c_.input.source.replayed ? "the trace is too short to prove that."
+                                                  : "the run is too short to prove that.");
+    if (choice_.ground == Ground::quietest)
+      text =
+          "No setting stayed below one false alarm a node and month. This is the fastest of the "
+          "quietest." +
+          how;
+    if (choice_.ground == Ground::too_noisy)
+      text = "Try longer timeouts. flatline explain causes shows which trouble to cure.";
+    out_.grounds.insert(out_.grounds.begin(), {Weight::important, text});
+  }
+
+  [[nodiscard]] bool can_estimate() const {
+    return !grid_.is_estimated && !c_.input.source.replayed && c_.asked.can_estimate;
+  }
+
+  [[nodiscard]] std::string to_decide(const GridPoint& best) const {
+    const Limit& limit = c_.asked.limits[best.apart.limit];
+    if (!limit.is_rate() && !best.time.has_mean()) return "";
+    const std::string open = "Still open: " + limit_words(limit) + ". ";
+    if (limit.is_rate() && grid_.is_estimated)
+      return open + (limit.most * kOnceAMonth < grid_.down_to
+                         ? "Give --down-to a lower rate."
+                         : "The limit lies within the interval: take a slower setting to be sure.");
+    if (limit.is_rate() && can_estimate())
+      return open + "Add --down-to 1/year to measure rare false alarms.";
+    const bool is_drawn = limit.is_rate()
+                              ? grid_.is_of_cluster == (limit.measure == Measure::alarms_of_cluster)
+                              : limit.measure == grid_.time_measure;
+    if (!is_drawn || !c_.asked.to_decide) return open + "A longer run can tell.";
+    const double unit = grid_.is_of_cluster ? kOnceAWeek : kOnceAMonth;
+    const Estimate rate{best.rate.mean / unit, best.rate.lo / unit, best.rate.hi / unit};
+    return open +
+           capitalised(c_.asked.to_decide(best.apart.limit, limit.is_rate() ? rate : best.time)) +
+           ".";
+  }
+
+  [[nodiscard]] std::string both_ends() const {
+    std::string text;
+    if (choice_.in_time)
+      text += "Fast enough: " + name(*choice_.in_time) +
+              " (false alarms: " + rate_cell(grid_, *choice_.in_time) + "). ";
+    if (choice_.quiet_enough)
+      text += std::string(surely_keeps(*choice_.quiet_enough, rate_limit(grid_, c_.asked))
+                              ? "Quiet enough: "
+                              : "Perhaps quiet enough: ") +
+              name(*choice_.quiet_enough) + " (" + time_of(*choice_.quiet_enough) + "). ";
+    return (is_single() ? "" : text) + "Relax a target, or let flatline tune search further.";
+  }
+
+  void add_advice(const GridPoint& best) {
+    std::string text;
+    if (choice_.ground == Ground::open) text = to_decide(best);
+    if (choice_.ground == Ground::nearest) text = both_ends();
+    if (choice_.ground == Ground::unproven)
+      text = "Only a longer record of the network can tell, not a longer simulation.";
+    if (choice_.ground == Ground::tripped)
+      text = std::string("The exit code counts a scripted fault as a rate. ") +
+             (can_estimate() ? "Add --down-to 1/year to judge without it."
+                             : "Remove it to judge without it.");
+    if (choice_.ground == Ground::seems_quiet && can_estimate())
+      text = "Add --down-to 1/year to measure rare false alarms.";
+    if (!best.time.has_mean() && !c_.asked.no_crashes.empty()) text = c_.asked.no_crashes;
+    if (!text.empty())
+      out_.grounds.insert(out_.grounds.begin() + (is_single() && c_.asked.limits.empty() ? 0 : 1),
+                          {Weight::important, text});
+  }
+
+  void add_nothing() {
+    if (grid_.points.empty()) {
+      out_.headline = "The results hold no setting";
+    } else if (choice_.settings == 0) {
+      out_.headline = "No setting was tried under every condition";
+    } else {
+      out_.headline = choice_.meeting > 0
+                          ? "Only settings that suspect healthy nodes all the time meet the targets"
+                      : is_single() ? "The setting suspects healthy nodes all the time"
+                                    : "Every setting suspects healthy nodes all the time";
+      if (has_conditions()) out_.headline += " under some condition";
+      out_.answer.push_back(
+          {Weight::essential,
+           "That is more than one false alarm in ten heartbeats. Try longer timeouts."});
+    }
+    if (!c_.asked.limits.empty()) out_.grounds.push_back({Weight::essential, asked_words()});
+  }
+
+  void add_table_row(const std::string& first, const GridPoint& point) {
+    std::vector<std::string> row{first, time_of(point), rate_cell(grid_, point)};
+    if (!c_.input.source.replayed) row.push_back(messages_cell(point));
+    if (!c_.asked.limits.empty()) row.emplace_back(standing_word(point.counted.standing));
+    out_.table.rows.push_back(std::move(row));
+  }
+
+  void add_table() {
+    PageTable& table = out_.table;
+    table.columns = {has_conditions() ? "best under each condition" : "best trade-offs",
+                     "noticed\n(" + std::string(time_part(grid_.time_measure).column) + ")",
+                     "false alarms\nof " + rate_unit(grid_)};
+    if (!c_.input.source.replayed) table.columns.emplace_back("messages\na second");
+    if (!c_.asked.limits.empty()) table.columns.emplace_back("targets");
+    for (const ConditionChoice& one : c_.by_condition) {
+      if (one.choice.best)
+        add_table_row(
+            grid_.conditions[one.condition] + (is_single() ? "" : ": " + name(*one.choice.best)),
+            *one.choice.best);
+    }
+    if (is_single() && has_conditions()) table.columns.front() = "condition";
+    if (has_conditions() || is_single() || !choice_.best) return;
+    std::vector<GridPoint> shown = choice_.trade_offs;
+    // Of a few settings, show all.
+    constexpr std::size_t kFew = 6;
+    if (grid_.points.size() <= kFew) {
+      shown.assign(grid_.points.begin(), grid_.points.end());
+      table.columns.front() = "setting";
+    }
+    const auto is_cheaper = [&](const GridPoint& p) { return p.index == choice_.cheaper->index; };
+    if (choice_.cheaper && std::none_of(shown.begin(), shown.end(), is_cheaper))
+      shown.push_back(*choice_.cheaper);
+    std::stable_sort(shown.begin(), shown.end(), [](const GridPoint& a, const GridPoint& b) {
+      return a.time.has_mean() && !(b.time.mean <= a.time.mean);
+    });
+    for (const GridPoint& point : shown) {
+      if (point.index == choice_.best->index) table.marked = {table.rows.size()};
+      add_table_row(name(point), point);
+    }
+  }
+
+  const Conclusion& c_;
+  const Grid& grid_;
+  const Choice& choice_;
+  ConclusionWords out_;
+};
+
+}  // namespace
+
+ConclusionWords words_of(const Conclusion& conclusion) {
+  return ConclusionWriter(conclusion).words();
+}
+
+std::string time_words(const Grid& grid) {
+  return crashes_within(grid.time_measure);
+}
+
+std::string rate_unit(const Grid& grid) {
+  if (grid.is_of_cluster) return "the cluster";
+  const auto is_of_pair = [](const GridPoint& point) { return point.is_of_pair; };
+  return std::any_of(grid.points.begin(), grid.points.end(), is_of_pair) ? "one pair" : "one node";
+}
+
+std::string time_cell(const GridPoint& point) {
+  return point.time.has_mean() ? time_rounded_up(point.time.mean) : "unknown";
+}
+
+std::string rate_cell(const Grid& grid, const GridPoint& point) {
+  if (!point.rate.has_mean() && point.rate.has_hi() && !grid.is_estimated) return "none seen";
+  return count_said(point.rate);
+}
+
+std::string_view standing_word(Standing standing) {
+  return standing == Standing::beyond_evidence ? "unproven" : name_of(standing);
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,30 @@
+// Tables that come some rows at a time.
+
+#include "flatline/report/text.hpp"
+
+namespace flatline::report {
+
+TableLots file_lots(const std::string& path) {
+  constexpr std::size_t kRowsAtOnce = 1000;
+  return [path](const UseLot& use) { return results::read_csv_lots(path, kRowsAtOnce, use); };
+}
+
+TableLots whole_settings(const TableLots& rows) {
+  return [rows](const UseLot& use) -> Result<std::monostate> {
+    results::Table waiting;  // the last setting, of which more may come
+    const auto done = rows([&](const results::Table& lot) -> Result<std::monostate> {
+      waiting.columns = lot.columns;
+      waiting.rows.insert(waiting.rows.end(), lot.rows.begin(), lot.rows.end());
+      std::size_t whole = waiting.rows.size();
+      while (whole > 0 && waiting.rows[whole - 1].front() == waiting.rows.back().front()) --whole;
+      if (whole == 0) return std::monostate{};
+      const auto last = waiting.rows.begin() + static_cast<std::ptrdiff_t>(whole);
+      const results::Table ready{lot.columns, {waiting.rows.begin(), last}};
+      waiting.rows.erase(waiting.rows.begin(), last);
+      return use(ready);
+    });
+    return done && !waiting.columns.empty() ? use(waiting) : done;
+  };
+}
+
+}  // namespace flatline::report

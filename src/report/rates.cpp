@@ -1,0 +1,136 @@
+#include "flatline/report/rates.hpp"
+
+#include <array>
+#include <cmath>
+#include <string_view>
+
+namespace flatline::report {
+namespace {
+
+struct RateUnit {
+  std::string_view name;
+  double once;
+};
+constexpr RateUnit kYearly{"a year", kOnceAYear}, kWeekly{"a week", kOnceAWeek};
+constexpr std::array<RateUnit, 6> kRateUnits{{{"a second", 1},
+                                              {"a minute", 1.0 / 60},
+                                              {"an hour", kOnceAnHour},
+                                              {"a day", kOnceADay},
+                                              {"a month", kOnceAMonth},
+                                              kYearly}};
+constexpr double kNearlyOne = 0.95;
+
+// The shortest period that holds about one event or more.
+RateUnit unit_of_rate(double per_second) {
+  for (const RateUnit& unit : kRateUnits) {
+    if (per_second >= kNearlyOne * unit.once) return unit;
+  }
+  return kYearly;
+}
+
+enum class Rounding { down, nearest, up };
+
+double in_steps(double value, double step, Rounding rounding) {
+  constexpr double kSlack = 1e-6;  // what is round but for its last digits stays as it is
+  const double steps = value / step;
+  if (rounding == Rounding::up) return std::ceil(steps - kSlack) * step;
+  return (rounding == Rounding::down ? std::floor(steps + kSlack) : std::round(steps)) * step;
+}
+
+// Two digits, but one below 1 and from 3 to 10.
+std::string rough_count(double count, Rounding rounding) {
+  if (!(count > 0)) return "0";
+  const double power = std::pow(10, std::floor(std::log10(count)));
+  const bool is_short = count < 1 || (count >= 3 && count < 10);
+  return plain_number(in_steps(count, is_short ? power : power / 10, rounding));
+}
+
+std::string so_many_times(const std::string& count) {
+  if (count == "1") return "once";
+  return count == "2" ? "twice" : count + " times";
+}
+
+bool is_rarer_than_yearly(double per_second) {
+  return per_second < kNearlyOne * kOnceAYear;
+}
+
+// A rate that is rounded up has fewer years between its events.
+std::string years_between(double per_second, Rounding rounding) {
+  const Rounding other = rounding == Rounding::up ? Rounding::down : Rounding::up;
+  return rough_count(kOnceAYear / per_second, rounding == Rounding::nearest ? rounding : other);
+}
+
+std::string rate_said(double per_second, Rounding rounding, bool is_sentence) {
+  const bool is_rare = is_rarer_than_yearly(per_second);
+  const std::string years = is_rare ? years_between(per_second, rounding) : "1";
+  if (years != "1") return (is_sentence ? "once in " : "1 in ") + years + " years";
+  const RateUnit unit = unit_of_rate(per_second);
+  const std::string count = rough_count(std::fmax(1, per_second / unit.once), rounding);
+  return (is_sentence ? so_many_times(count) : count) + " " + std::string(unit.name);
+}
+
+}  // namespace
+
+std::string times_said(double per_second) {
+  return rate_said(per_second, Rounding::nearest, true);
+}
+
+std::string limit_said(double per_second) {
+  const auto is_whole = [](double count) {
+    constexpr double kDigitsOfTarget = 1e-4;
+    return count > kNearlyOne && std::fabs(count - std::round(count)) < kDigitsOfTarget * count;
+  };
+  for (const RateUnit& unit : {kRateUnits[0], kRateUnits[1], kRateUnits[2], kRateUnits[3], kWeekly,
+                               kRateUnits[4], kYearly}) {
+    if (is_whole(per_second / unit.once))
+      return so_many_times(readable_count(per_second / unit.once)) + " " + std::string(unit.name);
+  }
+  if (is_rarer_than_yearly(per_second))
+    return "once in " + plain_number(kOnceAYear / per_second) + " years";
+  if (per_second < kOnceAMonth && is_whole(kOnceAMonth / per_second))
+    return "once in " + readable_count(kOnceAMonth / per_second) + " months";
+  const RateUnit unit = unit_of_rate(per_second);
+  return so_many_times(plain_number(per_second / unit.once)) + " " + std::string(unit.name);
+}
+
+std::string times_said(const Estimate& rate) {
+  const bool has_bound = rate.hi > 0 && std::isfinite(rate.hi);
+  if (!(rate.mean > 0))
+    return has_bound ? "less than " + rate_said(rate.hi, Rounding::up, true)
+                     : "an unknown number of times";
+  const std::string about = "about " + times_said(rate.mean);
+  if (!has_bound) return about + " (too few to give an interval)";
+  constexpr double kWide = 10;
+  if (is_rarer_than_yearly(rate.mean) || !(rate.lo * kWide > rate.mean) ||
+      rate.hi > kWide * rate.mean)
+    return about + " (at most " + rate_said(rate.hi, Rounding::up, true) + ")";
+  const double once = unit_of_rate(rate.mean).once;
+  return about + " (" + rough_count(rate.lo / once, Rounding::down) + " to " +
+         rough_count(rate.hi / once, Rounding::up) + ")";
+}
+
+std::string count_said(const Estimate& rate) {
+  if (rate.mean > 0) return rate_said(rate.mean, Rounding::nearest, false);
+  if (!(rate.hi > 0) || std::isinf(rate.hi)) return "unknown";
+  return "< " + rate_said(rate.hi, Rounding::up, false);
+}
+
+std::string span_said(double seconds) {
+  const auto is_whole = [&](double unit) {
+    return seconds >= unit && std::fmod(seconds, unit) == 0;
+  };
+  constexpr double kAnHour = 3600, kADay = 24 * kAnHour;
+  if (is_whole(kADay))
+    return readable_count(seconds / kADay) + (seconds == kADay ? " day" : " days");
+  return is_whole(kAnHour) ? readable_count(seconds / kAnHour) + " h" : readable_time(seconds);
+}
+
+std::string time_rounded_up(double seconds) {
+  if (!(seconds > 0) || std::isinf(seconds)) return readable_time(seconds);
+  const double unit = time_unit(seconds).seconds, value = seconds / unit;
+  const double power = std::pow(10, std::floor(std::log10(value)));
+  return readable_time(unit *
+                       in_steps(value, power / (value < 2 * power ? 100 : 10), Rounding::up));
+}
+
+}  // namespace flatline::report

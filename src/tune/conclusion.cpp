@@ -1,0 +1,73 @@
+#include "flatline/tune/conclusion.hpp"
+
+#include <cmath>
+#include <memory>
+
+#include "flatline/report/report.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/load.hpp"
+#include "tune/lot_judge.hpp"
+
+namespace flatline::study {
+namespace {
+
+report::Asked asked_by(const Judging& given) {
+  const auto judging = std::make_shared<const Judging>(given);
+  report::Asked out;
+  for (const scenario::Target& target : given.targets)
+    out.limits.push_back({report::measure_named(target.measure), target.most, target.state});
+  out.judge = [judging](std::span<const report::Row> rows) {
+    const TargetJudged worst = LotJudge(rows, *judging).worst({0, rows.size()});
+    return report::Fit{worst.standing, static_cast<std::uint32_t>(worst.target), worst.excess};
+  };
+  out.to_decide = [judging](std::size_t target, const report::Estimate& measured) {
+    const auto known = [](double value) {
+      return std::isnan(value) ? std::nullopt : std::optional(value);
+    };
+    return to_decide(*judging, target,
+                     {known(measured.mean), known(measured.lo), known(measured.hi)});
+  };
+  out.dial_of = dial_of_kind;
+  out.no_crashes = given.missing;
+  out.can_estimate = given.can_estimate;
+  return out;
+}
+
+}  // namespace
+
+Judging judging_in(const std::string& folder, const std::vector<scenario::Target>& given) {
+  const report::Source source = value_or_fail(report::read_source(folder), kInputOutput);
+  Judging out;
+  try {
+    if (!source.replayed) out = judging_of(load(folder + "/scenario.json", {}).scenario, true);
+  } catch (const Failure&) {
+    // A scenario with a plug-in cannot be loaded without it, but its rows can be judged.
+    out = {};
+  }
+  out.targets.clear();
+  for (const std::string& text : source.targets)
+    out.targets.push_back(value_or_fail(scenario::parse_target(text), kInvalid));
+  out.targets = with_given(out.targets, given);
+  return out;
+}
+
+report::Conclusion conclude(const std::string& folder, const Judging& judging) {
+  return value_or_fail(
+      report::conclude(value_or_fail(report::grid_input(folder), kInputOutput), asked_by(judging)),
+      kInputOutput);
+}
+
+report::Conclusion conclude(const report::TableLots& cells, const results::Manifest& manifest,
+                            const std::string& scenario, const Judging& judging) {
+  report::GridInput input{
+      cells, {}, value_or_fail(report::read_source(manifest, scenario), kInvalid)};
+  input.source.complete = true;
+  return value_or_fail(report::conclude(std::move(input), asked_by(judging)), kInvalid);
+}
+
+report::WrittenPage write_report(const std::string& folder, const report::Conclusion&) {
+  return value_or_fail(report::write_report(folder), kInputOutput);
+}
+
+}  // namespace flatline::study
