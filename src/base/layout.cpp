@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 
+#include "flatline/base/printable.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::layout {
@@ -203,7 +204,8 @@ std::size_t longest_word(std::string_view text) {
 }
 
 std::vector<std::string> lines_of(std::string_view paragraph, std::size_t width) {
-  Words words = words_of(paragraph);
+  const std::string plain = printable(paragraph);
+  Words words = words_of(plain);
   tie_loosely(words);
   tie_commands(words);
   return filled(words, width);

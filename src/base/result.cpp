@@ -1,17 +1,19 @@
 #include "flatline/base/result.hpp"
 
+#include "flatline/base/printable.hpp"
+
 namespace flatline {
 
 std::string Problem::text() const {
   std::string out;
   if (!file.empty()) {
-    out += file;
+    out += printable(file);
     if (line > 0) out += ":" + std::to_string(line);
     out += ": ";
   } else if (line > 0) {
     out += "line " + std::to_string(line) + ": ";
   }
-  if (!pointer.empty()) out += pointer + ": ";
+  if (!pointer.empty()) out += printable(pointer) + ": ";
   out += message;
   if (!expected.empty()) out += "; expected " + expected;
   if (!suggestion.empty()) out += "; did you mean \"" + suggestion + "\"?";

@@ -15,6 +15,7 @@
 #include "cli/rules_file.hpp"
 #include "cli/simulation.hpp"
 #include "cli/trace_input.hpp"
+#include "flatline/base/printable.hpp"
 #include "flatline/study/input_file.hpp"
 
 namespace flatline::cli {
@@ -73,7 +74,7 @@ std::string for_github(const std::string& text, bool is_property) {
     const auto code = static_cast<unsigned char>(c);
     out += is_mark ? std::string{'%', kDigits[code / 16U], kDigits[code % 16U]} : std::string(1, c);
   }
-  return out;
+  return printable(out);
 }
 
 // GitHub shows an annotation at its line only if the path begins at the root of the repository.

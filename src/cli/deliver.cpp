@@ -59,7 +59,8 @@ int deliver(const study::Answer& answer, const Delivery& delivery) {
   }
   const std::string replaced =
       delivery.out.empty() ? "" : write_answer_folder(answer, json_of(answer), delivery);
-  std::cout << text_of(answer, delivery.format) << std::flush;
+  print_as(delivery.format, text_of(answer, delivery.format));
+  std::cout << std::flush;
   if (!delivery.quiet) {
     // Who sends the data elsewhere still reads what it says.
     if (delivery.format != "table" && delivery.format != "markdown")

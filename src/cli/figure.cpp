@@ -2,6 +2,7 @@
 
 #include "flatline/paper/figure.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "cli/command.hpp"
@@ -82,6 +83,14 @@ void write_figure_files(const std::string& folder, const std::vector<study::Side
   own.reserve(files.size());
   for (const study::SideFile& file : files) own.push_back({file.name, file.text});
   tell_of(value_or_fail(results::OwnFiles(folder, "figure").replace(own), kInputOutput), quiet);
+  // An earlier flatline's further figures have no digest, so they stay. They would pass for new.
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
+    const std::string name = entry.path().filename().string();
+    const auto is_it = [&](const study::SideFile& file) { return file.name == name; };
+    if (!quiet && study::is_figure_file(name) && std::none_of(files.begin(), files.end(), is_it) &&
+        study::is_made_by_figure(entry.path().string()))
+      print_remark("kept " + entry.path().string() + ", which is left from an earlier figure");
+  }
 }
 
 int figure_command(const Command& command, const Arguments& arguments) {

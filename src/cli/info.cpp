@@ -31,7 +31,7 @@ int validate_command(const Command& command, const Arguments& arguments) {
   load_plugins(values);
   const Loaded loaded = load(path, overrides);
   const sweep::Plan plan = study::plan_of(loaded, true);
-  if (values.contains("resolved")) std::cout << plan.resolved;
+  if (values.contains("resolved")) print_as("json", plan.resolved);
   if (!values.contains("quiet")) {
     print_remarks(loaded);
     print_remark(path + " is valid: " + std::to_string(plan.worlds.size()) +
@@ -71,6 +71,17 @@ int list_command(const Command& command, const Arguments& arguments) {
     const std::string nearest = nearest_name(topic, names);
     fail(kUsage, "nothing to list under \"" + topic + "\"; see flatline list" +
                      (nearest.empty() ? "" : "; did you mean " + nearest + "?"));
+  }
+  if (delivery.format != "table") {
+    study::Answer answer;
+    answer.rows.columns = {"topic"};
+    report::PageTable& table = answer.page.tables.emplace_back();
+    table.columns = answer.rows.columns;
+    for (const std::string& name : names) {
+      answer.rows.rows.push_back({name});
+      table.rows.push_back({name});
+    }
+    return deliver(answer, delivery);
   }
   for (const std::string& name : names) std::cout << name << "\n";
   return kOk;

@@ -59,6 +59,7 @@ int dispatch(const Arguments& arguments) {
     std::cerr << overview(terminal_width(Stream::err));
     return kUsage;
   }
+  note_names(arguments);
   Arguments meant = arguments;
   if (meant.front() == "--help" || meant.front() == "-h") meant.front() = "help";
   if (meant.front() == "--version") meant.front() = "version";

@@ -7,6 +7,7 @@
 #include "cli/command.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/base/layout.hpp"
+#include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
 
@@ -40,7 +41,7 @@ void print_lots(const report::TableLots& lots, const std::string& format) {
   using results::Table;
   const auto each = [&](const std::function<std::string(const Table&)>& text) {
     return lots([&](const Table& lot) {
-      std::cout << text(lot);
+      print_as(format, text(lot));
       return Result<std::monostate>(std::monostate{});
     });
   };
@@ -61,7 +62,7 @@ void print_lots(const report::TableLots& lots, const std::string& format) {
   } else {
     const bool is_markdown = format == "markdown";
     done = report::print_text_table(
-        lots, [](std::string_view text) { std::cout << text; },
+        lots, [&](std::string_view text) { print_as(format, text); },
         is_markdown ? report::TableStyle::markdown : report::TableStyle::plain);
   }
   value_or_fail(std::move(done), kInputOutput);
@@ -85,7 +86,7 @@ int print_cells(const std::string& path, const study::Judging& judging, const st
                 bool quiet) {
   if (format != "csv" || !judging.targets.empty())
     return print_cells(lots_of(path), judging, format, quiet);
-  value_or_fail(results::read_pieces(path, [](std::string_view piece) { std::cout << piece; }),
+  value_or_fail(results::read_pieces(path, [](std::string_view piece) { print_as("csv", piece); }),
                 kInputOutput);
   return kOk;
 }
@@ -127,7 +128,7 @@ void StatusLine::show(const std::string& text) {
   last_ = Clock::now();
   if (terminal_) {
     // A line that reaches the last column would wrap, and could not be rewritten.
-    std::cerr << "\r\033[K" << layout::shortened(text, terminal_width(Stream::err) - 1)
+    std::cerr << "\r\033[K" << layout::shortened(printable(text), terminal_width(Stream::err) - 1)
               << std::flush;
     shown_ = true;
   } else {

@@ -54,9 +54,8 @@ void print_across_traces(const results::Table& traces, const results::Table& win
   report::ChartPage page;
   page.tables = {study::spread_of(traces)};
   if (!wins.rows.empty()) page.tables.push_back(study::wins_of(wins));
-  std::cout << "\n"
-            << (format == "table" ? report::plain_text(page, terminal_width())
-                                  : report::markdown(page));
+  print_as(format, "\n" + (format == "table" ? report::plain_text(page, terminal_width())
+                                             : report::markdown(page)));
 }
 
 void print_remarks_of(const study::Replay& replay, const po::variables_map& values) {
@@ -99,7 +98,7 @@ int print_arrivals(const po::variables_map& values, const Texts& paths) {
           first_given(values, {"detector", "deadlines", "query", "out", "within", "at-most"}))
     fail(kUsage, "--arrivals judges nothing; expected no " + *option);
   study::write_arrivals(traces_of(values, paths),
-                        [](const std::string& text) { std::cout << text; });
+                        [](const std::string& text) { print_as("csv", text); });
   return kOk;
 }
 

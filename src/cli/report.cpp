@@ -1,13 +1,13 @@
 // flatline report.
 
 #include <filesystem>
-#include <iostream>
 
 #include "cli/command.hpp"
 #include "cli/file_options.hpp"
 #include "cli/output.hpp"
 #include "cli/pictures.hpp"
 #include "cli/terminal.hpp"
+#include "flatline/base/printable.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "flatline/tune/conclusion.hpp"
@@ -48,6 +48,10 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
   return latest;
 }
 
+void print_path(const std::string& path) {
+  print_as("table", printable(path) + "\n");
+}
+
 int report_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_targets(options);
@@ -67,13 +71,13 @@ int report_command(const Command& command, const Arguments& arguments) {
   const std::string remark = study::remark_on_edition(folder);
   if (!remark.empty() && !quiet) print_remark(remark);
   if (values.contains("summary") || (is_terminal(Stream::out) && !quiet)) {
-    std::cout << report::summary_text(conclusion, terminal_width(Stream::out))
-              << "Curves: " << written.html << "\n";
+    print_as("table", report::summary_text(conclusion, terminal_width(Stream::out)));
+    print_path("Curves: " + written.html);
     return kOk;
   }
-  std::cout << written.html << "\n";
-  for (const std::string& chart : written.charts) std::cout << chart << "\n";
-  for (const std::string& picture : pictures) std::cout << picture << "\n";
+  print_path(written.html);
+  for (const std::string& chart : written.charts) print_path(chart);
+  for (const std::string& picture : pictures) print_path(picture);
   return kOk;
 }
 

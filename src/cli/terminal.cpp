@@ -5,10 +5,12 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <iostream>
 #include <optional>
 
 #include "flatline/base/layout.hpp"
+#include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 
@@ -41,6 +43,21 @@ bool names_a_line(std::string_view text) {
   return false;
 }
 
+// The parts of paths on the command line that have a line break inside.
+std::vector<std::string>& broken_names() {
+  static std::vector<std::string> names;
+  return names;
+}
+
+std::string with_whole_names(std::string_view message) {
+  std::string text(message);
+  for (const std::string& name : broken_names()) {
+    for (std::size_t at = 0; (at = text.find(name, at)) != std::string::npos;)
+      text.replace(at, name.size(), printable(name));
+  }
+  return text;
+}
+
 std::string for_stderr(std::string_view text) {
   const std::size_t width = terminal_width(Stream::err);
   if (is_terminal(Stream::err)) return layout::lines(text, width);
@@ -64,17 +81,38 @@ std::size_t terminal_width(Stream stream) {
   return known_width(stream).value_or(layout::kUsualWidth);
 }
 
+void note_names(const std::vector<std::string>& arguments) {
+  for (const std::string& argument : arguments) {
+    for (const std::filesystem::path& part : std::filesystem::path(argument)) {
+      const std::string name = part.stem().string();
+      if (name.find('\n', name.find_first_not_of('\n')) < name.find_last_not_of('\n'))
+        broken_names().push_back(name);
+    }
+  }
+}
+
+void print_as(std::string_view format, std::string_view output) {
+  if (format == "json" || format == "ndjson") {
+    std::cout << printable_json(output);
+  } else if (format == "csv" && !is_terminal(Stream::out)) {
+    std::cout << output;
+  } else {
+    std::cout << printable_lines(output);
+  }
+}
+
 void print_text(std::string_view text) {
-  std::cout << layout::lines(text, terminal_width(Stream::out));
+  print_as("table", layout::lines(with_whole_names(text), terminal_width(Stream::out)));
 }
 
 void print_remark(std::string_view text) {
-  std::cerr << for_stderr(text);
+  std::cerr << printable_lines(for_stderr(with_whole_names(text)));
 }
 
 std::string error_text(std::string_view message) {
-  if (is_terminal(Stream::err) || known_width(Stream::err)) return for_stderr(message);
-  return std::string(message) + "\n";
+  const std::string text = with_whole_names(message);
+  const bool has_width = is_terminal(Stream::err) || known_width(Stream::err);
+  return printable_lines(has_width ? for_stderr(text) : text + "\n");
 }
 
 }  // namespace flatline::cli

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace flatline::cli {
 
@@ -14,6 +15,13 @@ bool is_terminal(Stream stream);
 
 /// The columns that text may take: COLUMNS, else the size of the terminal, else 80.
 std::size_t terminal_width(Stream stream = Stream::out);
+
+/// Notes the command line. A line break inside one of its names then begins no line of a message.
+void note_names(const std::vector<std::string>& arguments);
+
+/// Prints finished output on stdout, in one of the formats of --format. No control character of a
+/// user's text gets through, except in CSV that goes to a file or a pipe.
+void print_as(std::string_view format, std::string_view output);
 
 /// Prints text for people on stdout. Each of its lines is a paragraph.
 void print_text(std::string_view text);

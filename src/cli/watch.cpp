@@ -75,7 +75,8 @@ int watch_command(const Command& command, const Arguments& arguments) {
   request.print = [&](const std::string& text) {
     // The cursor goes home, and the screen is cleared from there.
     if (request.output == study::WatchOutput::screen) std::cout << "\x1b[H\x1b[J";
-    if (!(std::cout << text << std::flush)) fail(kInputOutput, "cannot write to stdout");
+    print_as(option_or(values, "format"), text);
+    if (!(std::cout << std::flush)) fail(kInputOutput, "cannot write to stdout");
   };
   request.remark = [&](const std::string& text) {
     if (!values.contains("quiet")) print_remark(text);

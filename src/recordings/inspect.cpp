@@ -78,6 +78,7 @@ Answer inspect(const std::vector<TraceInput>& files, const AlarmInput& alarms) {
                                   (found.left_out == 1 ? " line was" : " lines were") +
                                   " left out.");
   answer.page.tables = std::move(found.tables);
+  answer.rows = std::move(found.rows);
   answer.json = json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
   answer.ndjson = json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
   answer.remarks = std::move(found.remarks);

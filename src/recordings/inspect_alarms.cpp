@@ -54,12 +54,33 @@ report::PageTable table_of(const trace::AlarmLog& log) {
   return table;
 }
 
+const char* fate_name(trace::Fate fate) {
+  if (fate == trace::Fate::alive) return "false_alarm";
+  if (fate == trace::Fate::crashed) return "crash";
+  return fate == trace::Fate::planned ? "planned" : "unknown";
+}
+
+// What is not known stays empty, such as the length of an alarm that has not ended.
+results::Table rows_of_alarms(const trace::AlarmLog& log) {
+  using results::Cell;
+  results::Table rows{{"since", "after_s", "node", "zone", "length_s", "fate"}, {}};
+  for (const trace::Alarm& alarm : log.alarms) {
+    const bool has_ended = alarm.is_back && alarm.fate != trace::Fate::unknown;
+    rows.rows.push_back({log.is_dated ? Cell(trace::in_utc(alarm.at_ns)) : Cell(),
+                         Duration{alarm.at_ns - log.from_ns}.seconds(), alarm.node, alarm.zone,
+                         has_ended ? Cell(Duration{alarm.length_ns}.seconds()) : Cell(),
+                         fate_name(alarm.fate)});
+  }
+  return rows;
+}
+
 void tell_leaders(const trace::AlarmLog& log, Inspected& out) {
   const std::int64_t changes = *log.leader_changes;
   for (const char* name : {"false_alarms", "crashes", "lengths_s", "remaining_if_longer"})
     out.numbers[name] = nullptr;
   out.numbers["nodes"] = log.nodes;
   out.numbers["leader_changes"] = changes;
+  out.rows = {{"leader_changes", "nodes", "span_s"}, {{changes, log.nodes, out.span_s}}};
   out.sentences.push_back("The leader changed " + std::to_string(changes) +
                           (changes == 1 ? " time in " : " times in ") +
                           report::exact_time(out.span_s, 2) +
@@ -80,6 +101,7 @@ Inspected inspect_alarms(const std::vector<std::string>& paths, const trace::Ala
     tell_leaders(log, out);
     return out;
   }
+  out.rows = rows_of_alarms(log);
   const std::int64_t false_alarms = log.count(trace::Fate::alive);
   const std::int64_t crashes = log.count(trace::Fate::crashed);
   const std::int64_t planned = log.count(trace::Fate::planned);

@@ -86,6 +86,19 @@ std::vector<std::string> row_of(const Sender& sender, const TraceScan& scan) {
                                              : report::exact_time(*longest, 3)};
 }
 
+// What is not known stays empty.
+std::vector<results::Cell> cells_of_sender(const Sender& sender, const TraceScan& scan) {
+  using results::Cell;
+  const auto longest = std::max_element(sender.silences.begin(), sender.silences.end());
+  const auto silences = static_cast<std::int64_t>(sender.silences.size());
+  return {sender.name,
+          sender.arrived,
+          sender.lost ? Cell(*sender.lost) : Cell(),
+          sender.interval_s,
+          scan.facts.waits ? Cell() : Cell(silences),
+          scan.facts.waits || silences == 0 ? Cell() : Cell(*longest)};
+}
+
 }  // namespace
 
 Inspected inspect_heartbeats(const std::vector<TraceInput>& files) {
@@ -93,6 +106,7 @@ Inspected inspect_heartbeats(const std::vector<TraceInput>& files) {
   Inspected out;
   report::PageTable table;
   table.columns = {"sender", "heartbeats", "lost", "interval", "longest silence"};
+  out.rows.columns = {"name", "arrived", "lost", "interval_s", "silences", "longest_silence_s"};
   nlohmann::ordered_json senders = nlohmann::ordered_json::array();
   LocalInstant first = LocalInstant::never(), last = LocalInstant::before_all();
   std::int64_t duplicates = 0;
@@ -107,6 +121,7 @@ Inspected inspect_heartbeats(const std::vector<TraceInput>& files) {
       last = std::max(last, scanned.last);
       duplicates += sender.duplicates;
       senders.push_back(json_of(sender, scanned));
+      out.rows.rows.push_back(cells_of_sender(sender, scanned));
       if (table.rows.size() < kMostRows) table.rows.push_back(row_of(sender, scanned));
       for (const std::string& remark : remarks_on(scanned)) {
         if (std::find(out.remarks.begin(), out.remarks.end(), remark) == out.remarks.end())

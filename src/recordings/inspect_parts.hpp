@@ -21,6 +21,7 @@ struct Inspected {
   nlohmann::ordered_json numbers;      ///< What only this kind has.
   std::vector<std::string> sentences;  ///< For people, the most important first.
   std::vector<report::PageTable> tables;
+  results::Table rows;  ///< For CSV: every sender, log or alarm.
   std::vector<std::string> remarks;
 };
 

@@ -57,6 +57,7 @@ Inspected inspect_pauses(const std::vector<TraceInput>& files) {
   PausedHost all;
   report::PageTable table;
   table.columns = {"log", "pauses", "longest", "together", "over"};
+  out.rows.columns = {"log", "pauses", "longest_s", "sum_s", "span_s"};
   for (const auto& [path, log] : pause_logs_of(files)) {
     const PausedHost host = host_of(path, log);
     all.pauses += host.pauses;
@@ -65,6 +66,8 @@ Inspected inspect_pauses(const std::vector<TraceInput>& files) {
     table.rows.push_back(
         {host.name, std::to_string(host.pauses), report::exact_time(host.longest.seconds(), 3),
          report::exact_time(host.sum.seconds(), 3), report::exact_time(log.watched.seconds(), 3)});
+    out.rows.rows.push_back({host.name, host.pauses, host.longest.seconds(), host.sum.seconds(),
+                             log.watched.seconds()});
     out.form = log.format;
     out.left_out += log.passed_over;
     out.span_s = std::max(out.span_s, log.watched.seconds());

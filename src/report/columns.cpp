@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "markdown_text.hpp"
+
 namespace flatline::report {
 namespace {
 
@@ -26,19 +28,13 @@ std::size_t lines_of(std::string_view heading) {
 
 // A bar would begin another cell.
 std::string as_cell(std::string text) {
+  text = markdown_words(text);
   for (std::size_t at = 0; (at = text.find('|', at)) != std::string::npos; at += 2)
     text.insert(at, "\\");
   return text;
 }
 
 }  // namespace
-
-std::string printable(std::string text) {
-  for (char& c : text) {
-    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) c = '?';
-  }
-  return text;
-}
 
 bool are_numbers(const std::vector<std::string>& cells) {
   return !cells.empty() && std::all_of(cells.begin(), cells.end(), [](std::string_view cell) {

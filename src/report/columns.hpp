@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "flatline/base/layout.hpp"
+#include "flatline/base/printable.hpp"
 #include "flatline/report/text.hpp"
 
 namespace flatline::report {
@@ -19,8 +20,7 @@ struct Column {
 
 using layout::width_of;
 
-/// A label with a line break or an escape sequence must not break the table or the terminal.
-std::string printable(std::string text);
+using flatline::printable;
 
 /// Whether all of these cells read as numbers: they stand right.
 bool are_numbers(const std::vector<std::string>& cells);

@@ -6,6 +6,7 @@
 #include "flatline/base/check.hpp"
 #include "flatline/base/layout.hpp"
 #include "flatline/report/page_of_charts.hpp"
+#include "markdown_text.hpp"
 #include "narrow_table.hpp"
 
 namespace flatline::report {
@@ -49,9 +50,10 @@ std::string markdown_rows(const std::vector<Column>& columns) {
 
 std::string markdown_table(const PageTable& table) {
   std::string lead;
-  for (const std::string& sentence : table.lead) lead += sentence + "\n\n";
-  return (table.heading.empty() ? "" : "### " + table.heading + "\n\n") + lead +
-         markdown_rows(columns_of(table)) + (table.note.empty() ? "" : "\n" + table.note + "\n");
+  for (const std::string& sentence : table.lead) lead += markdown_paragraph(sentence) + "\n\n";
+  return (table.heading.empty() ? "" : "### " + markdown_words(table.heading) + "\n\n") + lead +
+         markdown_rows(columns_of(table)) +
+         (table.note.empty() ? "" : "\n" + markdown_paragraph(table.note) + "\n");
 }
 
 // Lines to copy are not wrapped.
@@ -106,20 +108,20 @@ std::string plain_text(const ChartPage& page, std::size_t width) {
 }
 
 std::string markdown(const ChartPage& page) {
-  std::string out = page.title.empty() ? "" : "## " + printable(page.title) + "\n";
+  std::string out = page.title.empty() ? "" : "## " + markdown_words(page.title) + "\n";
   bool in_list = false;
   for (const std::string& sentence : page.summary) {
     const bool is_detail = sentence.starts_with(kDetail);
-    out += is_detail ? (in_list ? "- " : "\n- ") + sentence.substr(kDetail.size()) + "\n"
-                     : (out.empty() ? "" : "\n") + sentence + "\n";
+    out += is_detail ? (in_list ? "- " : "\n- ") + markdown_paragraph(sentence) + "\n"
+                     : (out.empty() ? "" : "\n") + markdown_paragraph(sentence) + "\n";
     in_list = is_detail;
   }
   if (!page.checks.empty()) out += out.empty() ? "" : "\n";
   for (const Check& check : page.checks)
-    out += "- **" + std::string(word_of(check.verdict)) + "** " + check.what + ": " + check.found +
-           "\n";
+    out += "- **" + std::string(word_of(check.verdict)) + "** " +
+           markdown_words(check.what + ": " + check.found) + "\n";
   for (const CodeBlock& block : page.paste)
-    out += "\n" + block.heading + ":\n\n```\n" + block.text + "```\n";
+    out += "\n" + markdown_paragraph(block.heading) + ":\n\n" + markdown_code(block.text);
   for (const PageTable& table : page.tables) {
     if (!table.is_aside) out += (out.empty() ? "" : "\n") + markdown_table(table);
   }

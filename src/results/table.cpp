@@ -9,6 +9,7 @@
 
 #include "csv_reader.hpp"
 #include "flatline/base/check.hpp"
+#include "flatline/base/formula_guard.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
 
@@ -22,7 +23,7 @@ void check_shape(const Table& table) {
   }
 }
 
-void append_field(std::string& out, const std::string& text) {
+void append_quoted(std::string& out, const std::string& text) {
   if (text.find_first_of(",\"\r\n") == std::string::npos) {
     out += text;
     return;
@@ -44,8 +45,10 @@ void append_line(std::string& out, const Fields& fields, Text text) {
     const std::string& words = text(field);
     if (words.empty() && fields.size() == 1) {
       out += "\"\"";
+    } else if (needs_guard(words)) {
+      append_quoted(out, "'" + words);
     } else {
-      append_field(out, words);
+      append_quoted(out, words);
     }
   }
   out += '\n';
@@ -65,7 +68,7 @@ Cell typed(const std::string& text) {
       number && format_number(number.value()) == text) {
     return number.value();
   }
-  return text;
+  return std::string(without_guard(text));
 }
 
 Problem bad_row(int line, std::string message, std::string expected) {
@@ -119,12 +122,12 @@ class TableReader {
   void take_header() {
     std::set<std::string> seen;
     for (const Field& field : fields_) {
-      if (!seen.insert(field.text).second) {
+      if (!seen.emplace(without_guard(field.text)).second) {
         problems_.push_back(bad_row(
             reader_.line(), "the column \"" + field.text + "\" is there twice", "distinct names"));
         return;
       }
-      lot_.columns.push_back(field.text);
+      lot_.columns.emplace_back(without_guard(field.text));
     }
   }
 
@@ -138,7 +141,8 @@ class TableReader {
     std::vector<Cell>& cells = lot_.rows.emplace_back();
     cells.reserve(fields_.size());
     for (const Field& field : fields_)
-      cells.push_back(field.quoted ? Cell(field.text) : typed(field.text));
+      cells.push_back(field.quoted ? Cell(std::string(without_guard(field.text)))
+                                   : typed(field.text));
     if (lot_.rows.size() == most_) hand_over();
   }
 

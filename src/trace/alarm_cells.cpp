@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "decimal.hpp"
+#include "flatline/base/formula_guard.hpp"
 #include "source.hpp"
 
 namespace flatline::trace {
@@ -34,7 +35,7 @@ bool is_one_of(std::string_view text, NameList names) {
   return any_name(names, [&](std::string_view name) { return name == text; });
 }
 
-AlarmRow row_cells(std::string_view line, char delimiter) {
+AlarmRow row_cells(std::string_view line, char delimiter, FieldStore* store) {
   AlarmRow out;
   while (true) {
     std::size_t at = 0;
@@ -42,8 +43,8 @@ AlarmRow row_cells(std::string_view line, char delimiter) {
     while (at < line.size() && (quoted || line[at] != delimiter)) quoted ^= line[at++] == '"';
     std::string_view field = trimmed(line.substr(0, at));
     if (field.size() >= 2 && field.front() == '"' && field.back() == '"')
-      field = trimmed(field.substr(1, field.size() - 2));
-    out.push_back(field);
+      field = with_single_quotes(trimmed(field.substr(1, field.size() - 2)), store);
+    out.push_back(without_guard(field));
     if (at == line.size()) return out;
     line.remove_prefix(at + 1);
   }

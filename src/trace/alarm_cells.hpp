@@ -10,6 +10,7 @@
 
 #include "alarm_samples.hpp"
 #include "alarm_table.hpp"
+#include "quoted_fields.hpp"
 #include "stamps.hpp"
 
 namespace flatline::trace {
@@ -33,8 +34,9 @@ bool any_name(NameList names, const Take& take) {
 }
 bool is_one_of(std::string_view text, NameList names);
 
-/// The fields of a row. Quotes may hold the delimiter.
-AlarmRow row_cells(std::string_view line, char delimiter);
+/// The fields of a row. Quotes may hold the delimiter. With a `store`, quotes that are written
+/// twice within quotes become one.
+AlarmRow row_cells(std::string_view line, char delimiter, FieldStore* store = nullptr);
 
 /// What people write for a state: "DOWN", "0", "unreachable".
 std::optional<Sign> sign_of_state(std::string_view text);

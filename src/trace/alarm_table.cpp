@@ -406,7 +406,9 @@ Result<TableRead> read_alarm_table(LineReader lines, AlarmTable kind) {
   std::int64_t above = 0;
   std::optional<AlarmRows> out;
   AlarmColumns columns;
-  std::string header;
+  std::string header, whole;
+  AlarmRow fields;
+  FieldStore store;
   while (true) {
     const Result<std::optional<std::string_view>> next = lines.next();
     if (!next) return next.problems();
@@ -425,7 +427,16 @@ Result<TableRead> read_alarm_table(LineReader lines, AlarmTable kind) {
       continue;
     }
     if (line == header || is_decoration(line)) continue;
-    AlarmRow row = row_cells(line, columns.delimiter);
+    const auto is_closed = [&](std::string_view text) {
+      return split_fields(text, columns.delimiter, false, fields);
+    };
+    whole = line;
+    // The last line may have been cut off within quotes.
+    if (!is_closed(whole) && !lines.ahead(1).empty()) {
+      if (auto problem = join_open_row(lines, whole, is_closed)) return *std::move(problem);
+    }
+    store.clear();
+    AlarmRow row = row_cells(whole, columns.delimiter, &store);
     if (row.size() == 1) {  // "(17 rows)"
       out->leave_out();
       continue;

@@ -9,9 +9,6 @@
 namespace flatline::trace {
 namespace {
 
-// A row may have line ends within quotes, but not many.
-constexpr std::size_t kMostLinesOfRow = 100;
-
 bool is_control(char c) {
   const auto code = static_cast<unsigned char>(c);
   return (code < ' ' && c != '\t') || code == 0x7f;
@@ -121,7 +118,7 @@ Result<RowReader> RowReader::open(LineReader lines, std::string_view what) {
   }
   for (std::size_t i = shape.first_row; i > 0 && i <= ahead.size(); ++i) {
     if (rows.says_nothing(ahead[i - 1]) || trimmed(ahead[i - 1]) == rows.header_) continue;
-    split_fields(ahead[i - 1], shape.delimiter, shape.comma_seconds, rows.fields_);
+    split_fields(ahead[i - 1], shape.delimiter, shape.comma_seconds, rows.fields_, &rows.store_);
     rows.sample_.emplace_back(rows.fields_.begin(), rows.fields_.end());
     rows.sample_.back().resize(rows.width_);
   }
@@ -154,19 +151,12 @@ bool RowReader::says_nothing(std::string_view line) const {
 
 // Splits a row, with the lines that follow if a quote is left open.
 std::optional<Problem> RowReader::split_whole(std::string_view line) {
-  if (split_fields(line, delimiter_, comma_seconds_, fields_)) return std::nullopt;
+  const auto split = [&](std::string_view row) {
+    return split_fields(row, delimiter_, comma_seconds_, fields_, &store_);
+  };
+  if (split(line)) return std::nullopt;
   joined_ = line;
-  for (std::size_t count = 1; count < kMostLinesOfRow; ++count) {
-    const Result<std::optional<std::string_view>> more = lines_.next();
-    if (!more) return more.problems().front();
-    if (!more.value()) break;
-    joined_ += ' ';
-    joined_ += *more.value();
-    if (joined_.size() > LineReader::kLongestLine) break;
-    if (split_fields(joined_, delimiter_, comma_seconds_, fields_)) return std::nullopt;
-  }
-  return problem(std::nullopt, "a quote that opens in this row is not closed",
-                 "quotes around whole fields");
+  return join_open_row(lines_, joined_, split);
 }
 
 Result<std::span<const std::string_view>> RowReader::next_row() {

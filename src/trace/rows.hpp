@@ -13,6 +13,7 @@
 #include "decimal.hpp"
 #include "flatline/trace/arrivals.hpp"
 #include "flatline/trace/line_reader.hpp"
+#include "quoted_fields.hpp"
 
 namespace flatline::trace {
 
@@ -107,6 +108,7 @@ class RowReader : public FieldRows {
   bool comma_seconds_ = false;
   std::string header_;  // the whole line, trimmed
   std::string joined_;  // lines of a row with a line end within quotes
+  FieldStore store_;
   std::vector<std::string_view> fields_;
 };
 

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "decimal.hpp"
+#include "flatline/base/formula_guard.hpp"
 #include "source.hpp"
 #include "stamps.hpp"
 
@@ -106,8 +107,9 @@ bool has_comma_seconds(const std::vector<std::vector<std::string_view>>& rows,
 }  // namespace
 
 bool split_fields(std::string_view line, char delimiter, bool comma_seconds,
-                  std::vector<std::string_view>& fields) {
+                  std::vector<std::string_view>& fields, FieldStore* store) {
   fields.clear();
+  if (store != nullptr && !store->empty()) store->clear();
   if (delimiter == ' ') {
     for (line = trimmed(line); !line.empty(); line = trimmed(line)) {
       std::string_view rest = line;
@@ -138,8 +140,9 @@ bool split_fields(std::string_view line, char delimiter, bool comma_seconds,
     std::string_view field = trimmed(line.substr(0, length));
     if (field.size() >= 2 && (field.front() == '"' || field.front() == '\'') &&
         field.back() == field.front())
-      field = trimmed(field.substr(1, field.size() - 2));
-    fields.push_back(field);
+      field = with_single_quotes(trimmed(field.substr(1, field.size() - 2)),
+                                 field.front() == '"' ? store : nullptr);
+    fields.push_back(field.starts_with('\'') ? without_guard(field) : field);
     if (length == line.size()) return closed;
     line.remove_prefix(length + 1);
   }

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "quoted_fields.hpp"
+
 namespace flatline::trace {
 
 /// Stands for none: each line is one field. In a text file it does not occur.
@@ -15,8 +17,9 @@ inline constexpr char kNoDelimiter = '\0';
 /// Splits a line into trimmed fields without their quotes. `delimiter` ' ' means any run of blanks,
 /// but those within a time stamp. `comma_seconds`: a comma between seconds and their fraction
 /// belongs to the field. Gives false if a quote is left open: the row goes on in the next line.
+/// With a `store`, quotes that are written twice within quotes become one.
 bool split_fields(std::string_view line, char delimiter, bool comma_seconds,
-                  std::vector<std::string_view>& fields);
+                  std::vector<std::string_view>& fields, FieldStore* store = nullptr);
 
 /// Whether a field is a number or a time, or means to be one ("nan").
 bool is_like_a_number(std::string_view field);

@@ -4,7 +4,7 @@ foreach(name newcomer usage systems input output sweep shard submit estimate tun
         rare flapping memory older replay query explain lease heartbeats pings pauses alarms
         alarms_tune causes record short_record page fit formats recorded trials fuzz chain members completion typed
         facts cures freezes every_product growth no_detection configs check rules watch preview levels
-        many_traces verify figure own_files)
+        many_traces verify figure own_files every_format)
   add_test(NAME cli.${name}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:flatline>)
 endforeach()

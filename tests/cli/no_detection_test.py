@@ -28,7 +28,8 @@ class NoDetection(ProgramTest):
     def check(self, has_detection):
         def files(name):
             return {path.name: path.read_bytes() for path in (self.folder / name).iterdir()
-                    if path.name != "manifest.json" and path.suffix not in (".svg", ".png", ".html")}
+                    if path.name not in ("manifest.json", ".flatline-files")
+                    and path.suffix not in (".svg", ".png", ".html")}
 
         expected = files("whole")
         if not has_detection:

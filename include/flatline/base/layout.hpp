@@ -20,6 +20,7 @@ std::size_t longest_word(std::string_view text);
 /// One paragraph as lines of at most `width` columns; at least one line. Lines break at blanks. A
 /// number stays beside its unit, an option beside its value, and a short quotation in one piece. A
 /// word or a command that is wider than `width` gets a line of its own and is not broken.
+/// Control characters become "?".
 std::vector<std::string> lines_of(std::string_view paragraph, std::size_t width);
 
 /// The paragraph with `lead` before its first line and as many blanks before the others. Every

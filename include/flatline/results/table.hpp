@@ -42,8 +42,9 @@ std::optional<double> cell_number(const Cell& cell);
 
 /// CSV after RFC 4180, but with "\n" as the line end: a header row, then the rows; a field is
 /// quoted only if it holds a comma, a quote or a line break. Nothing is an empty field (in a table
-/// of one column `""`, since an empty line would vanish). REQUIRES: at least one column, every row
-/// as long as the header, no NaN.
+/// of one column `""`, since an empty line would vanish). A word that a spreadsheet would take for
+/// a formula ("=1+1", "@x", "-a", but not "-5s") gets an apostrophe in front, which read_csv takes
+/// off again. REQUIRES: at least one column, every row as long as the header, no NaN.
 std::string write_csv(const Table& table);
 
 /// A text as a field of CSV, in quotes if it needs them.
