@@ -110,7 +110,9 @@ std::string markdown_paragraph(std::string_view text) {
       rest.size() > 1 && rest[1] == ' ' && rest.find_first_of(mark == 0 ? "+*-" : ".)") == 0;
   const bool is_rule =
       rest.starts_with('-') && rest.find_first_not_of("- ") == std::string_view::npos;
-  const bool begins_block = is_item || (mark == 0 && (is_rule || rest.find_first_of("#>[~") == 0));
+  const bool is_definition = rest.starts_with('[') && rest.find("]:") != std::string_view::npos;
+  const bool begins_block =
+      is_item || (mark == 0 && (is_rule || is_definition || rest.find_first_of("#>~") == 0));
   if (begins_block) out.insert(mark, "\\");
   return out;
 }

@@ -28,6 +28,7 @@ std::optional<int> descriptor_named(std::string_view path);
 std::string sha256_of_file(const std::string& path);
 
 /// Renames a file to the first free one of PATH.~1~, PATH.~2~, ..., and gives that path.
+/// An empty file with its permissions takes its place.
 Result<std::string> set_aside(const std::string& path);
 
 /// write_file, unless the file has these bytes already.

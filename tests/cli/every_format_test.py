@@ -159,7 +159,8 @@ class EveryCommand(Formats):
 
 
 class UsersText(Formats):
-    RAW = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]|^[ \t]*(::error|boom)|##\\[", re.MULTILINE)
+    RAW = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]|^[ \t]*(::error|boom)|##\\[",
+                     re.MULTILINE)
     MARKUP = "<script>[x](y)*b*`c|&amp;"
 
     def test_control_characters_in_names_of_files(self):
@@ -198,7 +199,8 @@ class UsersText(Formats):
         self.assertEqual(sorted(sender["name"] for sender in senders), names)
 
     def test_markup_is_escaped(self):
-        self.write("s.json", small(duration="10m", detectors=[{"label": self.MARKUP, "fixed_timeout": {"timeout": "2s"}}]))
+        detector = {"label": self.MARKUP, "fixed_timeout": {"timeout": "2s"}}
+        self.write("s.json", small(duration="10m", detectors=[detector]))
         for call in (["inspect", self.write(f"{self.MARKUP}.csv", alarms(*[self.MARKUP] * 9, "b"))], ["run", "s.json"]):
             out = self.succeed(*call, "--format", "markdown").out
             self.assert_markdown(out)
@@ -208,7 +210,8 @@ class UsersText(Formats):
     def test_formulas_are_guarded_and_read_back(self):
         traces = [self.write("=1+1.csv", beats("@a")), self.write("b.csv", beats("-b"))]
         self.succeed("figure", *traces, "--detector", "+1+1=fixed_timeout", "--axis", "timeout=2s,4s", "--out", "o")
-        cells = {cell for path in (self.folder / "o").glob("*.csv") for row in rows_of(path.read_text()) for cell in row}
+        cells = {cell for path in (self.folder / "o").glob("*.csv")
+                 for row in rows_of(path.read_text()) for cell in row}
         self.assertIn("'+1+1", cells)
         self.assertEqual([cell for cell in cells if re.match(r"[=+@]|-[^\d]", cell)], [])
         self.assertEqual({row["label"] for row in json.loads(self.succeed("figure", "o", "--format", "json").out)},

@@ -80,7 +80,7 @@ TEST_CASE("a shortened text ends with dots, and never inside a character") {
 TEST_CASE("layout loses no character of any text") {
   const std::vector<std::string> pieces{" ", " ",    " ", "flatline", "--x", "\"", "`",
                                         "'", ":",    "(", ")",        "5",   "s",  "word",
-                                        "ä", "\x80", ".", "\n",       "..."};
+                                        "ä", "\xa0", ".", "\n",       "..."};
   std::uint64_t state = 1;
   const auto draw = [&](std::size_t below) {
     state = state * 6364136223846793005U + 1442695040888963407U;

@@ -266,6 +266,10 @@ TEST_CASE(
   REQUIRE(folder.finish(files(), sample_manifest()).ok());
   REQUIRE(write_file(temporary / "r/cells.csv", "cell\n1\n").ok());
   CHECK_FALSE(opened(temporary / "r").complete());
+  // The changed table stays until its owner removes it.
+  CHECK_FALSE(folder.finish(files(), sample_manifest()).ok());
+  CHECK(read_file(temporary / "r/cells.csv").value() == "cell\n1\n");
+  fs::remove(temporary / "r/cells.csv");
   REQUIRE(folder.finish(files(), sample_manifest()).ok());
   CHECK(folder.complete());
   fs::remove(temporary / "r/detection.csv");
