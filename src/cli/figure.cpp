@@ -28,6 +28,7 @@ constexpr const char* kTimesFrom = "crash|heartbeat";
 void add_figure_options(po::options_description& options) {
   options.add_options()("columns", takes(kWidths),
                         "width in columns of a paper (default: 1, or 2 for several conditions)")(
+      "bands", "draw the 95 % intervals as bands")(
       "label", takes_many("NAME=TEXT"),
       "what to call a detector, a condition or a folder: nfd_e=Chen; repeatable")(
       "only", takes_many("NAME=VALUE"),
@@ -48,6 +49,7 @@ study::FigureRequest figure_request_of(const po::variables_map& values) {
   for (const std::string& text : texts_of(values, "only"))
     request.only.push_back(study::key_value(text, "--only"));
   request.state = option_or(values, "state");
+  request.has_bands = values.contains("bands");
   if (word_of(values, "time-from", kTimesFrom) == "heartbeat")
     request.time_from = study::TimeFrom::heartbeat;
   if (values.contains("columns")) request.is_wide = word_of(values, "columns", kWidths) == "2";

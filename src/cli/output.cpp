@@ -21,7 +21,6 @@ constexpr std::chrono::milliseconds kRewriteEvery(100);
 // A recorder calls about once a second; half of that is tolerance.
 constexpr std::chrono::milliseconds kLineEvery(9500);
 constexpr const char* kFormats = "table|json|ndjson|csv|markdown";
-constexpr std::size_t kLot = 1000;  // rows of a file in memory
 
 // It takes what the longest text beside it leaves, so that it keeps its length.
 std::string bar_of(double done) {
@@ -31,10 +30,6 @@ std::string bar_of(double done) {
   const std::size_t length = std::min(width - kBeside, kLongest);
   const auto filled = static_cast<std::size_t>(done * static_cast<double>(length));
   return "[" + std::string(filled, '#') + std::string(length - filled, '.') + "] ";
-}
-
-report::TableLots lots_of(const std::string& path) {
-  return [path](const report::UseLot& use) { return results::read_csv_lots(path, kLot, use); };
 }
 
 void print_lots(const report::TableLots& lots, const std::string& format) {
@@ -85,7 +80,7 @@ void print_rows(const results::Table& table, const std::string& format) {
 int print_cells(const std::string& path, const study::Judging& judging, const std::string& format,
                 bool quiet) {
   if (format != "csv" || !judging.targets.empty())
-    return print_cells(lots_of(path), judging, format, quiet);
+    return print_cells(report::file_lots(path), judging, format, quiet);
   value_or_fail(results::read_pieces(path, [](std::string_view piece) { print_as("csv", piece); }),
                 kInputOutput);
   return kOk;
@@ -106,11 +101,16 @@ std::vector<scenario::Target> targets_of(const po::variables_map& values) {
 
 int print_cells(const report::TableLots& rows, const study::Judging& judging,
                 const std::string& format, bool quiet) {
-  if (judging.targets.empty()) {
-    print_lots(rows, format);
-    return kOk;
-  }
-  print_lots(study::judged(rows, judging), format);
+  bool has_pairs = false;
+  const report::TableLots looked_at = [&](const report::UseLot& use) {
+    return rows([&](const results::Table& lot) {
+      has_pairs = has_pairs || report::has_pairs_and_nodes(lot);
+      return use(lot);
+    });
+  };
+  print_lots(judging.targets.empty() ? looked_at : study::judged(looked_at, judging), format);
+  if (has_pairs && format == "table" && !quiet) print_remark(std::string(report::kPairsAndNodes));
+  if (judging.targets.empty()) return kOk;
   const study::Outcome outcome = value_or_fail(study::outcome_of(rows, judging), kInputOutput);
   if (!quiet) print_remark(outcome.sentence);
   return outcome.meeting > 0 ? kOk : kTargetsNotMet;

@@ -6,6 +6,7 @@
 #include "flatline/recordings/many_traces.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/study/failure.hpp"
+#include "paper/curves.hpp"
 #include "paper/panels.hpp"
 #include "paper/tables.hpp"
 
@@ -41,6 +42,7 @@ Answer figures_of(const FigureRequest& request) {
   Answer answer;
   answer.remarks = all.remarks;
   const std::vector<report::Figure> figures = panels_of(all, request, answer.remarks);
+  answer.files = curve_files(all, request);
   for (std::size_t i = 0; i < figures.size(); ++i) {
     const std::string name = i == 0 ? "figure" : "figure-" + std::to_string(i + 1);
     answer.files.push_back({name + ".svg", report::figure_svg(figures[i])});
@@ -67,9 +69,10 @@ bool is_made_by_figure(const std::string& path) {
 
 bool is_figure_file(const std::string& name) {
   if (name == "figure.csv" || name == "table.tex" || name == "wins.tex") return true;
-  const std::size_t end = name.starts_with("figure-") ? name.find_first_not_of("0123456789", 7) : 6;
-  return name.starts_with("figure") && end < name.size() &&
-         (name.substr(end) == ".svg" || name.substr(end) == ".tex");
+  // "curves" is as long as "figure".
+  if (!name.starts_with("figure") && !name.starts_with("curves")) return false;
+  const std::size_t end = name.substr(6, 1) == "-" ? name.find_first_not_of("0123456789", 7) : 6;
+  return end < name.size() && (name.substr(end) == ".svg" || name.substr(end) == ".tex");
 }
 
 }  // namespace flatline::study

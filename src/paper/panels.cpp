@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "flatline/base/evenly.hpp"
@@ -18,6 +19,8 @@ using report::Figure;
 using PointList = std::vector<const PaperPoint*>;
 
 constexpr std::size_t kConditionsOfFigure = 4, kMostFigures = 10;
+// More lines than this are hard to follow.
+constexpr std::size_t kFewLines = 7;
 // TeX has memory for some thousand points.
 constexpr std::size_t kPointsOfFigure = 2400;
 
@@ -66,9 +69,36 @@ std::vector<PaperSeries> series_of(const PaperPoints& all) {
     whole[d].is_curve = places.size() == 1;
     if (whole[d].is_curve) split.back().names = whole[d].names;
   }
-  // More lines than this are hard to follow.
-  constexpr std::size_t kFewLines = 7;
   return split.size() <= kFewLines ? split : whole;
+}
+
+// Too many lines for one panel: each detector gets panels of its own, with a line for each value of
+// what varies beside its dial. Nothing if that does not help.
+std::optional<PaperPoints> by_detector(const PaperPoints& all) {
+  const std::vector<PaperSeries> series = series_of(all);
+  if (std::all_of(series.begin(), series.end(),
+                  [](const PaperSeries& one) { return one.is_curve; }))
+    return std::nullopt;
+  PaperPoints out{{}, {}, {}, all.state, {}};
+  for (const std::string& condition : all.conditions) {
+    for (const PaperDetector& detector : all.detectors)
+      out.conditions.push_back(detector.name + (condition.empty() ? "" : ", " + condition));
+  }
+  std::map<std::string, std::size_t> lines;
+  for (const PaperSeries& one : series) {
+    const std::string dial = dial_among(one.points);
+    for (const PaperPoint* point : one.points) {
+      const std::string rest = point->setting(dial);
+      const auto [line, is_new] = lines.try_emplace(rest, lines.size());
+      if (rest.empty() || lines.size() > kFewLines) return std::nullopt;
+      if (is_new) out.detectors.push_back({rest, rest});
+      PaperPoint& moved = out.points.emplace_back(*point);
+      moved.condition = point->condition * all.detectors.size() + point->detector;
+      moved.detector = line->second;
+      moved.knobs.clear();
+    }
+  }
+  return out;
 }
 
 class PanelMaker {
@@ -180,6 +210,7 @@ class PanelMaker {
   Figure figure_of(std::size_t first, std::size_t end) {
     Figure figure;
     figure.is_wide = request_.is_wide.value_or(all_.conditions.size() > 1);
+    figure.has_bands = request_.has_bands;
     figure.across = figure.is_wide || all_.conditions.size() > 1 ? 2 : 1;
     for (const PaperSeries& series : series_) figure.series.push_back(series.names);
     const std::size_t most = kPointsOfFigure / (2 * (end - first) * series_.size());
@@ -203,7 +234,8 @@ class PanelMaker {
   [[nodiscard]] std::string caption() const {
     std::string out =
         "Mistake rate and the share of time under false suspicion against mean detection time. "
-        "Each point is one setting, and bands are 95 % confidence intervals.";
+        "Each point is one setting";
+    out += request_.has_bands ? ", and bands are 95 % confidence intervals." : ".";
     if (all_.state != "suspected")
       out += " A node counts as suspected when " + report::state_in_words(all_.state) + ".";
     if (has_bounds_)
@@ -237,7 +269,8 @@ std::vector<report::Figure> panels_of(const PaperPoints& all, const FigureReques
     fail(kUsage,
          "--time-from heartbeat: it is known only for the state suspected, where nodes push "
          "heartbeats and clocks are right; expected crash");
-  return PanelMaker(all, request).figures(remarks);
+  const std::optional<PaperPoints> apart = by_detector(all);
+  return PanelMaker(apart ? *apart : all, request).figures(remarks);
 }
 
 }  // namespace flatline::study

@@ -1,16 +1,15 @@
 // What makes the false alarms: words for causes, and a bar for each setting that a reader looks at.
 
 #include <algorithm>
-#include <numeric>
+#include <array>
 
-#include "bar_chart.hpp"
-#include "charts.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/report/text.hpp"
+#include "page.hpp"
 
 namespace flatline::report {
 namespace {
 
-constexpr std::size_t kMostBars = 8;
 constexpr double kWorthNaming = 0.1;  // of the false alarms
 constexpr std::size_t kMostNamedCauses = 2;
 
@@ -30,25 +29,11 @@ constexpr std::array<CauseWords, 11> kWords{{{"partition", "partitions"},
                                              {"delay", "late messages"},
                                              {"combination", "several of these at once"}}};
 
-double known_causes(const Row& row) {
-  return std::accumulate(row.causes.begin(), row.causes.end(), 0.0);
-}
-
-// What tells one bar from the next comes first, for a long name is cut at its end.
-std::string bar_name(const Rows& rows, const Row& row) {
-  std::string out = rows.names.size() > 1 ? name_of(rows, row) : "";
-  const std::string setting = knob_text(rows, row);
-  if (!setting.empty()) out += (out.empty() ? "" : ": ") + setting;
-  if (out.empty()) out = row.label;
-  const std::string condition = condition_text(rows, row);
-  return out + (condition.empty() ? "" : " with " + condition);
-}
-
-// Causes of these rows, the most frequent first.
-std::vector<std::size_t> order_of(const Rows& rows, const std::vector<std::size_t>& chosen) {
-  std::vector<double> sums(rows.causes.size(), 0);
-  for (const std::size_t r : chosen) {
-    for (std::size_t c = 0; c < sums.size(); ++c) sums[c] += rows.rows[r].causes[c];
+// Causes by their shares in all of these, the most frequent first.
+std::vector<std::size_t> causes_by_share(const std::vector<std::vector<double>>& shares) {
+  std::vector<double> sums(shares.front().size(), 0);
+  for (const std::vector<double>& one : shares) {
+    for (std::size_t c = 0; c < sums.size(); ++c) sums[c] += one[c];
   }
   std::vector<std::size_t> order;
   for (std::size_t c = 0; c < sums.size(); ++c) {
@@ -59,21 +44,54 @@ std::vector<std::size_t> order_of(const Rows& rows, const std::vector<std::size_
   return order;
 }
 
-// The best settings that have false alarms, evenly chosen; without any of these, the others.
-std::vector<std::size_t> rows_to_explain(const Rows& rows, const std::vector<TradeGroup>& groups) {
-  std::vector<std::size_t> best, others;
-  for (const TradeGroup& group : groups) {
-    for (const TradePoint& p : group.points) {
-      if (known_causes(rows.rows[p.row]) > 0) (p.best ? best : others).push_back(p.row);
+std::string cause_css(std::size_t place) {
+  const auto colours = static_cast<std::size_t>(kSeriesCount);
+  return "s" + std::to_string(place % colours) + " dot" + (place < colours ? "" : " faint");
+}
+
+// Each bar has its whole name above it, in as many lines as that takes.
+Svg draw_causes(const Grid& grid, const std::vector<CausesOf>& bars, const Chart& chart,
+                double width) {
+  constexpr double kLine = 17, kSample = 18, kBar = 18, kEdge = 2;
+  std::vector<std::vector<double>> shares;
+  shares.reserve(bars.size());
+  for (const CausesOf& bar : bars) shares.push_back(bar.shares);
+  const std::vector<std::size_t> order = causes_by_share(shares);
+  Svg svg(width, 0, chart.heading, chart.caption);
+  Pixel at{kEdge, kLine};
+  for (std::size_t k = 0; k < order.size(); ++k) {
+    const std::string name = cause_in_words(grid.table.causes[order[k]]);
+    if (at.x > kEdge && at.x + kSample + label_width(name) > width) at = {kEdge, at.y + kLine};
+    svg.rect({at.x, at.y - 10}, 12, 12, cause_css(k));
+    svg.text({at.x + kSample, at.y}, name, "entry");
+    at.x += kSample + label_width(name) + 12;
+  }
+  double y = at.y;
+  for (const CausesOf& bar : bars) {
+    const std::string& condition = grid.conditions[bar.point.condition];
+    const std::string name =
+        setting_name(grid, bar.point) + (condition.empty() ? "" : ", with " + condition);
+    y += 10;
+    for (const std::string& line :
+         label_lines(name + ": " + count_said(bar.point.rate), width - 2 * kEdge))
+      svg.text({kEdge, y += kLine}, line, "entry");
+    y += 5;
+    double x = kEdge;
+    for (std::size_t k = 0; k < order.size(); ++k) {
+      const double share = bar.shares[order[k]], length = share * (width - 2 * kEdge);
+      if (!(share > 0)) continue;
+      const std::string percent = readable_percent(share);
+      svg.rect({x, y}, length, kBar, cause_css(k), {},
+               name + "\n" + cause_in_words(grid.table.causes[order[k]]) + ": " + percent);
+      if (label_width(percent) + 8 < length)
+        svg.text({x + length / 2, y + 13.5}, percent, "inside", Anchor::middle);
+      x += length;
     }
+    y += kBar;
   }
-  const std::vector<std::size_t>& from = best.empty() ? others : best;
-  std::vector<std::size_t> out;
-  const std::size_t n = std::min(kMostBars, from.size());
-  for (std::size_t k = 0; k < n; ++k) {
-    out.push_back(from[n == 1 ? 0 : k * (from.size() - 1) / (n - 1)]);
-  }
-  return out;
+  svg.text({width / 2, y + kLine + 2}, "share of the false alarms", "tick", Anchor::middle);
+  svg.set_height(y + kLine + 8);
+  return svg;
 }
 
 }  // namespace
@@ -86,50 +104,39 @@ std::string cause_in_words(std::string_view cause) {
 }
 
 std::string causes_in_words(const Rows& rows, std::size_t row) {
-  const double all = known_causes(rows.rows[row]);
+  const std::vector<double> shares = rows.rows[row].cause_shares();
   std::string out;
   std::size_t named = 0;
-  for (const std::size_t c : order_of(rows, {row})) {
-    const double share = rows.rows[row].causes[c] / all;
-    if (named == kMostNamedCauses || (named > 0 && share < kWorthNaming)) break;
-    out += (named++ == 0 ? "" : ", ") + readable_percent(share) + " by " +
+  for (const std::size_t c : causes_by_share({shares})) {
+    if (named == kMostNamedCauses || (named > 0 && shares[c] < kWorthNaming)) break;
+    out += (named++ == 0 ? "" : ", ") + readable_percent(shares[c]) + " by " +
            cause_in_words(rows.causes[c]);
   }
   return out;
 }
 
-Chart causes_chart(const Rows& rows, const std::vector<TradeGroup>& groups) {
-  BarChart chart;
-  chart.file = "causes.svg";
-  chart.heading = "What makes the false alarms";
-  chart.axis = "share of the false alarms";
-  const std::vector<std::size_t> chosen = rows_to_explain(rows, groups);
-  if (chosen.empty()) {
-    return {chart.file,
-            chart.heading,
-            rows.causes.empty() ? "The results do not say." : "No false alarm was seen.",
-            {}};
+Chart causes_chart(const Grid& grid, const std::vector<CausesOf>& settings) {
+  Chart chart{"causes.svg", "What makes the false alarms", "", {}};
+  std::vector<CausesOf> bars = settings;
+  std::erase_if(bars, [](const CausesOf& bar) {
+    return std::none_of(bar.shares.begin(), bar.shares.end(),
+                        [](double share) { return share > 0; });
+  });
+  if (bars.empty()) {
+    chart.caption =
+        grid.table.causes.empty()
+            ? "The results do not say what makes the false alarms."
+            : "There is no chart of causes: the best settings made no false alarm that has a rate.";
+    return chart;
   }
   chart.caption =
       "Each bar is a setting; its parts say what had held up or lost the heartbeats that the "
       "monitor missed. The command flatline explain causes also tells what would remain without "
       "each source of trouble.";
-  const std::vector<std::size_t> causes = order_of(rows, chosen);
-  for (const std::size_t c : causes) chart.series.push_back(cause_in_words(rows.causes[c]));
-  for (const std::size_t r : chosen) {
-    const Row& row = rows.rows[r];
-    const double all = known_causes(row);
-    Bar bar{bar_name(rows, row),
-            readable_count(all) + (all == 1 ? " false alarm" : " false alarms"),
-            {},
-            {}};
-    for (const std::size_t c : causes) {
-      bar.parts.push_back(row.causes[c] / all);
-      bar.tips.push_back(readable_count(row.causes[c]));
-    }
-    chart.bars.push_back(std::move(bar));
-  }
-  return draw_bar_chart(chart);
+  constexpr double kCausesWidth = 720;
+  chart.svg = draw_causes(grid, bars, chart, kCausesWidth);
+  chart.phone = draw_causes(grid, bars, chart, kPhoneWidth);
+  return chart;
 }
 
 }  // namespace flatline::report

@@ -31,6 +31,14 @@ Points points_of(const Rows& rows, const TradeGroup& group, const std::string& n
   return points;
 }
 
+// The label, and the kind where it differs.
+std::string series_name(const Rows& rows, const std::string& label) {
+  for (const Row& row : rows.rows) {
+    if (row.label == label) return row.kind == label ? label : label + " (" + row.kind + ")";
+  }
+  return label;
+}
+
 // The settings of one detector that no other one of its own beats, fastest first.
 ChartSeries best_line_of(const Rows& rows, const std::string& label, const Points& points,
                          const Quality& quality) {

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "charts.hpp"
+#include "scene.hpp"
 #include "thinning.hpp"
 
 namespace flatline::report {
@@ -66,16 +67,22 @@ std::vector<std::size_t> spread_over(std::vector<std::size_t> all, std::size_t m
   return out;
 }
 
-Svg draw(const Chart& chart, const std::vector<Curve>& curves) {
-  Svg svg(kWholeWidth, 520, chart.heading, chart.caption);
-  std::vector<std::string> names;
+Svg draw(const Chart& chart, const std::vector<Curve>& curves, double width) {
+  constexpr double kPlotHeight = 260, kLegendLine = 16;
+  Svg svg(width, 0, chart.heading, chart.caption);
   std::vector<double> times;
-  for (const Curve& curve : curves) {
-    names.push_back(curve.name);
-    times.insert(times.end(), curve.seconds.begin(), curve.seconds.end());
+  double top = 0;
+  for (std::size_t k = 0; k < curves.size(); ++k) {
+    svg.begin_key(static_cast<int>(k));
+    svg.marker({10, top + 12}, static_cast<int>(k), "dot");
+    for (const std::string& line : label_lines(curves[k].name, width - 24))
+      svg.text({22, top += kLegendLine}, line, "entry");
+    svg.end_key();
+    top += 2;
+    times.insert(times.end(), curves[k].seconds.begin(), curves[k].seconds.end());
   }
-  const double legend = draw_legend(svg, {84, 18}, kWholeWidth - 100, names);
-  const Frame f{84, 18 + legend, kWholeWidth - 24, 464};
+  const Frame f{76, top + 18, width - 24, top + 18 + kPlotHeight};
+  svg.set_height(f.bottom + 52);
   const double longest = *std::max_element(times.begin(), times.end());
   double shortest = longest;
   for (const double t : times) {
@@ -107,18 +114,15 @@ Svg draw(const Chart& chart, const std::vector<Curve>& curves) {
 
 }  // namespace
 
-std::vector<std::size_t> rows_with_curves(const Rows& rows, const std::vector<TradeGroup>& groups) {
-  std::vector<std::size_t> best, others;
-  for (const TradeGroup& group : groups) {
-    for (const TradePoint& p : group.points) {
-      const bool is_best = p.best && !rows.rows[p.row].is_unfit();
-      (is_best ? best : others).push_back(p.row);
-    }
+std::vector<std::size_t> rows_with_curves(const Rows& rows,
+                                          const std::vector<GridPoint>& settings) {
+  std::vector<std::size_t> all;
+  for (const GridPoint& point : settings) {
+    if (const auto row = row_of(rows, point)) all.push_back(*row);
   }
   const bool has_all =
       std::find(rows.states.begin(), rows.states.end(), "all") != rows.states.end();
-  const std::vector<std::size_t> chosen =
-      spread_over(best.empty() ? others : best, has_all ? kMostCurves / 2 : kMostCurves);
+  const std::vector<std::size_t> chosen = spread_over(all, has_all ? kMostCurves / 2 : kMostCurves);
   if (!has_all) return chosen;
   // Beside when the first knows of a crash, when all do.
   std::vector<std::size_t> out;
@@ -191,10 +195,11 @@ Chart distribution_chart(const std::vector<Curve>& curves, std::size_t in_all) {
       "Share of crash instants after which suspicion had come within the time on the horizontal "
       "axis.";
   if (curves.size() < in_all) {
-    chart.caption += " Drawn: " + std::to_string(curves.size()) + " of " + std::to_string(in_all) +
-                     " distributions, the best trade-offs first; detection.csv has all.";
+    chart.caption +=
+        " Drawn: " + std::to_string(curves.size()) + " distributions; detection.csv has all.";
   }
-  chart.svg = draw(chart, curves);
+  chart.svg = draw(chart, curves, kWholeWidth);
+  chart.phone = draw(chart, curves, kPhoneWidth);
   return chart;
 }
 

@@ -15,16 +15,11 @@ constexpr std::string_view kChartCss =
 .chart .minor{stroke:#eff2f5}
 .chart .axis{stroke:#7d8a97;stroke-width:1}
 .chart polyline[class]{fill:none}
-.chart .front{stroke:#1c2733;stroke-width:1.6;stroke-opacity:.75}
 .chart .bound{stroke-dasharray:4 4}
 .chart .curve{stroke-width:2;fill:none}
 .chart .whisker{stroke-width:1.2;stroke-opacity:.5}
 .chart .dot{stroke:#fff;stroke-width:.8}
 .chart .faint{fill-opacity:.4;stroke-opacity:.4}
-.chart .cell{stroke:#fff;stroke-width:1}
-.chart .none{fill:#e9edf1}
-.chart text.onDark{fill:#fff;font-size:12px}
-.chart text.onLight{fill:#1c2733;font-size:12px}
 .chart .beat{stroke:#8493a1;stroke-width:1.2}
 .chart .lost{stroke:#b3261e;stroke-width:2}
 .chart .crash{fill:#b3261e;fill-opacity:.2}
@@ -50,6 +45,17 @@ constexpr std::string_view kChartCss =
 .chart .pick{fill:#1c2733;stroke:#fff;stroke-width:2}
 .chart .strong{font-weight:700}
 .chart .here{fill:none;stroke:#c8500a;stroke-width:3;pointer-events:none}
+.chart .head,.chart .chosen{font-size:14px;font-weight:700}
+.chart .entry,.chart .value,.chart .wish,.chart .inside{font-size:12px}
+.chart text.value,.chart text.chosen{stroke:#fff;stroke-opacity:.8;stroke-width:3;stroke-linejoin:round;
+paint-order:stroke}
+.chart text.wish{fill:#0a6b3d}.chart text.inside{fill:#fff}
+.chart path.spread{fill-opacity:.13;stroke:none}
+.chart .reach{stroke-width:6;stroke-opacity:.18}
+.chart .curve{stroke-linejoin:round}
+.chart .ring{fill:none;stroke:#1c2733;stroke-width:2;pointer-events:none}
+.chart .heat0{fill:#f4f7f9}.chart .heat1{fill:#fff3cf}.chart .heat2{fill:#ffe0a3}.chart .heat3{fill:#ffc490}
+.chart .heat4{fill:#f9a58f}.chart .met{fill:#c5ebd3}
 @media screen and (prefers-color-scheme:dark){
 .chart text{fill:#e6ebf0}
 .chart .tick,.chart .note{fill:#a5b2bf}
@@ -58,10 +64,6 @@ constexpr std::string_view kChartCss =
 .chart .grid{stroke:#2b3540}
 .chart .minor{stroke:#1f2730}
 .chart .axis{stroke:#7d8a97}
-.chart .front{stroke:#e6ebf0}
-.chart .cell{stroke:#12181f}
-.chart .none{fill:#29323c}
-.chart text.onLight{fill:#1c2733}
 .chart .beat{stroke:#8d9cab}
 .chart .lost{stroke:#ff8a80}
 .chart .crash{fill:#ff8a80;fill-opacity:.25}
@@ -80,6 +82,12 @@ constexpr std::string_view kChartCss =
 .chart .band{fill:#5db0f2;fill-opacity:.2}
 .chart .pick{fill:#e6ebf0;stroke:#12181f}
 .chart .here{stroke:#ff9a5c}
+.chart text.value,.chart text.chosen{stroke:#12181f}
+.chart text.wish{fill:#4fd18f}.chart text.inside{fill:#12181f}
+.chart path.spread{fill-opacity:.18}
+.chart .ring{stroke:#e6ebf0}
+.chart .heat0{fill:#1a222b}.chart .heat1{fill:#33301a}.chart .heat2{fill:#483717}.chart .heat3{fill:#5c3518}
+.chart .heat4{fill:#6b2a22}.chart .met{fill:#14472f}
 }
 )";
 

@@ -1,150 +1,177 @@
+// Heartbeats one by one, and what each detector makes of them.
+
 #include <algorithm>
+#include <array>
 
 #include "charts.hpp"
 #include "flatline/base/text.hpp"
+#include "scene.hpp"
 
 namespace flatline::report {
 namespace {
 
-constexpr double kHead = 24;     // The name of the pair.
-constexpr double kBeats = 44;    // Sent above, arrived below.
-constexpr double kRow = 20;      // One detector.
-constexpr double kBetween = 22;  // Between lanes.
+constexpr double kBeatsLeft = 56;  // room for "sent" and "arrived"
+constexpr double kNameHeight = 16, kBeatsHeight = 42, kVerdictHeight = 17, kBetweenLanes = 12;
 constexpr std::size_t kMostDrawnBeats = 400;
 
-double lane_height(const Timeline& t) {
-  return kHead + kBeats + kRow * static_cast<double>(t.labels.size());
-}
+class BeatPainter {
+ public:
+  BeatPainter(const Timeline& t, const BeatWords& words, const Chart& chart, double width)
+      : t_(t),
+        words_(words),
+        width_(width),
+        x_(false, t.window_from, t.window_to, kBeatsLeft, width - 2),
+        svg_(width, 0, chart.heading, chart.caption) {}
 
-struct VisiblePart {
-  double from;
-  double to;
-};
-
-bool visible(const Timeline& t, const Span& s, VisiblePart& part) {
-  part = {std::max(s.from, t.window_from), std::min(s.to, t.window_to)};
-  return part.to > part.from;
-}
-
-void draw_ticks(Svg& svg, const Timeline& t, const Scale& x, const std::vector<double>& times,
-                double top, double bottom) {
-  std::vector<double> at;
-  for (const double time : times) {
-    if (time >= t.window_from && time <= t.window_to && at.size() < kMostDrawnBeats)
-      at.push_back(x.at(time));
+  Svg paint() {
+    add_key();
+    for (const Lane& lane : t_.lanes) add_lane(lane);
+    svg_.line({kBeatsLeft, y_}, {width_ - 2, y_}, "axis");
+    double free_from = 0;
+    for (const Tick& tick : x_.ticks(TickText::seconds)) {
+      const double at = x_.at(tick.value), half = label_width(tick.label) / 2;
+      if (tick.value < 0) continue;
+      svg_.line({at, y_}, {at, y_ + 4}, "axis");
+      if (at - half < free_from || at + half > width_) continue;
+      svg_.text({at, y_ + 18}, tick.label, "tick", Anchor::middle);
+      free_from = at + half + 8;
+    }
+    y_ += 22;
+    for (const std::string& line : label_lines(words_.axis, width_ - kBeatsLeft))
+      svg_.text({(kBeatsLeft + width_) / 2, y_ += kNameHeight}, line, "tick", Anchor::middle);
+    svg_.set_height(y_ + 8);
+    return std::move(svg_);
   }
-  svg.strokes(at, top, bottom, "beat");
-}
 
-void draw_losses(Svg& svg, const Timeline& t, const Scale& x, const Lane& lane, double y) {
-  std::size_t drawn = 0;
-  for (const double time : lane.losses) {
-    if (time < t.window_from || time > t.window_to || ++drawn > kMostDrawnBeats) continue;
-    const double at = x.at(time);
-    svg.line({at - 4, y - 4}, {at + 4, y + 4}, "lost");
-    svg.line({at - 4, y + 4}, {at + 4, y - 4}, "lost");
+ private:
+  [[nodiscard]] bool is_visible(double time) const {
+    return time >= t_.window_from && time <= t_.window_to;
   }
-}
-
-void draw_truth(Svg& svg, const Timeline& t, const Scale& x, const Lane& lane, double top,
-                double bottom) {
-  for (const Span& s : lane.truth) {
-    VisiblePart part{};
-    if (!visible(t, s, part)) continue;
-    const double left = x.at(part.from);
-    const double width = std::max(1.5, x.at(part.to) - left);
-    const std::string name = s.what + (s.label == lane.monitored ? "" : " of " + s.label);
-    svg.rect({left, top}, width, bottom - top, s.what, "",
-             name + " from " + readable_time(s.from) + " for " + readable_time(s.to - s.from));
-    if (text_width(name) < width - 4) svg.text({left + 4, top + 12}, name, "note");
+  [[nodiscard]] bool is_visible(const Span& span) const {
+    return span.to > t_.window_from && span.from < t_.window_to;
   }
-}
 
-void draw_suspicions(Svg& svg, const Timeline& t, const Scale& x, const Lane& lane, double top,
-                     const std::vector<std::string>& series) {
-  for (std::size_t k = 0; k < t.labels.size(); ++k) {
-    const double y = top + kRow * static_cast<double>(k);
-    const auto at = std::find(series.begin(), series.end(), t.labels[k]);
-    const std::string colour = "s" + std::to_string((at - series.begin()) % kSeriesCount);
-    svg.text({128, y + 14}, shortened(t.labels[k], 17), "tick", Anchor::end);
-    svg.line({136, y + 10}, {kWholeWidth - 20, y + 10}, "grid");
+  [[nodiscard]] bool has(std::string_view what) const {
+    const auto is_it = [&](const Span& span) { return span.what == what; };
+    return std::any_of(t_.lanes.begin(), t_.lanes.end(), [&](const Lane& lane) {
+      return std::any_of(lane.truth.begin(), lane.truth.end(), is_it) ||
+             std::any_of(lane.suspicions.begin(), lane.suspicions.end(), is_it);
+    });
+  }
+
+  void add_cross(Pixel at, double arm) {
+    svg_.line({at.x - arm, at.y - arm}, {at.x + arm, at.y + arm}, "lost");
+    svg_.line({at.x - arm, at.y + arm}, {at.x + arm, at.y - arm}, "lost");
+  }
+
+  // It explains only what the lanes have.
+  void add_key() {
+    Pixel at{2, 12};
+    const auto entry = [&](std::string_view name) {
+      constexpr double kSample = 20;
+      const double needed = kSample + label_width(name);
+      if (at.x + needed > width_) at = {2, at.y + kNameHeight + 2};
+      svg_.text({at.x + kSample, at.y + 4}, name, "tick");
+      const Pixel corner{at.x, at.y - 6};
+      at.x += needed + 12;
+      return corner;
+    };
+    const Pixel beat = entry("heartbeat");
+    svg_.line({beat.x + 8, beat.y}, {beat.x + 8, beat.y + 12}, "beat");
+    if (std::any_of(t_.lanes.begin(), t_.lanes.end(),
+                    [](const Lane& lane) { return !lane.losses.empty(); })) {
+      const Pixel lost = entry("lost");
+      add_cross({lost.x + 8, lost.y + 6}, 4);
+    }
+    for (const std::string_view band : {"crash", "stall", "partition", "gray"}) {
+      if (has(band)) svg_.rect(entry(band), 16, 12, band);
+    }
+    for (const std::string state : {"suspected", "dead"}) {
+      if (has(state)) svg_.rect(entry(state), 16, 12, "s7 " + state);
+    }
+    y_ = at.y + 12;
+  }
+
+  void add_span(const Span& span, double top, double height, std::string_view css,
+                const std::string& what) {
+    if (!is_visible(span)) return;
+    const double left = x_.at(span.from);
+    svg_.rect(
+        {left, top}, std::max(1.5, x_.at(span.to) - left), height, css, "",
+        what + " from " + readable_time(span.from) + " for " + readable_time(span.to - span.from));
+  }
+
+  [[nodiscard]] std::vector<double> places_of(const std::vector<double>& times) const {
+    std::vector<double> out;
+    for (const double time : times) {
+      if (is_visible(time) && out.size() < kMostDrawnBeats) out.push_back(x_.at(time));
+    }
+    return out;
+  }
+
+  void add_beats(const Lane& lane) {
+    svg_.text({kBeatsLeft - 6, y_ + 16}, "sent", "tick", Anchor::end);
+    svg_.text({kBeatsLeft - 6, y_ + 34}, "arrived", "tick", Anchor::end);
+    const std::vector<double> sends = places_of(lane.sends);
+    svg_.strokes(sends, y_ + 6, y_ + 18, "beat");
+    svg_.strokes(places_of(lane.arrivals), y_ + 24, y_ + 36, "beat");
+    const double room = width_ / static_cast<double>(1 + sends.size());
+    for (const double at : places_of(lane.losses))
+      add_cross({at, y_ + 30}, std::clamp(room / 3, 1.5, 4.0));
+    y_ += kBeatsHeight;
+  }
+
+  void add_verdicts(const Lane& lane, std::size_t k, const std::vector<std::string>& name) {
+    const std::string& label = t_.labels[k];
+    const auto place =
+        std::find(words_.series.begin(), words_.series.end(), label) - words_.series.begin();
+    const std::string colour = "s" + std::to_string(place % kSeriesCount);
+    for (const std::string& line : name)
+      svg_.text({kBeatsLeft, (y_ += kNameHeight) - 3}, line, "entry");
+    svg_.line({kBeatsLeft, y_ + 7}, {width_ - 2, y_ + 7}, "grid");
     for (const bool dead : {false, true}) {
-      for (const Span& s : lane.suspicions) {
-        VisiblePart part{};
-        if (s.label != t.labels[k] || (s.what == "dead") != dead || !visible(t, s, part)) continue;
-        const double left = x.at(part.from);
-        svg.rect({left, y + 4}, std::max(1.5, x.at(part.to) - left), 12,
-                 colour + (dead ? " dead" : " suspected"), "",
-                 s.label + " holds the node for " + s.what + " from " + readable_time(s.from) +
-                     " for " + readable_time(s.to - s.from));
+      for (const Span& span : lane.suspicions) {
+        if (span.label == label && (span.what == "dead") == dead)
+          add_span(span, y_ + 2, 10, colour + (dead ? " dead" : " suspected"),
+                   label + " holds the node for " + span.what);
       }
     }
+    y_ += kVerdictHeight;
   }
-}
 
-// What none of the lanes has is not explained.
-bool has(const Timeline& t, std::string_view what) {
-  const auto is_it = [&](const Span& span) { return span.what == what; };
-  return std::any_of(t.lanes.begin(), t.lanes.end(), [&](const Lane& lane) {
-    return std::any_of(lane.truth.begin(), lane.truth.end(), is_it) ||
-           std::any_of(lane.suspicions.begin(), lane.suspicions.end(), is_it);
-  });
-}
-
-void draw_key(Svg& svg, const Timeline& t, Pixel at) {
-  const auto item = [&](double width, std::string_view name) {
-    svg.text({at.x + 22, at.y + 4}, name, "label");
-    at.x += width;
-  };
-  svg.line({at.x + 8, at.y - 6}, {at.x + 8, at.y + 6}, "beat");
-  item(152, "heartbeat, arrival");
-  svg.line({at.x + 4, at.y - 4}, {at.x + 12, at.y + 4}, "lost");
-  svg.line({at.x + 4, at.y + 4}, {at.x + 12, at.y - 4}, "lost");
-  item(66, "lost");
-  svg.rect({at.x, at.y - 6}, 16, 12, "s7 suspected");
-  item(104, "suspected");
-  if (has(t, "dead")) {
-    svg.rect({at.x, at.y - 6}, 16, 12, "s7 dead");
-    item(74, "dead");
-  }
-  for (const std::string_view band : {"crash", "stall", "partition", "gray"}) {
-    if (!has(t, band)) continue;
-    svg.rect({at.x, at.y - 6}, 16, 12, band);
-    item(40 + text_width(band), band);
-  }
-}
-
-Svg draw(const Timeline& t, const std::vector<std::string>& series, const Chart& chart) {
-  const double each = lane_height(t) + kBetween;
-  const double bottom = 40 + each * static_cast<double>(t.lanes.size());
-  Svg svg(kWholeWidth, bottom + 50, chart.heading, chart.caption);
-  draw_key(svg, t, {136, 16});
-  const Scale x(false, t.window_from, t.window_to, 136, kWholeWidth - 20);
-  for (const Tick& tick : x.ticks(TickText::seconds)) {
-    svg.text({x.at(tick.value), bottom + 18}, tick.label, "tick", Anchor::middle);
-  }
-  double top = 40;
-  for (const Lane& lane : t.lanes) {
-    const double beats = top + kHead;
-    for (const Tick& tick : x.ticks(TickText::seconds)) {
-      svg.line({x.at(tick.value), beats - 2}, {x.at(tick.value), top + lane_height(t)}, "grid");
+  void add_lane(const Lane& lane) {
+    for (const std::string& line :
+         label_lines(lane.monitored + " watched by " + lane.monitor, width_ - 4))
+      svg_.text({2, y_ += kNameHeight}, line, "entry");
+    y_ += 6;
+    std::vector<std::vector<std::string>> names;
+    double height = kBeatsHeight;
+    for (std::size_t k = 0; k < t_.labels.size(); ++k) {
+      names.push_back(label_lines(words_.rows.empty() ? t_.labels[k] : words_.rows[k],
+                                  width_ - kBeatsLeft - 2));
+      height += kNameHeight * static_cast<double>(names.back().size()) + kVerdictHeight;
     }
-    draw_truth(svg, t, x, lane, beats - 2, top + lane_height(t));
-    svg.text({16, top + 16}, shortened(lane.monitored + " watched by " + lane.monitor, 90), "name");
-    svg.text({128, beats + 22}, "sent", "tick", Anchor::end);
-    svg.text({128, beats + 39}, "arrived", "tick", Anchor::end);
-    draw_ticks(svg, t, x, lane.sends, beats + 14, beats + 25);
-    draw_ticks(svg, t, x, lane.arrivals, beats + 29, beats + 40);
-    draw_losses(svg, t, x, lane, beats + 20);
-    draw_suspicions(svg, t, x, lane, beats + kBeats, series);
-    top += each;
+    for (const Span& span : lane.truth)
+      add_span(span, y_, height, span.what,
+               span.what + (span.label == lane.monitored ? "" : " of " + span.label));
+    add_beats(lane);
+    for (std::size_t k = 0; k < t_.labels.size(); ++k) add_verdicts(lane, k, names[k]);
+    if (&lane != &t_.lanes.back()) y_ += kBetweenLanes;
   }
-  svg.line({136, bottom}, {kWholeWidth - 20, bottom}, "axis");
-  svg.text({(136 + kWholeWidth - 20) / 2, bottom + 40}, time_axis(t), "name", Anchor::middle);
-  return svg;
-}
+
+  const Timeline& t_;
+  const BeatWords& words_;
+  double width_;
+  Scale x_;
+  Svg svg_;
+  double y_ = 0;
+};
 
 }  // namespace
+
+Svg draw_beats(const Timeline& timeline, const BeatWords& words, const Chart& chart, double width) {
+  return BeatPainter(timeline, words, chart, width).paint();
+}
 
 std::string time_axis(const Timeline& t) {
   return t.origin.ns == 0 ? "time since the measurement began"
@@ -170,7 +197,9 @@ Chart timeline_chart(const Timeline& t, const std::vector<std::string>& series) 
     chart.caption += " " + std::to_string(t.hidden_lanes) + " further pair" +
                      (t.hidden_lanes == 1 ? " is" : "s are") + " in timeline.csv.";
   }
-  chart.svg = draw(t, series, chart);
+  const BeatWords words{time_axis(t), series, {}};
+  chart.svg = draw_beats(t, words, chart, kWholeWidth);
+  chart.phone = draw_beats(t, words, chart, kPhoneWidth);
   return chart;
 }
 

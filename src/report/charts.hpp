@@ -9,15 +9,15 @@
 #include <vector>
 
 #include "flatline/base/time.hpp"
-#include "flatline/report/rows.hpp"
+#include "flatline/report/grid.hpp"
 #include "svg.hpp"
-#include "trade_off.hpp"
 
 namespace flatline::report {
 
 /// How wide charts are; two of half width stand side by side on a wide page.
-inline constexpr double kWholeWidth = 960;
+inline constexpr double kWholeWidth = 912;
 inline constexpr double kHalfWidth = 460;
+inline constexpr double kPhoneWidth = 358;
 
 /// A chart and what a reader must know to read it.
 struct Chart {
@@ -25,33 +25,15 @@ struct Chart {
   std::string heading;
   std::string caption;     ///< What is drawn, and what was left out.
   std::optional<Svg> svg;  ///< None if the results do not allow the chart; `caption` then says why.
+  std::optional<Svg> phone = {};  ///< The same for a narrow screen, if it is drawn differently.
 };
 
-/// What a series is called: the label, and the kind where it differs.
-std::string series_name(const Rows& rows, const std::string& label);
-
-/// Detection time against mistake rate, per detector.
-Chart latency_chart(const Rows& rows, const std::vector<TradeGroup>& groups,
-                    const std::string& state);
+/// The row that a point has its rate from; nothing if `rows` lacks it.
+std::optional<std::size_t> row_of(const Rows& rows, const GridPoint& point);
 
 /// "87 % by stalls of the watched node, 10 % by lost messages": what made most of a row's false
 /// alarms; empty if it had none.
 std::string causes_in_words(const Rows& rows, std::size_t row);
-/// The same for the best settings, as bars.
-Chart causes_chart(const Rows& rows, const std::vector<TradeGroup>& groups);
-
-/// Two parameters of one detector that have the most values, and where every row of it lies.
-struct HeatGrid {
-  std::string label;
-  std::size_t x_parameter = 0;  ///< Index in Rows::parameters.
-  std::size_t y_parameter = 0;
-  std::vector<double> x_values;  ///< Ascending.
-  std::vector<double> y_values;
-  std::vector<std::ptrdiff_t> row_at;  ///< y * x_values.size() + x -> index in Rows::rows, or -1.
-  std::string slice;  ///< Values of other varying parameters: "loss 0.01"; may be empty.
-};
-std::optional<HeatGrid> heat_grid(const Rows& rows, const std::string& state);
-Chart heat_chart(const Rows& rows, const std::string& state);
 
 /// One distribution of the detection time.
 struct Curve {
@@ -62,9 +44,8 @@ struct Curve {
   std::vector<double> seconds;
   std::vector<double> share;  ///< Share of crash instants detected within `seconds`.
 };
-/// The rows whose distributions a page shows: the best trade-offs, spread evenly; without any, the
-/// others. Indices in Rows::rows, ascending.
-std::vector<std::size_t> rows_with_curves(const Rows& rows, const std::vector<TradeGroup>& groups);
+/// The rows of these settings whose distributions a page shows. Indices in Rows::rows, ascending.
+std::vector<std::size_t> rows_with_curves(const Rows& rows, const std::vector<GridPoint>& settings);
 
 /// Reads detection.csv lot by lot and keeps the distributions of some rows.
 class CurveReader {
@@ -122,6 +103,13 @@ Result<Timeline> read_timeline(const results::Table& table, std::size_t most_lan
                                std::vector<std::string> labels = {});
 /// What its axis is called: "time since 1d5h of the measurement".
 std::string time_axis(const Timeline& timeline);
+struct BeatWords {
+  std::string axis;
+  std::vector<std::string> series;  ///< Labels in the order of their colours.
+  std::vector<std::string> rows;  ///< Above the bar of each of Timeline::labels; empty: the label.
+};
+/// REQUIRES: the window is not empty.
+Svg draw_beats(const Timeline& timeline, const BeatWords& words, const Chart& chart, double width);
 Chart timeline_chart(const Timeline& timeline, const std::vector<std::string>& series);
 
 }  // namespace flatline::report

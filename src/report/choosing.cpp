@@ -11,7 +11,7 @@
 namespace flatline::report {
 namespace {
 
-constexpr double kSameTime = 1.03, kSameMessages = 1.1, kSameRate = 1.5;
+constexpr double kSameTime = 1.03, kNearlyAsFast = 1.1, kSameMessages = 1.1, kSameRate = 1.5;
 constexpr double kClearlyFewer = 0.75;  // of the messages
 constexpr double kRoundingOfLimit = 1 + 1e-4;
 constexpr std::size_t kNeighbours = 3;  // on each side of the best
@@ -137,6 +137,10 @@ const GridPoint* fastest_of(const Candidates& candidates) {
   });
 }
 
+bool is_sooner(const GridPoint& a, const GridPoint& b) {
+  return time_or_never(a) < time_or_never(b);
+}
+
 bool surely_keeps(const GridPoint& point, double most) {
   return point.rate.hi <= most * kRoundingOfLimit;
 }
@@ -178,8 +182,18 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
     return *fastest_of(wants_quiet ? quietest_among(grid, some) : some);
   };
   out.ground = field.ground;
-  const GridPoint best =
-      *fastest_of(wants_quiet ? quietest_among(grid, field.settings) : field.settings);
+  GridPoint best = *fastest_of(wants_quiet ? quietest_among(grid, field.settings) : field.settings);
+  // The steps of a grid make such a difference by themselves.
+  const auto is_simple = [&](const GridPoint& p) {
+    return grid.detectors[p.detector].kind == "fixed_timeout";
+  };
+  const auto simple = best_of(is_simple);
+  out.is_simpler = (field.ground == Ground::met || field.ground == Ground::surely_quiet) &&
+                   simple && !is_simple(best) &&
+                   simple->time.mean <= kNearlyAsFast * best.time.mean &&
+                   !(simple->messages > kSameMessages * best.messages) &&
+                   !(wants_quiet && level_of(*simple) > kSameRate * level_of(best));
+  if (simple && out.is_simpler) best = *simple;
   out.best = best;
   out.cheaper =
       best_of([&](const GridPoint& p) { return p.messages < kClearlyFewer * best.messages; });

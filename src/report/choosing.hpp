@@ -13,6 +13,9 @@ using Candidates = std::vector<const GridPoint*>;
 /// then the detector that the scenario names first. REQUIRES: there is a candidate.
 const GridPoint* fastest_of(const Candidates& candidates);
 
+/// An order by time, in which unknown times come last.
+bool is_sooner(const GridPoint& a, const GridPoint& b);
+
 /// Whether the whole interval of the rate lies within `most` a second.
 bool surely_keeps(const GridPoint& point, double most);
 /// Whether the measured rate does, or none was seen.

@@ -12,45 +12,6 @@
 namespace flatline::report {
 namespace {
 
-struct TimePart {
-  std::string_view crashes, column;
-};
-
-TimePart time_part(Measure measure) {
-  switch (measure) {
-    case Measure::detection_mean:
-      return {"a crash on average", "mean"};
-    case Measure::detection_p50:
-      return {"half of crashes", "50 %"};
-    case Measure::detection_p90:
-      return {"90 % of crashes", "90 %"};
-    case Measure::detection_p999:
-      return {"99.9 % of crashes", "99.9 %"};
-    case Measure::detection_max:
-      return {"all simulated crashes", "all"};
-    default:
-      return {"99 % of crashes", "99 %"};
-  }
-}
-
-std::string crashes_within(Measure measure) {
-  return std::string(time_part(measure).crashes) + " within";
-}
-
-std::string limit_words(const Limit& limit) {
-  const std::string state = limit.state.empty() ? "" : " (state " + limit.state + ")";
-  if (!limit.is_rate()) return crashes_within(limit.measure) + " " + exact_time(limit.most) + state;
-  const bool of_cluster = limit.measure == Measure::alarms_of_cluster;
-  return "a false alarm at most " +
-         limit_said(limit.most * (of_cluster ? kOnceAWeek : kOnceAMonth)) +
-         (of_cluster ? " in the cluster" : "") + state;
-}
-
-std::string messages_cell(const GridPoint& point) {
-  constexpr int kDigits = 2;
-  return plain_number(in_digits(point.messages, kDigits));
-}
-
 // "half the messages", "a quarter of the messages".
 std::string share_of_messages(double share) {
   constexpr double kNear = 0.04;
@@ -80,7 +41,7 @@ class ConclusionWriter {
       add_nothing();
     }
     for (Remark& caution : cautions_of(c_)) out_.grounds.push_back(std::move(caution));
-    add_table();
+    out_.table = short_table(c_);
     out_.facts = facts_of(c_);
     return std::move(out_);
   }
@@ -91,9 +52,6 @@ class ConclusionWriter {
   }
   [[nodiscard]] bool has_conditions() const { return !c_.by_condition.empty(); }
   [[nodiscard]] bool is_single() const { return choice_.settings == 1; }
-  [[nodiscard]] bool is_sure() const {
-    return choice_.ground == Ground::met || choice_.ground == Ground::surely_quiet;
-  }
 
   // "Send every 250 ms, with a timeout of 5 s"
   [[nodiscard]] std::string order(const GridPoint& point) const {
@@ -168,13 +126,7 @@ class ConclusionWriter {
     return time_of(point);
   }
 
-  // Rounding does not carry a time past its limit.
-  [[nodiscard]] std::string time_of(const GridPoint& point) const {
-    const double within = time_limit(grid_, c_.asked);
-    const bool is_just_within =
-        point.time.mean <= within && time_rounded_up(within) == time_cell(point);
-    return is_just_within ? exact_time(within) : time_cell(point);
-  }
+  [[nodiscard]] std::string time_of(const GridPoint& point) const { return time_cell(c_, point); }
 
   [[nodiscard]] std::string alarms_said(const GridPoint& point) const {
     if (!point.rate.has_mean() && !point.rate.has_hi())
@@ -221,7 +173,7 @@ class ConclusionWriter {
 
   void add_alternatives(const GridPoint& best) {
     const bool is_acceptable =
-        is_sure() || choice_.ground == Ground::seems_quiet || choice_.ground == Ground::quietest;
+        choice_.ground != Ground::nearest && choice_.ground != Ground::too_noisy;
     if (const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
         next && is_acceptable) {
       std::vector<std::string> costs;
@@ -245,12 +197,10 @@ class ConclusionWriter {
     constexpr std::size_t kMostRivals = 3;
     constexpr double kAlike = 1.15;
     std::vector<GridPoint> rivals = choice_.rivals;
-    std::stable_sort(rivals.begin(), rivals.end(), [](const GridPoint& a, const GridPoint& b) {
-      return a.time.has_mean() && !(b.time.mean <= a.time.mean);
-    });
+    std::stable_sort(rivals.begin(), rivals.end(), is_sooner);
     std::vector<std::string> parts, others;
     for (std::size_t i = 0; i < std::min(kMostRivals, rivals.size()); ++i)
-      parts.push_back(grid_.detectors[rivals[i].detector].name + " " + time_of(rivals[i]));
+      parts.push_back(grid_.detectors[rivals[i].detector].name + " takes " + time_of(rivals[i]));
     for (std::size_t d = 0; d < grid_.detectors.size(); ++d) {
       const auto is_it = [&](const GridPoint& point) { return point.detector == d; };
       if (d != best.detector && std::none_of(rivals.begin(), rivals.end(), is_it))
@@ -264,9 +214,10 @@ class ConclusionWriter {
                        : "The best with another detector: ") +
              name(rivals[0]) + " (" + time_of(rivals[0]) + ").";
     } else if (!rivals.empty() && rivals[0].time.has_mean()) {
-      text = "The best of other detectors: " + joined(parts, ", ") + ".";
+      text = "With their best settings, " + joined(parts, " and ") + ".";
     }
-    if (!others.empty())
+    if (!others.empty() && choice_.ground != Ground::open && choice_.ground != Ground::unproven &&
+        choice_.ground != Ground::tripped)
       text +=
           (text.empty() ? "No setting of " : " No setting of ") +
           (others.size() > kMostRivals ? plural(others.size(), "other detector")
@@ -282,6 +233,8 @@ class ConclusionWriter {
   }
 
   void add_rule() {
+    const std::string simpler =
+        choice_.is_simpler ? " A fixed timeout wins if it is at most 10 % slower." : "";
     if (!c_.asked.limits.empty()) {
       std::string text = asked_words();
       if (choice_.ground == Ground::met && choice_.meeting > 1) {
@@ -293,14 +246,14 @@ class ConclusionWriter {
       } else if (choice_.ground != Ground::met && c_.meeting > 0) {
         text += " Some settings meet that under some conditions.";
       }
-      out_.grounds.insert(out_.grounds.begin(), {Weight::essential, text});
+      out_.grounds.insert(out_.grounds.begin(), {Weight::essential, text + simpler});
       return;
     }
     if (is_single()) return;
     const std::string how = " Set your own targets with --within and --at-most.";
     std::string text =
         "This is the fastest setting that surely makes at most one false alarm a node and month." +
-        how;
+        simpler + how;
     if (choice_.ground == Ground::seems_quiet)
       text = "It is the fastest setting that made at most one false alarm a node and month, but " +
              std::string(c_.input.source.replayed ? "the trace is too short to prove that."
@@ -328,7 +281,10 @@ class ConclusionWriter {
                          ? "Give --down-to a lower rate."
                          : "The limit lies within the interval: take a slower setting to be sure.");
     if (limit.is_rate() && can_estimate())
-      return open + "Add --down-to 1/year to measure rare false alarms.";
+      return open +
+             (limit.most * kOnceAMonth < kOnceAYear / 1.01 ? "Add --down-to with that rate"
+                                                           : "Add --down-to 1/year") +
+             " to measure rare false alarms.";
     const bool is_drawn = limit.is_rate()
                               ? grid_.is_of_cluster == (limit.measure == Measure::alarms_of_cluster)
                               : limit.measure == grid_.time_measure;
@@ -389,47 +345,6 @@ class ConclusionWriter {
     if (!c_.asked.limits.empty()) out_.grounds.push_back({Weight::essential, asked_words()});
   }
 
-  void add_table_row(const std::string& first, const GridPoint& point) {
-    std::vector<std::string> row{first, time_of(point), rate_cell(grid_, point)};
-    if (!c_.input.source.replayed) row.push_back(messages_cell(point));
-    if (!c_.asked.limits.empty()) row.emplace_back(standing_word(point.counted.standing));
-    out_.table.rows.push_back(std::move(row));
-  }
-
-  void add_table() {
-    PageTable& table = out_.table;
-    table.columns = {has_conditions() ? "best under each condition" : "best trade-offs",
-                     "noticed\n(" + std::string(time_part(grid_.time_measure).column) + ")",
-                     "false alarms\nof " + rate_unit(grid_)};
-    if (!c_.input.source.replayed) table.columns.emplace_back("messages\na second");
-    if (!c_.asked.limits.empty()) table.columns.emplace_back("targets");
-    for (const ConditionChoice& one : c_.by_condition) {
-      if (one.choice.best)
-        add_table_row(
-            grid_.conditions[one.condition] + (is_single() ? "" : ": " + name(*one.choice.best)),
-            *one.choice.best);
-    }
-    if (is_single() && has_conditions()) table.columns.front() = "condition";
-    if (has_conditions() || is_single() || !choice_.best) return;
-    std::vector<GridPoint> shown = choice_.trade_offs;
-    // Of a few settings, show all.
-    constexpr std::size_t kFew = 6;
-    if (grid_.points.size() <= kFew) {
-      shown.assign(grid_.points.begin(), grid_.points.end());
-      table.columns.front() = "setting";
-    }
-    const auto is_cheaper = [&](const GridPoint& p) { return p.index == choice_.cheaper->index; };
-    if (choice_.cheaper && std::none_of(shown.begin(), shown.end(), is_cheaper))
-      shown.push_back(*choice_.cheaper);
-    std::stable_sort(shown.begin(), shown.end(), [](const GridPoint& a, const GridPoint& b) {
-      return a.time.has_mean() && !(b.time.mean <= a.time.mean);
-    });
-    for (const GridPoint& point : shown) {
-      if (point.index == choice_.best->index) table.marked = {table.rows.size()};
-      add_table_row(name(point), point);
-    }
-  }
-
   const Conclusion& c_;
   const Grid& grid_;
   const Choice& choice_;
@@ -440,29 +355,6 @@ class ConclusionWriter {
 
 ConclusionWords words_of(const Conclusion& conclusion) {
   return ConclusionWriter(conclusion).words();
-}
-
-std::string time_words(const Grid& grid) {
-  return crashes_within(grid.time_measure);
-}
-
-std::string rate_unit(const Grid& grid) {
-  if (grid.is_of_cluster) return "the cluster";
-  const auto is_of_pair = [](const GridPoint& point) { return point.is_of_pair; };
-  return std::any_of(grid.points.begin(), grid.points.end(), is_of_pair) ? "one pair" : "one node";
-}
-
-std::string time_cell(const GridPoint& point) {
-  return point.time.has_mean() ? time_rounded_up(point.time.mean) : "unknown";
-}
-
-std::string rate_cell(const Grid& grid, const GridPoint& point) {
-  if (!point.rate.has_mean() && point.rate.has_hi() && !grid.is_estimated) return "none seen";
-  return count_said(point.rate);
-}
-
-std::string_view standing_word(Standing standing) {
-  return standing == Standing::beyond_evidence ? "unproven" : name_of(standing);
 }
 
 }  // namespace flatline::report

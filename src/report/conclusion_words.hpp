@@ -7,6 +7,7 @@
 
 #include "flatline/report/conclusion.hpp"
 #include "flatline/report/page_of_charts.hpp"
+#include "grid_words.hpp"
 
 namespace flatline::report {
 
@@ -29,14 +30,7 @@ struct ConclusionWords {
 
 ConclusionWords words_of(const Conclusion& conclusion);
 
-/// "99 % of crashes within", "a crash on average within".
-std::string time_words(const Grid& grid);
-/// Whose false alarms the rates are: "one node", "one pair", "the cluster".
-std::string rate_unit(const Grid& grid);
-/// For a table: "5.1 s", "never", "unknown".
-std::string time_cell(const GridPoint& point);
-/// For a table: "6 a year", "none seen".
-std::string rate_cell(const Grid& grid, const GridPoint& point);
-std::string_view standing_word(Standing standing);
+/// The table of ConclusionWords.
+PageTable short_table(const Conclusion& conclusion);
 
 }  // namespace flatline::report

@@ -9,9 +9,6 @@
 namespace flatline::report {
 namespace {
 
-// Columns of ACM and IEEE are 241 and 252 pt wide, and both together 506 and 516 pt.
-constexpr double kOneColumn = 240, kTwoColumns = 504;
-
 PrintAxis axis_over(const std::vector<double>& values, bool has_whole_decades) {
   constexpr double kRoom = 1.15;
   PrintAxis axis;
@@ -73,7 +70,7 @@ PanelLayout layout_of(const Figure& figure, const FigurePanel& panel, double wid
         xs.push_back(point.x);
         if (other.y_name != panel.y_name) continue;
         if (height_of(point) > 0) ys.push_back(height_of(point));
-        if (point.is_joined && std::isfinite(point.y.hi) && point.y.hi > 0)
+        if (figure.has_bands && point.is_joined && std::isfinite(point.y.hi) && point.y.hi > 0)
           ys.push_back(point.y.hi);
         if (point.formula > 0 && point.y.has_mean()) ys.push_back(point.formula);
       }

@@ -12,6 +12,9 @@
 
 namespace flatline::report {
 
+/// Columns of ACM and IEEE are 241 and 252 pt wide, and both together 506 and 516 pt.
+inline constexpr double kOneColumn = 240, kTwoColumns = 504;
+
 struct PrintStyle {
   std::string_view colour;  ///< RRGGBB
   std::string_view dashes;  ///< Lengths on and off, in points; empty: solid.
@@ -19,6 +22,12 @@ struct PrintStyle {
   int turned;               ///< Degrees from a corner that points up.
 };
 const PrintStyle& print_style(std::size_t series);
+
+/// The option of TikZ for PrintStyle::dashes, after a comma; empty for a solid line.
+std::string dash_pattern(std::string_view dashes);
+
+/// A picture as a file that \input takes, and pdflatex too.
+std::string tex_figure(const std::string& picture, const std::string& caption, bool is_wide);
 
 struct PrintAxis {
   double lo = 1, hi = 10;

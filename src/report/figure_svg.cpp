@@ -178,7 +178,8 @@ class FigureSvg {
                "<tspan font-weight=\"bold\">" + escaped(panel.title) + "</tspan>", "middle");
     for (const FigureLine& line : panel.lines) {
       const PrintStyle& style = print_style(line.series);
-      const PrintedLine printed = printed_line(line, axes.y);
+      PrintedLine printed = printed_line(line, axes.y);
+      if (!figure_.has_bands) printed.band.clear();
       body_ += "<g><title>" + escaped(figure_.series[line.series].label) + "</title>\n";
       const std::string colour = "\"#" + std::string(style.colour) + "\"";
       // The band of a single point is a stroke.

@@ -58,12 +58,8 @@ std::string ticks_tex(const std::string& axis, const std::vector<Tick>& ticks) {
 }
 
 std::string line_style(std::size_t series) {
-  std::istringstream lengths{std::string(print_style(series).dashes)};
-  std::string pattern;
-  for (std::string on, off; lengths >> on >> off;)
-    pattern.append(" on ").append(on).append("pt off ").append(off).append("pt");
   return "flatline" + std::to_string(series) + ", line width=.8pt" +
-         (pattern.empty() ? "" : ", dash pattern=" + pattern.substr(1));
+         dash_pattern(print_style(series).dashes);
 }
 
 std::string mark_style(std::size_t series, bool is_hollow) {
@@ -107,7 +103,8 @@ std::string plot_tex(const std::string& style, const PrintPath& path, const char
 std::string lines_tex(const Figure& figure, const FigurePanel& panel, const PrintAxis& y) {
   std::string out;
   for (const FigureLine& line : panel.lines) {
-    const PrintedLine printed = printed_line(line, y);
+    PrintedLine printed = printed_line(line, y);
+    if (!figure.has_bands) printed.band.clear();
     const std::string colour = "flatline" + std::to_string(line.series);
     std::string label = figure.series[line.series].label;
     std::replace_if(
@@ -240,12 +237,25 @@ std::string figure_tex(const Figure& figure) {
     body += panel_tex(figure, layout, i, y - layout.above);
     if ((i + 1) % figure.across == 0) y -= layout.row_height();
   }
-  return with_float(kTexOpening, figure.is_wide) + "\\gdef\\flatlinecaption{" +
-         tex_text(figure.caption) + "}%\n\\begingroup\\footnotesize\n" +
-         styles_tex(figure.series.size()) +
-         "\\noindent\\begin{tikzpicture}\n\\useasboundingbox (0,0) rectangle (\\linewidth," +
-         in_points(y) + ");\n" + body + "\\end{tikzpicture}\\endgroup%\n" +
-         with_float(kTexClosing, figure.is_wide);
+  return tex_figure(
+      styles_tex(figure.series.size()) +
+          "\\noindent\\begin{tikzpicture}\n\\useasboundingbox (0,0) rectangle (\\linewidth," +
+          in_points(y) + ");\n" + body + "\\end{tikzpicture}",
+      figure.caption, figure.is_wide);
+}
+
+std::string dash_pattern(std::string_view dashes) {
+  std::istringstream lengths{std::string(dashes)};
+  std::string pattern;
+  for (std::string on, off; lengths >> on >> off;)
+    pattern.append(" on ").append(on).append("pt off ").append(off).append("pt");
+  return pattern.empty() ? "" : ", dash pattern=" + pattern.substr(1);
+}
+
+std::string tex_figure(const std::string& picture, const std::string& caption, bool is_wide) {
+  return with_float(kTexOpening, is_wide) + "\\gdef\\flatlinecaption{" + tex_text(caption) +
+         "}%\n\\begingroup\\footnotesize\n" + picture + "\\endgroup%\n" +
+         with_float(kTexClosing, is_wide);
 }
 
 }  // namespace flatline::report

@@ -123,7 +123,7 @@ class GridReader {
     const Row& row = rows[rate_at.value_or(0)];
     point.cell = row.cell;
     point.index = static_cast<std::uint32_t>(grid_.points.size());
-    point.row = static_cast<std::uint32_t>(grid_.rows + rate_at.value_or(0));
+    point.row = static_cast<std::uint32_t>(rate_at.value_or(0));
     point.detector = number_in(labels_, {row.label, row.kind});
     point.tripped = number_in(trips_, tripped.by);
     point.messages = row.of(Measure::messages).mean;

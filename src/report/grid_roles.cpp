@@ -12,7 +12,7 @@ namespace flatline::report {
 namespace {
 
 // A logarithmic axis has values such as 918.9 ms. They get the fewest digits that keep them
-// within 1 % and apart. A value that someone may have typed keeps all its digits.
+// within 1 % and apart. Values that someone may have typed keep all their digits.
 void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
   constexpr int kTyped = 3, kAll = 10;
   constexpr double kNear = 0.01;
@@ -24,17 +24,18 @@ void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
     if (parameter.column == "watch")
       value.said = value.text.substr(std::min(value.text.find(' '), value.text.size() - 1) + 1);
   }
+  const bool are_typed = std::all_of(values.begin(), values.end(), [](const GridValue& value) {
+    const double number = value.number;  // 1.125 is typed, too
+    return std::isnan(number) || number == std::floor(number) ||
+           in_digits(number, kTyped) == number || in_digits(2 * number, kTyped) == 2 * number;
+  });
   for (int least = 2; least <= kAll; ++least) {
     std::set<std::string> seen;
     bool are_apart = true;
     for (GridValue& value : values) {
       const double number = value.number;
       if (std::isnan(number)) continue;
-      // So does one of four digits that ends in 5, such as 1.125.
-      const bool is_typed = in_digits(number, kTyped) == number ||
-                            in_digits(2 * number, kTyped) == 2 * number ||
-                            number == std::floor(number);
-      int digits = is_typed ? kAll : least;
+      int digits = are_typed ? kAll : least;
       while (digits < kAll &&
              std::fabs(in_digits(number, digits) - number) > kNear * std::fabs(number))
         ++digits;

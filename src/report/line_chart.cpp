@@ -6,6 +6,7 @@
 
 #include "axis.hpp"
 #include "flatline/base/check.hpp"
+#include "scene.hpp"
 #include "thinning.hpp"
 
 namespace flatline::report {
@@ -19,7 +20,7 @@ constexpr double kLegendLine = 20;
 constexpr double kSample = 26;  // The piece of line in the legend.
 constexpr double kHatchSpacing = 9;
 constexpr std::size_t kMostMarkers = 60;
-constexpr std::size_t kLongestName = 52;
+constexpr std::size_t kLongestName = 160;
 constexpr int kDashes = 4;
 
 using Stretch = std::vector<std::size_t>;  // Indices of neighbours without a gap.
@@ -199,14 +200,19 @@ void draw_sample(Svg& svg, Pixel at, const DrawnSeries* drawn) {
 double draw_entries(Svg* svg, Pixel at, double width, const std::vector<LegendEntry>& entries) {
   Pixel next = at;
   for (const LegendEntry& entry : entries) {
-    const double needed = kSample + 7 + text_width(entry.name);
+    // Its letters are 13 high.
+    const std::vector<std::string> lines = label_lines(entry.name, (width - kSample - 7) * 12 / 13);
+    const double needed = lines.size() > 1 ? width : kSample + 7 + text_width(entry.name);
     if (next.x > at.x && next.x + needed > at.x + width) next = {at.x, next.y + kLegendLine};
     if (svg != nullptr) {
       if (entry.series != nullptr) svg->begin_key(entry.series->colour);
       draw_sample(*svg, next, entry.series);
-      svg->text({next.x + kSample + 7, next.y + 4}, entry.name, "label");
+      for (std::size_t l = 0; l < lines.size(); ++l)
+        svg->text({next.x + kSample + 7, next.y + 4 + kLegendLine * static_cast<double>(l)},
+                  lines[l], "label");
       if (entry.series != nullptr) svg->end_key();
     }
+    next.y += kLegendLine * static_cast<double>(lines.size() - 1);
     next.x += needed + 18;
   }
   return next.y - at.y + kLegendLine;
@@ -314,7 +320,11 @@ Svg draw(const Plot& plot, const std::string& caption) {
   const double height = std::max(kLeastHeight, top + kLeastFrame + kBelowFrame);
   Svg svg(kHalfWidth, height, chart.heading, caption);
   draw_entries(&svg, {kLegendLeft, kAboveLegend}, legend_width, entries);
-  const Frame frame{78, top, kHalfWidth - 24, height - kBelowFrame};
+  Frame frame{78, top, kHalfWidth - 24, height - kBelowFrame};
+  // Long ticks, such as 0.99997, must not reach the name of the axis.
+  constexpr double kNameAndGaps = 32;
+  for (const Tick& tick : axis_ticks(chart.y, axes_of(plot, frame).y))
+    frame.left = std::max(frame.left, kNameAndGaps + text_width(tick.label));
   const PlotAxes axes = axes_of(plot, frame);
   const auto ticked = [](const ChartAxis& axis, const Scale& scale) {
     return TickedAxis{scale, axis_ticks(axis, scale), axis.name,

@@ -1,28 +1,50 @@
 #pragma once
 // A folder of results as one page.
 
-#include <cstdint>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "charts.hpp"
+#include "curves.hpp"
 #include "flatline/report/page_of_charts.hpp"
-#include "flatline/report/source.hpp"
+#include "flatline/report/report.hpp"
+#include "trade_off.hpp"
 
 namespace flatline::report {
 
+/// A setting, and the share of each of Rows::causes in its false alarms.
+struct CausesOf {
+  GridPoint point;
+  std::vector<double> shares;
+};
+
 /// Everything that a report shows.
 struct Report {
-  Source source;
-  Rows rows;
-  std::string state;  ///< The state that words and charts speak of.
-  std::vector<TradeGroup> groups;
-  std::vector<Curve> curves;
-  Timeline timeline;
-  std::optional<LineChart> reaction;
+  const Conclusion& conclusion;
+  const std::vector<Episode>& episodes;
+  std::vector<GridPoint> featured;  ///< The few settings that are shown in detail.
+  Rows rows = {};                   ///< All rows of a small table, and a sample of a large one.
+  std::vector<CausesOf> causes = {};
+  std::vector<Curve> distributions = {};
+  Timeline timeline = {};
+  std::optional<LineChart> reaction = {};
+  std::vector<Chart> later_states = {};
 };
+
+struct ReportPage {
+  std::string html;
+  std::vector<Chart> charts;  ///< Those that also get a file.
+};
+ReportPage page_of(const Report& report);
+
+/// All panels in one chart. The page shows them one by one.
+Chart curves_chart(const Curves& curves, const std::string& file, const std::string& heading);
+
+/// What makes the false alarms of some settings, as bars.
+Chart causes_chart(const Grid& grid, const std::vector<CausesOf>& settings);
+
+Chart episode_chart(const Episode& episode);
 
 /// What was done about nodes that were held dead, of the events in timeline.csv: how many there
 /// were at a time. Nothing if nobody acted.
@@ -33,21 +55,7 @@ std::optional<LineChart> reaction_chart(const results::Table& events);
 /// several settings each.
 std::vector<LineChart> detector_charts(const Rows& rows, const std::vector<TradeGroup>& groups);
 
-/// The state that counts (results::judged_state) among those of all rows.
-std::string main_state(const Rows& rows);
-
-/// Its charts in their order, and its page without them.
-std::vector<Chart> charts_of(const Report& report);
-ChartPage page_of(const Report& report);
-
-/// The rows as a table, the best ones marked; says what it left out.
+/// The rows as a table, with the choice marked. It says what it left out.
 PageTable table_of(const Report& report);
-
-/// The HTML of a page with these charts. `has_files`: they lie beside it, too.
-std::string page_html(const ChartPage& page, const std::vector<Chart>& charts, bool has_files);
-
-/// Writes it with its charts into a folder that exists.
-Result<WrittenPage> write_page(const std::string& folder, const ChartPage& page,
-                               std::vector<Chart> charts);
 
 }  // namespace flatline::report

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "flatline/base/check.hpp"
-#include "page.hpp"
 
 namespace flatline::report {
 namespace {
@@ -36,10 +35,9 @@ std::vector<results::OwnFile> files_of_page(const std::string& html,
   return files;
 }
 
-Result<WrittenPage> write_page(const std::string& folder, const ChartPage& page,
-                               std::vector<Chart> charts) {
-  const auto written =
-      results::OwnFiles(folder, "report").replace(page_files(page, std::move(charts)));
+Result<WrittenPage> write_page_files(const std::string& folder,
+                                     const std::vector<results::OwnFile>& files) {
+  const auto written = results::OwnFiles(folder, "report").replace(files);
   if (!written) return written.problems();
   const std::vector<std::string>& paths = written.value().paths;
   return WrittenPage{paths.back(), {paths.begin(), paths.end() - 1}, written.value()};

@@ -14,7 +14,8 @@ namespace flatline::report {
 std::vector<results::OwnFile> files_of_page(const std::string& html,
                                             const std::vector<Chart>& charts);
 
-/// The same for a page with these charts and those that it draws itself.
-std::vector<results::OwnFile> page_files(const ChartPage& page, std::vector<Chart> charts);
+/// Writes them into a folder that exists.
+Result<WrittenPage> write_page_files(const std::string& folder,
+                                     const std::vector<results::OwnFile>& files);
 
 }  // namespace flatline::report

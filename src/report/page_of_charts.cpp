@@ -5,7 +5,6 @@
 #include "bar_chart.hpp"
 #include "flatline/base/check.hpp"
 #include "line_chart.hpp"
-#include "page.hpp"
 #include "page_files.hpp"
 #include "page_parts.hpp"
 #include "slider.hpp"
@@ -88,31 +87,6 @@ std::string codes(const std::vector<CodeBlock>& blocks, const std::string& id) {
   return out;
 }
 
-// At the end, with the reasons for charts that could not be drawn.
-std::string notes(const ChartPage& page, const std::vector<Chart>& charts) {
-  std::string items;
-  for (const std::string& note : page.notes) items += element("li", note);
-  for (const Chart& chart : charts) {
-    if (!chart.svg) items += element("li", chart.caption);
-  }
-  if (items.empty()) return "";
-  return section_opening("notes", "Notes") + "<ul class=\"notes\">\n" + items + "</ul></section>\n";
-}
-
-// Narrow charts side by side, wide ones below each other.
-std::string figures(const std::vector<Chart>& charts) {
-  std::string out;
-  bool in_row = false;
-  for (const Chart& chart : charts) {
-    if (!chart.svg) continue;
-    const bool is_narrow = chart.svg->is_narrow();
-    if (is_narrow != in_row) out += is_narrow ? "<div class=\"charts\">\n" : "</div>\n";
-    in_row = is_narrow;
-    out += figure_html(chart);
-  }
-  return out + (in_row ? "</div>\n" : "");
-}
-
 Chart beats_of(const BeatChart& beats) {
   constexpr std::size_t kMostLanes = 2;
   const Result<Timeline> timeline = read_timeline(beats.events, kMostLanes, beats.labels);
@@ -137,33 +111,28 @@ std::vector<Chart> charts_of(const ChartPage& page) {
   return charts;
 }
 
-}  // namespace
-
 std::string page_html(const ChartPage& page, const std::vector<Chart>& charts, bool has_files) {
-  return page_head(page) + "<body>\n<main>\n" + header(page) + sections(page, true) +
-         in_short(page) + (page.slider ? slider_html(*page.slider) : "") + tables(page, true) +
-         figures(early_charts_of(page)) + sections(page, false) + codes(page.paste, "paste") +
-         figures(charts) + tables(page, false) +
-         (page.code.empty() ? ""
-                            : code_html({page.code_heading.empty() ? "As text" : page.code_heading,
-                                         "", page.code, false},
-                                        "code")) +
-         codes(page.codes, "code") + notes(page, charts) + "<footer><p>Written by flatline" +
-         (page.version.empty() ? "" : " " + escaped(page.version)) +
-         ". This page loads nothing from anywhere." +
-         (charts.empty() || !has_files ? "" : " Each chart also lies beside it as a file.") +
-         "</p></footer>\n</main>\n" + page_end();
+  const std::string body =
+      header(page) + sections(page, true) + in_short(page) +
+      (page.slider ? slider_html(*page.slider) : "") + tables(page, true) +
+      figures_html(early_charts_of(page)) + sections(page, false) + codes(page.paste, "paste") +
+      figures_html(charts) + tables(page, false) +
+      (page.code.empty() ? ""
+                         : code_html({page.code_heading.empty() ? "As text" : page.code_heading, "",
+                                      page.code, false},
+                                     "code")) +
+      codes(page.codes, "code") + notes_html(page, charts);
+  return whole_page(page, body, has_files && !charts.empty());
 }
 
-std::vector<results::OwnFile> page_files(const ChartPage& page, std::vector<Chart> charts) {
+}  // namespace
+
+std::vector<results::OwnFile> chart_page_files(const ChartPage& page) {
+  std::vector<Chart> charts = charts_of(page);
   const std::string html = page_html(page, charts, true);
   if (page.slider) charts.push_back(slider_chart(*page.slider));
   for (Chart& chart : early_charts_of(page)) charts.push_back(std::move(chart));
   return files_of_page(html, charts);
-}
-
-std::vector<results::OwnFile> chart_page_files(const ChartPage& page) {
-  return page_files(page, charts_of(page));
 }
 
 std::string chart_page_html(const ChartPage& page) {
@@ -171,7 +140,7 @@ std::string chart_page_html(const ChartPage& page) {
 }
 
 Result<WrittenPage> write_chart_page(const std::string& folder, const ChartPage& page) {
-  return write_page(folder, page, charts_of(page));
+  return write_page_files(folder, chart_page_files(page));
 }
 
 }  // namespace flatline::report

@@ -74,6 +74,21 @@ std::string with_whole_options(std::string text) {
   return text;
 }
 
+// All that stands above the body.
+std::string page_head(const ChartPage& page) {
+  const std::string css = std::string(page_css()) + std::string(chart_css());
+  const std::string title = page.title.empty() ? page.kind : page.title + " - " + page.kind;
+  return "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+         "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src " +
+         allowed(page_script()) + "; style-src " + allowed(css) +
+         "; base-uri 'none'; form-action 'none'\">\n"
+         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
+         "<meta name=\"color-scheme\" content=\"light dark\">\n"
+         "<meta name=\"generator\" content=\"flatline " +
+         escaped(page.version) + "\">\n<title>" + escaped(title) + "</title>\n<style>" + css +
+         "</style>\n</head>\n";
+}
+
 }  // namespace
 
 std::string element(std::string_view name, std::string_view text) {
@@ -110,9 +125,39 @@ std::string id_of(const std::string& file) {
 std::string figure_html(const Chart& chart) {
   const std::string id = id_of(chart.file);
   std::string out = section_opening(id, chart.heading, "figure");
-  return out + "<figure id=\"" + id + "\"><div class=\"still\" tabindex=\"0\">\n" +
-         chart.svg->inline_text() + "</div><figcaption>" + escaped(chart.caption) +
+  const std::string drawing =
+      chart.phone ? desk_and_phone(*chart.svg, *chart.phone)
+                  : "<div class=\"still\" tabindex=\"0\">\n" + chart.svg->inline_text() + "</div>";
+  return out + "<figure id=\"" + id + "\">" + drawing + "<figcaption>" + escaped(chart.caption) +
          "</figcaption></figure>\n</section>\n";
+}
+
+std::string desk_and_phone(const Svg& desk, const Svg& phone) {
+  return "<div class=\"desk\">" + desk.inline_text() + "</div>\n<div class=\"phone\">" +
+         phone.inline_text() + "</div>\n";
+}
+
+std::string notes_html(const ChartPage& page, const std::vector<Chart>& charts) {
+  std::string items;
+  for (const std::string& note : page.notes) items += element("li", note);
+  for (const Chart& chart : charts) {
+    if (!chart.svg) items += element("li", chart.caption);
+  }
+  if (items.empty()) return "";
+  return section_opening("notes", "Notes") + "<ul class=\"notes\">\n" + items + "</ul></section>\n";
+}
+
+std::string figures_html(const std::vector<Chart>& charts) {
+  std::string out;
+  bool in_row = false;
+  for (const Chart& chart : charts) {
+    if (!chart.svg) continue;
+    const bool is_narrow = chart.svg->is_narrow();
+    if (is_narrow != in_row) out += is_narrow ? "<div class=\"charts\">\n" : "</div>\n";
+    in_row = is_narrow;
+    out += figure_html(chart);
+  }
+  return out + (in_row ? "</div>\n" : "");
 }
 
 std::string table_html(const PageTable& table, const std::string& id) {
@@ -181,22 +226,13 @@ std::string check_list_html(const std::vector<Check>& checks) {
   return out + "</ul>\n";
 }
 
-std::string page_head(const ChartPage& page) {
-  const std::string css = std::string(page_css()) + std::string(chart_css());
-  const std::string title = page.title.empty() ? page.kind : page.title + " - " + page.kind;
-  return "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-         "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src " +
-         allowed(page_script()) + "; style-src " + allowed(css) +
-         "; base-uri 'none'; form-action 'none'\">\n"
-         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-         "<meta name=\"color-scheme\" content=\"light dark\">\n"
-         "<meta name=\"generator\" content=\"flatline " +
-         escaped(page.version) + "\">\n<title>" + escaped(title) + "</title>\n<style>" + css +
-         "</style>\n</head>\n";
-}
-
-std::string page_end() {
-  return "<script>" + std::string(page_script()) + "</script>\n</body>\n</html>\n";
+std::string whole_page(const ChartPage& page, const std::string& body, bool has_files) {
+  return page_head(page) + "<body>\n<main>\n" + body + "<footer><p>Written by flatline" +
+         (page.version.empty() ? "" : " " + escaped(page.version)) +
+         ". This page loads nothing from anywhere." +
+         (has_files ? " Each chart also lies beside it as a file." : "") +
+         "</p></footer>\n</main>\n<script>" + std::string(page_script()) +
+         "</script>\n</body>\n</html>\n";
 }
 
 }  // namespace flatline::report

@@ -24,15 +24,20 @@ std::string id_of(const std::string& file);
 
 /// REQUIRES: there is a drawing.
 std::string figure_html(const Chart& chart);
+/// Those that have a drawing: narrow ones side by side, wide ones below each other.
+std::string figures_html(const std::vector<Chart>& charts);
+/// The screen's width decides which of the two is shown.
+std::string desk_and_phone(const Svg& desk, const Svg& phone);
+/// The notes of the page, and the reasons for charts that could not be drawn.
+std::string notes_html(const ChartPage& page, const std::vector<Chart>& charts);
 std::string table_html(const PageTable& table, const std::string& id);
 std::string code_html(const CodeBlock& code, const std::string& id);
 std::string findings_html(const Findings& findings);
 std::string check_list_html(const std::vector<Check>& checks);
 
-/// All that stands above the body. Of scripts and styles only the page's own may run.
-std::string page_head(const ChartPage& page);
-/// The page's script, and the end of the file.
-std::string page_end();
+/// The page around its body. Of scripts and styles only its own may run. `has_files`: its charts
+/// lie beside it, too.
+std::string whole_page(const ChartPage& page, const std::string& body, bool has_files);
 
 /// The style sheet and the script of every page.
 std::string_view page_css();

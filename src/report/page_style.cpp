@@ -5,9 +5,11 @@ namespace {
 
 constexpr std::string_view kPageCss =
     R"(:root{color-scheme:light dark;--paper:#fff;--ink:#1c2733;--soft:#51606f;--rule:#dde3e9;--panel:#f4f7f9;
---accent:#0b62a8;--warn:#8a4b00;--warnpanel:#fff4e0;--good:#0a6b3d;--bad:#b3261e}
+--accent:#0b62a8;--warn:#8a4b00;--warnpanel:#fff4e0;--good:#0a6b3d;--bad:#b3261e;
+--heat1:#fff3cf;--heat2:#ffe0a3;--heat3:#ffc490;--heat4:#f9a58f;--met:#c5ebd3;--best:#cfe6fa}
 @media screen and (prefers-color-scheme:dark){:root{--paper:#12181f;--ink:#e6ebf0;--soft:#a5b2bf;--rule:#2b3540;
---panel:#1a222b;--accent:#5db0f2;--warn:#ffc46b;--warnpanel:#33270f;--good:#4fd18f;--bad:#ff8a80}}
+--panel:#1a222b;--accent:#5db0f2;--warn:#ffc46b;--warnpanel:#33270f;--good:#4fd18f;--bad:#ff8a80;
+--heat1:#33301a;--heat2:#483717;--heat3:#5c3518;--heat4:#6b2a22;--met:#14472f;--best:#173f61}}
 *{box-sizing:border-box}
 body{margin:0;background:var(--paper);color:var(--ink);
 font:16px/1.55 system-ui,-apple-system,"Segoe UI",Roboto,"Helvetica Neue",Arial,sans-serif}
@@ -78,6 +80,25 @@ footer{margin-top:48px;border-top:1px solid var(--rule);padding-top:12px;font-si
 border-radius:6px;padding:5px 9px;font-size:.82rem;line-height:1.4;max-width:92vw;overflow:hidden}
 .key{cursor:pointer}
 .off{opacity:.35}
+main:has(.first .tiles:not(.lone)){max-width:1120px}.report h1{text-wrap:balance}.middle{max-width:750px}
+.facts .kind{font-size:inherit}.facts+h1{margin-top:6px}
+.next,.grounds{max-width:86ch}.grounds{color:var(--soft);font-size:.9rem}.first>h2{margin-top:24px}
+.tiles{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(420px,100%),1fr));gap:18px 36px;
+align-items:start;margin:8px 0}
+.tiles>*{min-width:0;max-width:640px}.lone{display:block}.lone>*{max-width:none}.lone .grid{max-width:560px}
+table.grid{width:100%;table-layout:fixed;border-collapse:separate;border-spacing:2px;line-height:1.25}
+.grid caption{caption-side:top;position:static;color:var(--ink);font-weight:700;padding:0 0 2px;
+overflow-wrap:anywhere}
+table.grid th,table.grid td{position:static;border:0;border-radius:4px;padding:5px 2px;min-width:0;text-align:center;
+vertical-align:middle;overflow-wrap:anywhere;-webkit-print-color-adjust:exact;print-color-adjust:exact}
+table.grid th{font-weight:600;color:var(--ink)}table.grid th:first-child{text-align:left}
+.grid small{display:block;font-size:.85em;font-weight:400;opacity:.78}
+.grid:has(th:nth-child(6)){font-size:.75rem}#limits td{font-weight:600}#limits td.empty{font-weight:400}
+td.heat0{background:var(--panel)}td.heat1{background:var(--heat1)}td.heat2{background:var(--heat2)}
+td.heat3{background:var(--heat3)}td.heat4{background:var(--heat4)}td.met{background:var(--met)}
+td.best{background:var(--best)}td.empty{color:var(--soft)}
+td.choice{outline:2px solid var(--ink);outline-offset:-2px;font-weight:700}
+.more{border-top:1px solid var(--rule);padding:8px 0}
 @media screen and (max-width:640px){main{padding:20px 16px 48px}h1{font-size:1.55rem}.lead{font-size:1rem}
 .desk{display:none}.phone{display:block}.still .chart:not(.half){min-width:620px}
 .still:has(.chart:not(.half))::before{content:"Swipe sideways to see all of it \2192";position:sticky;left:0;
@@ -86,12 +107,16 @@ th,td{padding-right:8px}td.n{white-space:normal}td:not(.n){min-width:0}
 .wide td:last-child:not(.n){min-width:18ch}caption{position:sticky;left:0;max-width:calc(100vw - 32px)}
 .cards{grid-template-columns:1fr 1fr;gap:10px}
 .card{padding:10px 12px}.card:first-child:nth-last-child(odd){grid-column:1/-1}.big{font-size:1.35rem}
+table.grid{font-size:.8rem}.grid:has(th:nth-child(7)){font-size:.68rem}
 .checks li{grid-template-columns:20px 1fr}.found{grid-column:2}}
 @media print{:root{font-size:12px}body{font-size:1rem}main{max-width:none;padding:0}
 h2{break-after:avoid;margin-top:20px}
 .figure,.card,tr{break-inside:avoid}.wide{overflow:visible;max-height:none}.controls,#tip{display:none}
 .half{max-width:110mm}pre{white-space:pre-wrap;overflow-wrap:anywhere}
-.charts{grid-template-columns:1fr 1fr;gap:0 6mm}
+.charts,.tiles{grid-template-columns:1fr 1fr;gap:0 6mm}.tiles>*{break-inside:avoid;margin-bottom:3mm}
+.tiles:not(.lone) .desk,.charts .desk{display:none}.tiles:not(.lone) .phone,.charts .phone{display:block}
+main:has(.first .tiles:not(.lone)){max-width:none}.more table{font-size:.7rem;overflow-wrap:anywhere}
+.middle{max-width:150mm}figcaption:first-child{break-after:avoid}section:has(>.more):not(:has([open])){display:none}
 th,td{padding-right:8px}td.n{white-space:normal}td:not(.n){min-width:0}.whole{white-space:normal}
 table:not(:has(tr:nth-child(12))){break-inside:avoid}footer{margin-top:16px;break-before:avoid}
 thead{display:table-header-group;break-inside:avoid}thead th{position:static}

@@ -1,7 +1,10 @@
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <set>
 
+#include "flatline/base/evenly.hpp"
+#include "grid_words.hpp"
 #include "page.hpp"
 
 namespace flatline::report {
@@ -16,7 +19,8 @@ struct RowColumn {
   bool is_optional = true;
 };
 
-std::vector<RowColumn> columns_of(const Report& report, const std::set<std::size_t>& best) {
+std::vector<RowColumn> columns_of(const Report& report,
+                                  const std::map<std::size_t, const GridPoint*>& points) {
   const auto time = [](Measure m) {
     return [m](const Row& row, std::size_t) { return readable_time(row.of(m).mean); };
   };
@@ -24,23 +28,32 @@ std::vector<RowColumn> columns_of(const Report& report, const std::set<std::size
     return [m](const Row& row, std::size_t) { return readable_count(row.of(m).mean); };
   };
   const Rows& rows = report.rows;
+  const bool has_pairs = std::count(rows.states.begin(), rows.states.end(), "first") > 0;
   return {
       {"detector", [&](const Row& row, std::size_t) { return name_of(rows, row); }, false},
       {"setting", [&](const Row& row, std::size_t) { return setting_text(rows, row); }, true},
-      {"",
-       [&best](const Row& row, std::size_t i) -> std::string {
-         return best.contains(i) ? "best" : row.is_unfit() ? "avoid" : "";
+      {"targets",
+       [&](const Row&, std::size_t i) {
+         const auto point = points.find(i);
+         const bool is_judged = point != points.end() && !report.conclusion.asked.limits.empty();
+         return std::string(is_judged ? standing_word(point->second->counted.standing) : "");
        },
        true},
-      {"asked for", [](const Row& row, std::size_t) { return row.targets; }, true},
       {"state",
        [&](const Row& row, std::size_t) { return rows.states.size() > 1 ? row.state : ""; }, true},
       {"crash noticed after",
        [](const Row& row, std::size_t) { return readable_time(row.of(Measure::detection_mean)); },
        false},
       {"99 % within", time(Measure::detection_p99), false},
-      {"false alarms per node and month",
+      {has_pairs ? "false alarms a month" : "false alarms per node and month",
        [](const Row& row, std::size_t) { return rate_text(row, row.monthly()); }, false},
+      {"counted for",
+       [=](const Row& row, std::size_t) {
+         return has_pairs ? (row.state == "suspected" || row.state == "dead" ? "a pair" : "a node")
+                          : "";
+       },
+       true},
+      {"tripped by", [](const Row& row, std::size_t) { return row.tripped_by; }, true},
       {"seen", count(Measure::mistakes), false},
       {"causes", [&](const Row&, std::size_t i) { return causes_in_words(rows, i); }, true},
       {"one lasts",
@@ -61,17 +74,19 @@ std::vector<RowColumn> columns_of(const Report& report, const std::set<std::size
        true}};
 }
 
-// The best rows always, then the first others, all in the order of the file.
-std::vector<std::size_t> shown_rows(const Report& report, const std::set<std::size_t>& best) {
-  const std::size_t n = report.rows.rows.size();
-  std::size_t chosen = kMostShownRows;
-  std::size_t others = kMostShownRows - std::min(kMostShownRows, best.size());
+// The rows of the featured settings and of others, evenly, in the order of the file.
+std::vector<std::size_t> shown_rows(const Report& report) {
+  const std::vector<Row>& rows = report.rows.rows;
+  std::set<std::int64_t> cells;
+  for (const GridPoint& point : report.featured) cells.insert(point.cell);
+  const std::size_t states = std::max<std::size_t>(1, report.rows.states.size());
+  const std::size_t most = rows.size() <= kMostShownRows
+                               ? rows.size()
+                               : std::max(kMostShownRows / states, cells.size()) - cells.size();
+  for (const std::size_t i : evenly(rows.size(), most)) cells.insert(rows[i].cell);
   std::vector<std::size_t> out;
-  for (std::size_t i = 0; i < n && chosen > 0; ++i) {
-    if (!best.contains(i) && others == 0) continue;
-    if (!best.contains(i)) --others;
-    --chosen;
-    out.push_back(i);
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (cells.contains(rows[i].cell)) out.push_back(i);
   }
   return out;
 }
@@ -80,15 +95,14 @@ std::string note_of(const Report& report, std::size_t shown) {
   const std::vector<Row>& rows = report.rows.rows;
   const auto any = [&](auto holds) { return std::any_of(rows.begin(), rows.end(), holds); };
   std::string out =
-      "Brackets hold 95 % intervals. A false alarm is a suspicion of a node that was up. \"best\": "
-      "no other setting is both faster and quieter.";
-  if (any([](const Row& row) { return row.is_unfit(); }))
-    out += " \"avoid\": " + std::string(kUnfitWords) + ".";
+      "Brackets hold 95 % intervals. A false alarm is a suspicion of a node that was up.";
+  if (report.conclusion.grid.is_estimated)
+    out += " Rates and causes are estimated; \"seen\" counts the false alarms of the ordinary run.";
   if (any([](const Row& row) { return row.assumed; }))
     out += " \"assumed\": the record behind this scenario is too short to know so rare a rate.";
-  if (shown < rows.size()) {
+  if (const std::size_t all = report.conclusion.grid.rows; shown < all) {
     out += " Shown: " + readable_count(static_cast<double>(shown)) + " of " +
-           readable_count(static_cast<double>(rows.size())) +
+           readable_count(static_cast<double>(all)) +
            " rows, the best ones among them; cells.csv has all.";
   }
   return out;
@@ -96,20 +110,26 @@ std::string note_of(const Report& report, std::size_t shown) {
 
 }  // namespace
 
+std::optional<std::size_t> row_of(const Rows& rows, const GridPoint& point) {
+  // Cells rise in the table.
+  const auto first = std::partition_point(rows.rows.begin(), rows.rows.end(),
+                                          [&](const Row& row) { return row.cell < point.cell; });
+  const std::size_t at = static_cast<std::size_t>(first - rows.rows.begin()) + point.row;
+  if (at >= rows.rows.size() || rows.rows[at].cell != point.cell) return std::nullopt;
+  return at;
+}
+
 PageTable table_of(const Report& report) {
-  std::set<std::size_t> best;
-  for (const TradeGroup& group : report.groups) {
-    for (const std::size_t i : group.front) {
-      const std::size_t row = group.points[i].row;
-      if (!report.rows.rows[row].is_unfit()) best.insert(row);
-    }
+  const Conclusion& conclusion = report.conclusion;
+  std::map<std::size_t, const GridPoint*> points;
+  for (const GridPoint& point : conclusion.grid.points) {
+    if (const auto row = row_of(report.rows, point)) points.emplace(*row, &point);
   }
-  const std::vector<std::size_t> shown = shown_rows(report, best);
+  const std::vector<std::size_t> shown = shown_rows(report);
   PageTable table;
-  table.heading = "All rows";
   table.note = note_of(report, shown.size());
   table.rows.resize(shown.size());
-  for (const RowColumn& column : columns_of(report, best)) {
+  for (const RowColumn& column : columns_of(report, points)) {
     std::vector<std::string> cells;
     for (const std::size_t i : shown) cells.push_back(column.text(report.rows.rows[i], i));
     const bool says_something = std::any_of(cells.begin(), cells.end(), [](const auto& cell) {
@@ -120,7 +140,10 @@ PageTable table_of(const Report& report) {
     for (std::size_t r = 0; r < cells.size(); ++r) table.rows[r].push_back(std::move(cells[r]));
   }
   for (std::size_t r = 0; r < shown.size(); ++r) {
-    if (best.contains(shown[r])) table.marked.push_back(r);
+    const auto point = points.find(shown[r]);
+    if (point != points.end() && conclusion.choice.best &&
+        is_same_setting(conclusion.grid, *point->second, *conclusion.choice.best))
+      table.marked.push_back(r);
   }
   return table;
 }

@@ -1,13 +1,21 @@
+// Reads what a page shows beyond its conclusion.
+
 #include "flatline/report/report.hpp"
 
+#include <algorithm>
+#include <set>
+
+#include "flatline/base/evenly.hpp"
 #include "flatline/results/store.hpp"
-#include "flatline/results/table.hpp"
+#include "one_offs.hpp"
 #include "page.hpp"
+#include "page_files.hpp"
 
 namespace flatline::report {
 namespace {
 
 constexpr std::size_t kMostLanes = 3;
+constexpr std::size_t kMostWholeRows = 5000;  // in memory
 
 Result<results::Table> read_table(const std::string& path) {
   Result<std::string> text = results::read_file(path);
@@ -21,57 +29,121 @@ Result<results::Table> read_table(const std::string& path) {
   return problems;
 }
 
-// Reads a table lot by lot, so that what a page leaves out takes no memory.
-template <typename Reader>
-Result<std::monostate> read_lots(const std::string& path, Reader& reader) {
-  constexpr std::size_t kRowsAtOnce = 1000;
-  return results::read_csv_lots(path, kRowsAtOnce,
-                                [&](const results::Table& lot) { return reader.add(lot); });
+// All cells of a small table. Of a large one the featured cells, and others evenly.
+std::set<std::int64_t> cells_to_keep(const Report& report) {
+  const Grid& grid = report.conclusion.grid;
+  std::set<std::int64_t> cells;
+  for (const GridPoint& point : report.featured) cells.insert(point.cell);
+  const std::size_t most =
+      kMostWholeRows * grid.points.size() / std::max<std::size_t>(1, grid.rows);
+  for (const std::size_t i : evenly(grid.points.size(), most)) cells.insert(grid.points[i].cell);
+  return cells;
 }
 
-// The page's parts that come from the tables, once the rows are there.
-Result<Report> read_tables(const std::string& folder, Report report) {
-  const Rows& rows = report.rows;
-  report.state = main_state(rows);
-  report.groups = trade_off(rows, report.state, Measure::detection_mean);
-  CurveReader curves(rows, rows_with_curves(rows, report.groups));
-  if (report.source.has_detection) {
-    const auto detection = read_lots(folder + "/detection.csv", curves);
-    if (!detection) return detection.problems();
+Result<std::monostate> read_whole_rows(Report& report) {
+  const Conclusion& conclusion = report.conclusion;
+  const std::set<std::int64_t> cells = cells_to_keep(report);
+  RowsReader reader(conclusion.input.source.conditions);
+  const auto done = conclusion.input.cells([&](const results::Table& lot) {
+    results::Table kept{lot.columns, {}};
+    for (const std::vector<results::Cell>& row : lot.rows) {
+      const auto* cell = std::get_if<std::int64_t>(&row.front());
+      if (cell != nullptr && cells.contains(*cell)) kept.rows.push_back(row);
+    }
+    return reader.add(kept);
+  });
+  if (!done) return done;
+  report.rows = reader.take();
+  report.rows.parameters = conclusion.grid.table.parameters;
+  const Result<OneOffAlarms> one_offs = OneOffAlarms::read(conclusion.input);
+  if (!one_offs) return one_offs.problems();
+  for (const GridPoint& point : report.featured) {
+    const auto at = row_of(report.rows, point);
+    if (!at) continue;
+    Row row = report.rows.rows[*at];
+    one_offs.value().take_out(row, report.rows.causes);
+    report.causes.push_back({point, row.cause_shares()});
+  }
+  return std::monostate{};
+}
+
+// Who waits for most of the monitors notices later and errs more rarely. So does who acts then.
+Result<std::monostate> read_later_states(Report& report) {
+  const Conclusion& conclusion = report.conclusion;
+  const std::vector<std::string>& states = conclusion.grid.table.states;
+  if (std::count(states.begin(), states.end(), "first") == 0) return std::monostate{};
+  Asked unjudged;
+  unjudged.dial_of = conclusion.asked.dial_of;
+  for (const std::string state : {"majority", "acted"}) {
+    if (std::count(states.begin(), states.end(), state) == 0) continue;
+    const Result<Grid> grid = read_grid(conclusion.input, unjudged, state);
+    if (!grid) return grid.problems();
+    report.later_states.push_back(curves_chart(
+        curves_of(grid.value(), conclusion), "latency_mistakes_" + state + ".svg",
+        state == "acted" ? "When the system has reacted" : "When most monitors agree"));
+  }
+  return std::monostate{};
+}
+
+Result<std::monostate> read_details(const std::string& folder, Report& report) {
+  const Source& source = report.conclusion.input.source;
+  CurveReader curves(report.rows, rows_with_curves(report.rows, report.featured));
+  if (source.has_detection) {
+    const auto done = file_lots(folder + "/detection.csv")(
+        [&](const results::Table& lot) { return curves.add(lot); });
+    if (!done) return done;
   }
   const Result<results::Table> events = read_table(folder + "/timeline.csv");
   if (!events) return events.problems();
-  Result<Timeline> timeline = read_timeline(events.value(), kMostLanes, rows.labels);
+  Result<Timeline> timeline =
+      read_timeline(events.value(), kMostLanes, report.conclusion.grid.table.labels);
   if (!timeline) return timeline.problems();
-  report.curves = curves.take();
+  report.distributions = curves.take();
   report.timeline = std::move(timeline).value();
-  report.timeline.recorded = report.source.replayed;
+  report.timeline.recorded = source.replayed;
   report.reaction = reaction_chart(events.value());
-  return report;
+  return std::monostate{};
 }
 
-Result<Report> read_report(const std::string& folder) {
-  const Result<results::Manifest> manifest = results::read_manifest(folder);
-  if (!manifest) return manifest.problems();
-  const Result<std::string> scenario = results::read_file(folder + "/scenario.json");
-  if (!scenario) return scenario.problems();
-  Result<Source> source = read_source(manifest.value(), scenario.value());
-  if (!source) return source.problems();
-  RowsReader rows(manifest.value().conditions);
-  const auto cells = read_lots(folder + "/cells.csv", rows);
-  if (!cells) return cells.problems();
-  Report report;
-  report.source = std::move(source).value();
-  report.rows = rows.take();
-  return read_tables(folder, std::move(report));
+// The trade-offs around the choice, or the choice under each condition, or else any few.
+std::vector<GridPoint> featured_in(const Conclusion& conclusion) {
+  constexpr std::size_t kMostFeatured = 8;
+  const Grid& grid = conclusion.grid;
+  if (grid.points.size() <= kMostFeatured) return {grid.points.begin(), grid.points.end()};
+  std::vector<GridPoint> out;
+  if (conclusion.by_condition.empty()) out = conclusion.choice.trade_offs;
+  for (const std::size_t i : evenly(conclusion.by_condition.size(), kMostFeatured / 2)) {
+    const Choice& choice = conclusion.by_condition[i].choice;
+    if (!choice.best) continue;
+    const auto best =
+        std::find_if(choice.trade_offs.begin(), choice.trade_offs.end(),
+                     [&](const GridPoint& point) { return point.index == choice.best->index; });
+    out.insert(out.end(), best == choice.trade_offs.begin() ? best : best - 1, best + 1);
+  }
+  if (!out.empty()) return out;
+  for (const std::size_t i : evenly(grid.points.size(), kMostFeatured))
+    out.push_back(grid.points[i]);
+  return out;
 }
 
 }  // namespace
 
+Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
+                                 const std::vector<Episode>& episodes) {
+  Report report{conclusion, episodes, featured_in(conclusion)};
+  if (const auto done = read_whole_rows(report); !done) return done.problems();
+  if (const auto done = read_details(folder, report); !done) return done.problems();
+  if (const auto done = read_later_states(report); !done) return done.problems();
+  const ReportPage page = page_of(report);
+  return write_page_files(folder, files_of_page(page.html, page.charts));
+}
+
 Result<WrittenPage> write_report(const std::string& folder) {
-  const Result<Report> read = read_report(folder);
-  if (!read) return read.problems();
-  return write_page(folder, page_of(read.value()), charts_of(read.value()));
+  Result<GridInput> input = grid_input(folder);
+  if (!input) return input.problems();
+  const Result<Conclusion> conclusion = conclude(std::move(input).value(), {});
+  if (!conclusion) return conclusion.problems();
+  return write_report(folder, conclusion.value(), {});
 }
 
 }  // namespace flatline::report

@@ -10,6 +10,8 @@
 namespace flatline::report {
 namespace {
 
+constexpr double kMiddleWidth = 800;  // A narrower chart is not stretched over the page.
+
 // Pixels with at most two decimals.
 std::string px(double v) {
   std::string text = fixed(v, 2);
@@ -34,8 +36,10 @@ std::string path_of(const std::vector<Pixel>& points, Pixel at) {
   return d + "Z";
 }
 
+}  // namespace
+
 // One shape per series, so that colour is never the only difference.
-const std::vector<Pixel>& shape_of(int series) {
+const std::vector<Pixel>& marker_shape(int series) {
   static const std::vector<std::vector<Pixel>> shapes{
       {},                                          // circle
       {{-4, -4}, {4, -4}, {4, 4}, {-4, 4}},        // square
@@ -67,8 +71,6 @@ const std::vector<Pixel>& shape_of(int series) {
        {-1.6, -1.9}}};  // star
   return shapes[static_cast<std::size_t>(series % kSeriesCount)];
 }
-
-}  // namespace
 
 std::string escaped(std::string_view text) {
   std::string out;
@@ -178,17 +180,19 @@ void Svg::text(Pixel at, std::string_view text, std::string_view css, Anchor anc
   body_ += ">" + escaped(text) + "</text>\n";
 }
 
-void Svg::marker(Pixel at, int series, std::string_view css, std::string_view tip) {
+void Svg::circle(Pixel at, double radius, std::string_view css, std::string_view tip) {
+  body_ += "<circle" + attribute("class", css) + attribute("cx", px(at.x)) +
+           attribute("cy", px(at.y)) + attribute("r", px(radius));
+  close_shape("circle", tip);
+}
+
+void Svg::marker(Pixel at, int series, std::string_view css, std::string_view tip, double size) {
   const std::string both = series_class(series) + " " + std::string(css);
-  const std::vector<Pixel>& shape = shape_of(series);
-  if (shape.empty()) {
-    body_ += "<circle" + attribute("class", both) + attribute("cx", px(at.x)) +
-             attribute("cy", px(at.y)) + attribute("r", "4.5");
-    close_shape("circle", tip);
-  } else {
-    body_ += "<path" + attribute("class", both) + attribute("d", path_of(shape, at));
-    close_shape("path", tip);
-  }
+  std::vector<Pixel> shape = marker_shape(series);
+  if (shape.empty()) return circle(at, kMarkerRadius * size, both, tip);
+  for (Pixel& corner : shape) corner = {corner.x * size, corner.y * size};
+  body_ += "<path" + attribute("class", both) + attribute("d", path_of(shape, at));
+  close_shape("path", tip);
 }
 
 void Svg::dots(const std::vector<DotRun>& runs, std::string_view css) {
@@ -211,16 +215,11 @@ void Svg::hatch(Pixel corner, double width, double height, double spacing) {
   if (!d.empty()) body_ += "<path" + attribute("class", "hatch") + attribute("d", d) + "/>\n";
 }
 
-void Svg::bound_marker(Pixel at, int series, std::string_view css, std::string_view tip) {
-  static const std::vector<Pixel> kArrow{{-2.2, 0}, {2.2, 0},  {2.2, 7}, {5.5, 7},
-                                         {0, 14},   {-5.5, 7}, {-2.2, 7}};
-  body_ += "<path" + attribute("class", series_class(series) + " hollow " + std::string(css)) +
-           attribute("d", path_of(kArrow, at));
-  close_shape("path", tip);
-}
-
 std::string Svg::opening(double top, std::string_view attributes) const {
-  return "<svg" + std::string(attributes) + " class=\"chart" + (is_narrow() ? " half" : "") +
+  return "<svg" + std::string(attributes) + " class=\"chart" +
+         (is_narrow()             ? " half"
+          : width_ < kMiddleWidth ? " middle"
+                                  : "") +
          "\" viewBox=\"0 " + px(-top) + " " + px(width_) + " " + px(height_ + top) +
          "\" role=\"img\" aria-label=\"" + escaped(title_ + ". " + description_) + "\">\n";
 }
@@ -287,26 +286,6 @@ void draw_axes(Svg& svg, const Frame& f, const TickedAxis& x, const TickedAxis& 
 void draw_axes(Svg& svg, const Frame& f, const Scale& x, TickText x_text, std::string_view x_name,
                const Scale& y, TickText y_text, std::string_view y_name) {
   draw_axes(svg, f, {x, x.ticks(x_text), x_name, x_text}, {y, y.ticks(y_text), y_name, y_text});
-}
-
-double draw_legend(Svg& svg, Pixel at, double width, const std::vector<std::string>& names) {
-  constexpr double kLine = 22;
-  double x = at.x;
-  double y = at.y;
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    const std::string name = shortened(names[i], 90);
-    const double needed = 18 + text_width(name) + 16;
-    if (x > at.x && x + needed > at.x + width) {
-      x = at.x;
-      y += kLine;
-    }
-    svg.begin_key(static_cast<int>(i));
-    svg.marker({x + 6, y}, static_cast<int>(i), "dot");
-    svg.text({x + 18, y + 4}, name, "label");
-    svg.end_key();
-    x += needed;
-  }
-  return y - at.y + kLine;
 }
 
 }  // namespace flatline::report

@@ -65,19 +65,22 @@ class Svg {
   void text(Pixel at, std::string_view text, std::string_view css, Anchor anchor = Anchor::start,
             double degrees = 0);
   /// The shape of series `series`, in its colour.
-  void marker(Pixel at, int series, std::string_view css, std::string_view tip = {});
+  void marker(Pixel at, int series, std::string_view css, std::string_view tip = {},
+              double size = 1);
+  void circle(Pixel at, double radius, std::string_view css, std::string_view tip = {});
   /// Many points as one shape without tool tips.
   void dots(const std::vector<DotRun>& runs, std::string_view css);
   /// Slanted lines all over a rectangle.
   void hatch(Pixel corner, double width, double height, double spacing);
-  /// A hollow arrow whose tail stands at `at` and which points down: "at most this".
-  void bound_marker(Pixel at, int series, std::string_view css, std::string_view tip = {});
 
   /// What is drawn between these two is the legend's entry of a series: a click hides the series.
   void begin_key(int series);
   void end_key();
   /// The plotting area, from which the page's script reads values under the pointer.
   void plane(const Frame& frame, const TickedAxis& x, const TickedAxis& y);
+
+  /// For a chart whose height is known only when it is drawn.
+  void set_height(double height) { height_ = height; }
 
   /// Whether two of it fit side by side.
   [[nodiscard]] bool is_narrow() const;
@@ -97,14 +100,14 @@ class Svg {
   std::string body_;
 };
 
+/// The corners of the mark of a series around its centre; none for a circle.
+const std::vector<Pixel>& marker_shape(int series);
+inline constexpr double kMarkerRadius = 4.5;
+
 /// Draws the grid, both axes with their ticks, and their names.
 void draw_axes(Svg& svg, const Frame& frame, const TickedAxis& x, const TickedAxis& y);
 void draw_axes(Svg& svg, const Frame& frame, const Scale& x, TickText x_text,
                std::string_view x_name, const Scale& y, TickText y_text, std::string_view y_name);
-
-/// Draws a row of series names above the frame, in several lines if need be; returns the height
-/// used.
-double draw_legend(Svg& svg, Pixel at, double width, const std::vector<std::string>& names);
 
 /// About how wide `text` is in a chart's ordinary letters, in pixels.
 double text_width(std::string_view text);

@@ -20,6 +20,8 @@ struct Shape {
   bool has_cluster = false;   // more than one node is watched
   bool has_assumed = false;   // rates that no record knows
   bool has_together = false;  // states that several monitors of a node have together
+  bool has_trips = false;     // by faults that the estimated rates leave out
+  std::string estimated;      // "down to 1/year"
   std::set<std::string> states;
 };
 
@@ -80,6 +82,8 @@ std::vector<Column> columns_of(const Rows& rows, const Shape& shape) {
       [](const Row& row) { return readable_share(row.of(Measure::query_accuracy).mean); });
   add("messages\nper s", true,
       [](const Row& row) { return plain_number(row.of(Measure::messages).mean); });
+  if (shape.has_trips)
+    add("also tripped by", false, [](const Row& row) { return printable(row.tripped_by); });
   return columns;
 }
 
@@ -117,6 +121,8 @@ class Sample {
     shape_.has_together = shape_.has_together || is_together;
     shape_.states.insert(row.state);
     shape_.has_assumed = shape_.has_assumed || row.assumed;
+    shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();
+    if (!row.estimated.empty()) shape_.estimated = row.estimated;
     shape_.is_judged = shape_.is_judged || !row.targets.empty();
     // How many nodes, or pairs, are up and watched at once.
     const double watched =
@@ -164,6 +170,13 @@ std::string plural(std::uint64_t count, const std::string& thing) {
   return readable_count(static_cast<double>(count)) + " " + thing + (count == 1 ? "" : "s");
 }
 
+bool has_pairs_and_nodes(const results::Table& lot) {
+  const auto state = lot.index_of("state");
+  return state && std::any_of(lot.rows.begin(), lot.rows.end(), [&](const auto& row) {
+           return results::cell_text(row[*state]) == "first";
+         });
+}
+
 std::string state_in_words(std::string_view state) {
   for (const auto& [name, meaning] : kMeanings) {
     if (name == state) return std::string(meaning);
@@ -195,12 +208,15 @@ Result<std::monostate> print_text_table(const TableLots& lots,
     for (std::size_t r = 0; r < rows; ++r) print(layout.row(columns, r));
   });
   if (done && style == TableStyle::markdown &&
-      (shape.value().has_together || shape.value().has_assumed))
+      (shape.value().has_together || shape.value().has_assumed || !shape.value().estimated.empty()))
     print("\n");
   if (done && shape.value().has_together) print(states_text(shape.value().states));
   if (done && shape.value().has_assumed) {
     print("assumed: the record behind this scenario is too short to know so rare a rate.\n");
   }
+  if (done && !shape.value().estimated.empty())
+    print("Rates are estimated " + printable(shape.value().estimated) +
+          "; \"seen\" counts the ordinary run.\n");
   return done;
 }
 

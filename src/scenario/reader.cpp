@@ -265,7 +265,9 @@ bool read_into(Context& context, const Spot& spot, const KeyInfo& key, std::stri
   return true;
 }
 
-bool read_into(Context& context, const Spot& spot, const KeyInfo&, std::vector<NodeId>& out) {
+bool read_into(Context& context, const Spot& spot, const KeyInfo& key, std::vector<NodeId>& out) {
+  // A resolved scenario has an empty list where no node was named.
+  if (!key.required && spot.node->kind == Kind::list && spot.node->members.empty()) return true;
   auto nodes = context.nodes().at(context, spot);
   if (nodes) out = *std::move(nodes);
   return nodes.has_value();

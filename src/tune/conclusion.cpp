@@ -5,6 +5,7 @@
 
 #include "flatline/report/report.hpp"
 #include "flatline/study/dial.hpp"
+#include "flatline/study/episodes.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "tune/lot_judge.hpp"
@@ -66,8 +67,9 @@ report::Conclusion conclude(const report::TableLots& cells, const results::Manif
   return value_or_fail(report::conclude(std::move(input), asked_by(judging)), kInvalid);
 }
 
-report::WrittenPage write_report(const std::string& folder, const report::Conclusion&) {
-  return value_or_fail(report::write_report(folder), kInputOutput);
+report::WrittenPage write_report(const std::string& folder, const report::Conclusion& conclusion) {
+  return value_or_fail(report::write_report(folder, conclusion, episodes_of(folder, conclusion)),
+                       kInputOutput);
 }
 
 }  // namespace flatline::study

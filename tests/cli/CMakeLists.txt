@@ -4,14 +4,15 @@ foreach(name newcomer usage systems input output sweep shard submit estimate tun
         rare flapping memory older replay query explain lease heartbeats pings pauses alarms
         alarms_tune causes record short_record page fit formats recorded trials fuzz chain members completion typed
         facts cures freezes every_product growth no_detection configs check rules watch preview levels
-        many_traces verify figure own_files every_format)
+        many_traces verify figure curves conclusion own_files every_format)
   add_test(NAME cli.${name}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:flatline>)
 endforeach()
 set_tests_properties(cli.tune cli.fuzz cli.fit cli.systems cli.chain cli.members cli.every_product
                      PROPERTIES COST 50)
 set_tests_properties(cli.estimate PROPERTIES RUN_SERIAL ON)  # It compares times.
-set_tests_properties(cli.recorded cli.page cli.rules cli.figure PROPERTIES SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
+set_tests_properties(cli.recorded cli.page cli.rules cli.figure cli.curves
+                     PROPERTIES SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
 foreach(answer kubernetes long_cassandra)
   string(REPLACE "_" "." name ${answer})
   add_test(NAME cli.answers.${name}

@@ -50,33 +50,22 @@ class Reports(ProgramTest):
         self.succeed("report", "r", "--quiet")
         return (self.folder / "r/report.html").read_text()
 
-    @staticmethod
-    def recommended(page):
-        """Condition and settings of each group."""
-        part = page[page.index('id="answer-name"'):page.index('<figure')]
-        return [(re.findall(r"<h3>With (.*?)</h3>", group), re.findall(r'class="setting">(.*?)</p>', group))
-                for group in re.split(r"(?=<h3>)", part) if 'class="setting"' in group]
-
     def test_a_report_recommends_what_an_operator_sets_and_not_another_network(self):
         self.write("rtt.tsv", "0.5 80\n80 0.5\n")
-        groups = self.recommended(self.report(small(
+        page = self.report(small(
             nodes={"worker": 5, "monitor": 1}, duration="12h", link={"loss": 0.002},
             zones={"round_trips": "rtt.tsv", "names": ["worker", "monitor"],
                    "jitter": {"exponential": {"mean": "20ms"}}},
             sweep={"/zones/jitter/exponential/mean": ["20ms", "400ms"], "interval": ["1s", "500ms"],
-                   "timeout": ["2s", "3s", "4s"]})))
-        self.assertEqual([condition for condition, _ in groups],
-                         [["jitter exponential mean 20 ms"], ["jitter exponential mean 400 ms"]])
-        for _, settings in groups:
-            self.assertTrue(settings)
-            for setting in settings:
-                self.assertRegex(setting, r"^fixed_timeout: interval .*, timeout \d s$")
+                   "timeout": ["2s", "3s", "4s"]}))
+        self.assertNotIn("jitter", re.search("<h1>(.*)</h1>", page)[1])
+        self.assertEqual(re.findall(r'"row">jitter exponential mean (\d+ ms): timeout \d s, every [\d ms]+<', page),
+                         ["20 ms", "400 ms"])
 
-    def test_a_timeout_below_the_interval_is_named_and_never_recommended(self):
+    def test_a_timeout_below_the_interval_is_counted_and_never_recommended(self):
         page = self.report(small(sweep={"interval": ["1s", "2s"], "timeout": ["1500ms", "3s", "5s"]}))
-        settings = [setting for _, group in self.recommended(page) for setting in group]
-        self.assertNotIn("fixed_timeout: interval 2 s, timeout 1.5 s", settings)
-        self.assertIn("fixed_timeout with interval 2 s, timeout 1.5 s. A timeout below the interval", page)
+        self.assertNotIn("1.5 s", re.search("<h1>(.*)</h1>", page)[1])
+        self.assertIn("1 setting errs at more than one heartbeat in ten, as a timeout below the interval does", page)
 
     def test_a_report_tells_what_makes_the_mistakes_and_what_heartbeats_do_not_show(self):
         page = self.report(small(duration="12h", faults=[

@@ -131,11 +131,10 @@ def flapping(reader):
 
 def results_page(reader):
     rows = reader.rows("database")
-    seen = {timeout: rows.mistakes(timeout_s=timeout) for timeout in (2, 3, 4, 5)}
-    yield (f"false alarms by timeout: {seen}; the second from 2 to 3 s ends nearly all, the next ones less",
-           seen[3] < 0.1 * seen[2] and seen[4] > 0.3 * seen[3] and seen[5] > 0.3 * seen[4])
-    lost = {timeout: rows.mistakes("loss", timeout_s=timeout) / seen[timeout] for timeout in (2, 3)}
-    yield f"share of losses: {lost}; most at 2 s and few at 3 s", lost[2] > 0.7 and lost[3] < 0.3
+    most = {timeout: float(rows.one(interval_s=0.25, timeout_s=timeout)["mistake_rate_per_hour_hi"]) * 168
+            for timeout in (3, 4)}
+    yield (f"most false alarms of a node and week by timeout: {most}; only 4 s surely keeps once a week",
+           most[4] <= 1 < most[3])
 
 
 def who_watches(reader):

@@ -26,11 +26,13 @@ struct FigureRequest {
   std::string state;  ///< Empty: the one that counts.
   TimeFrom time_from = TimeFrom::crash;
   std::optional<bool> is_wide;  ///< Nothing: two columns if there are several conditions.
+  bool has_bands = false;       ///< Draw the 95 % intervals.
 };
 
 /// The files of the answer are figure.svg, figure.tex, figure.csv and table.tex; wins.tex for a
-/// replay of several traces; and figure-2.svg and so on for more than four conditions. Its page has
-/// the table, and its rows are those of figure.csv. Throws Failure.
+/// replay of several traces; and figure-2.svg and so on for more than four conditions; curves.svg
+/// and curves.tex for a grid. Its page has the table, and its rows are those of figure.csv. Throws
+/// Failure.
 Answer figures_of(const FigureRequest& request);
 
 /// Whether figures_of() may write a file of this name.

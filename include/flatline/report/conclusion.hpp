@@ -35,6 +35,8 @@ struct Choice {
   std::size_t settings = 0;
   std::size_t meeting = 0;  ///< As the table counts them.
   std::optional<GridPoint> best;
+  /// The best is a fixed timeout, although another detector is up to 10 % faster.
+  bool is_simpler = false;
   std::optional<GridPoint> cheaper;  ///< The best on the same ground with clearly fewer messages.
   std::optional<GridPoint> second;   ///< The best of the others on the same ground.
   std::vector<GridPoint> rivals;     ///< The best of each other detector on the same ground.

@@ -48,6 +48,7 @@ struct Figure {
   std::vector<FigureSeries> series;
   std::vector<FigurePanel> panels;
   std::string caption;
+  bool has_bands = true;  ///< Intervals are drawn.
 };
 
 /// In its size on paper, with letters of 8 pt.

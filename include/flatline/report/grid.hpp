@@ -20,7 +20,7 @@ namespace flatline::report {
 struct GridPoint {
   std::int64_t cell = 0;
   std::uint32_t index = 0;      ///< In Grid::points.
-  std::uint32_t row = 0;        ///< The row of the table that its rate comes from.
+  std::uint32_t row = 0;        ///< Which of the rows of its cell its rate comes from.
   std::uint32_t detector = 0;   ///< In Grid::detectors.
   std::uint32_t condition = 0;  ///< In Grid::conditions.
   std::uint32_t tripped = 0;    ///< In Grid::trips.

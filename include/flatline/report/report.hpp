@@ -1,17 +1,41 @@
 #pragma once
 // One HTML file, and one SVG per chart, from a folder of results.
 
+#include <cstdint>
 #include <string>
+#include <vector>
 
 #include "flatline/base/result.hpp"
+#include "flatline/report/conclusion.hpp"
 #include "flatline/report/page_of_charts.hpp"
 
 namespace flatline::report {
+
+/// A short simulation of one fault, for a picture beat by beat.
+struct Episode {
+  enum class Kind : std::uint8_t { partition, crash };
+  Kind kind = Kind::crash;
+  double at_s = 0, length_s = 0;  ///< Of the fault. A crash has no length.
+  double end_s = 0;               ///< Of the simulation.
+  bool is_of_scenario = false;  ///< The partition is as long as those of the scenario usually are.
+  bool hears_others = false;    ///< Members also learn of each other indirectly.
+  std::vector<std::string> labels;  ///< Of the settings in `events`.
+  results::Table events;            ///< As timeline.csv has them.
+};
+
+/// The settings that episodes should show: the choice, and then a faster one and other detectors
+/// at the same interval. Empty if there is no choice, or it has no detection time.
+std::vector<GridPoint> episode_settings(const Conclusion& conclusion);
 
 /// Reads manifest.json, cells.csv, detection.csv, timeline.csv and scenario.json in `folder` and
 /// writes report.html and one .svg per chart beside them; each file appears whole or not at all.
 /// A chart that the results do not allow is left out, and the page says why. Fails on: a file that
 /// is missing or cannot be read or written, or does not have the columns of its kind.
+/// This page has no targets and no episodes; study::write_report adds them.
 Result<WrittenPage> write_report(const std::string& folder);
+
+/// The same with a conclusion of that folder.
+Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
+                                 const std::vector<Episode>& episodes);
 
 }  // namespace flatline::report

@@ -40,6 +40,13 @@ Result<std::monostate> print_text_table(const TableLots& lots,
                                         const std::function<void(std::string_view)>& print,
                                         TableStyle style = TableStyle::plain);
 
+/// Whether these rows of cells.csv tell of several monitors of a node. Then the rates of some
+/// states count pairs and not nodes.
+bool has_pairs_and_nodes(const results::Table& lot);
+inline constexpr std::string_view kPairsAndNodes =
+    "In the states suspected and dead, \"per node\" means one node as one of its monitors sees it. "
+    "The cluster's rate adds up all such pairs.";
+
 /// What has happened when a row's state is reached, in a few words.
 std::string state_in_words(std::string_view state);
 

@@ -7,8 +7,9 @@
 using namespace flatline::report;
 
 TEST_CASE("each detector has a line through its best settings, in both figures of papers") {
-  const Report report = sample::report();
-  const std::vector<LineChart> charts = detector_charts(report.rows, report.groups);
+  const Rows rows = sample::rows(sample::cells_csv());
+  const std::vector<LineChart> charts =
+      detector_charts(rows, trade_off(rows, "suspected", Measure::detection_mean));
   REQUIRE(charts.size() == 2);
   for (const LineChart& chart : charts) {
     REQUIRE(chart.series.size() == 4);  // a line and its dots each
@@ -26,8 +27,8 @@ TEST_CASE("each detector has a line through its best settings, in both figures o
 TEST_CASE("a detector alone is not compared, nor are settings of different worlds") {
   const std::string all = sample::cells_csv();
   const std::string first_rows = all.substr(0, all.find("\n3,phi_normal") + 1);
-  const Report alone = sample::report(first_rows);
-  CHECK(detector_charts(alone.rows, alone.groups).empty());
+  const Rows alone = sample::rows(first_rows);
+  CHECK(detector_charts(alone, trade_off(alone, "suspected", Measure::detection_mean)).empty());
   const Rows rows = sample::rows(all, {"interval_s"});
   const std::vector<TradeGroup> worlds = trade_off(rows, "suspected", Measure::detection_mean);
   REQUIRE(worlds.size() == 2);

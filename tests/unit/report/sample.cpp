@@ -1,5 +1,9 @@
 #include "sample.hpp"
 
+#include <unistd.h>
+
+#include <filesystem>
+
 #include "support/catch.hpp"
 
 namespace flatline::report::sample {
@@ -86,27 +90,48 @@ Rows rows(const std::string& csv, const std::vector<std::string>& conditions) {
   return std::move(read).value();
 }
 
-Report report(const std::string& cells) {
-  Report out;
-  results::Manifest manifest;
-  manifest.name = "sample";
-  manifest.version = "1.2.3";
-  manifest.seed = 7;
-  manifest.replications = 4;
-  manifest.duration = "30d";
-  manifest.complete = true;
-  manifest.command = "flatline sweep sample.json --seed 7";
-  manifest.scenario_sha256 = std::string(64, 'a');
-  manifest.digest = std::string(64, 'b');
-  out.source =
-      read_source(manifest, R"({"name": "sample", "why": "to see", "expect": "a page"})").value();
-  out.rows = rows(cells);
-  out.state = out.rows.states.front();
-  out.groups = trade_off(out.rows, out.state, Measure::detection_mean);
-  CurveReader curves(out.rows, rows_with_curves(out.rows, out.groups));
-  REQUIRE(curves.add(table(detection_csv())).ok());
-  out.curves = curves.take();
-  out.timeline = read_timeline(table(timeline_csv()), 3).value();
+results::Manifest manifest() {
+  results::Manifest out;
+  out.name = "sample";
+  out.version = "1.2.3";
+  out.seed = 7;
+  out.replications = 4;
+  out.duration = "30d";
+  out.complete = true;
+  out.command = "flatline sweep sample.json --seed 7";
+  out.scenario_sha256 = out.plan_sha256 = std::string(64, 'a');
+  out.digest = out.detection_sha256 = out.mistakes_sha256 = std::string(64, 'b');
+  return out;
+}
+
+Conclusion conclusion(const std::string& cells, const std::vector<std::string>& conditions) {
+  GridInput input{[lot = table(cells)](const UseLot& use) { return use(lot); }, {}, {}};
+  input.source.conditions = conditions;
+  Result<Conclusion> out = conclude(std::move(input), {});
+  REQUIRE(out.ok());
+  return std::move(out).value();
+}
+
+std::map<std::string, std::string> report(const std::string& cells, const results::Manifest& about,
+                                          const std::string& scenario) {
+  namespace fs = std::filesystem;
+  const fs::path folder =
+      fs::temp_directory_path() / ("flatline_test_report_" + std::to_string(getpid()));
+  fs::remove_all(folder);
+  fs::create_directories(folder);
+  const std::map<std::string, std::string> given{{"manifest.json", to_json(about)},
+                                                 {"cells.csv", cells},
+                                                 {"detection.csv", detection_csv()},
+                                                 {"timeline.csv", timeline_csv()},
+                                                 {"scenario.json", scenario}};
+  for (const auto& [name, bytes] : given)
+    REQUIRE(results::write_file((folder / name).string(), bytes).ok());
+  std::map<std::string, std::string> out;
+  if (const Result<WrittenPage> written = write_report(folder.string()); written.ok()) {
+    for (const std::string& path : written.value().files.paths)
+      out[fs::path(path).filename().string()] = results::read_file(path).value();
+  }
+  fs::remove_all(folder);
   return out;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 // Small results to draw: two detectors over two axes of the world, two states.
 
+#include <map>
 #include <string>
 
 #include "flatline/results/table.hpp"
@@ -18,7 +19,14 @@ std::string timeline_csv();
 results::Table table(const std::string& csv);
 Rows rows(const std::string& csv, const std::vector<std::string>& conditions = {});
 
-/// Everything of a report, as write_report puts it together.
-Report report(const std::string& cells = cells_csv());
+/// What the sample's manifest.json says.
+results::Manifest manifest();
+Conclusion conclusion(const std::string& cells = cells_csv(),
+                      const std::vector<std::string>& conditions = {});
+
+/// The files that write_report makes of a folder with these, by name. Empty if it fails.
+std::map<std::string, std::string> report(
+    const std::string& cells = cells_csv(), const results::Manifest& about = manifest(),
+    const std::string& scenario = R"({"name": "sample", "why": "to see", "expect": "a page"})");
 
 }  // namespace flatline::report::sample

@@ -1,0 +1,65 @@
+#include "paper/curves.hpp"
+
+#include <set>
+
+#include "flatline/report/printed_curves.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/failure.hpp"
+
+namespace flatline::study {
+namespace {
+
+// The grid of those cells of a folder that --only has left.
+report::Grid grid_among(const PaperPoints& all, const FigureRequest& request, std::size_t folder) {
+  std::set<std::int64_t> cells;
+  for (const PaperPoint& point : all.points) {
+    if (point.folder == folder) cells.insert(point.cell);
+  }
+  report::GridInput input =
+      value_or_fail(report::grid_input(request.folders[folder]), kInputOutput);
+  input.cells = [&cells, lots = input.cells](const report::UseLot& use) {
+    return lots([&](const results::Table& lot) {
+      results::Table kept = lot;
+      std::erase_if(kept.rows, [&](const std::vector<results::Cell>& row) {
+        const auto* cell = std::get_if<std::int64_t>(&row.front());
+        return cell == nullptr || !cells.contains(*cell);
+      });
+      return use(kept);
+    });
+  };
+  report::Asked asked;
+  asked.dial_of = dial_of_kind;
+  return value_or_fail(report::read_grid(input, asked, request.state), kInputOutput);
+}
+
+void rename_parts(report::Grid& grid, const FigureRequest& request) {
+  for (const auto& [name, text] : request.names) {
+    for (report::GridDetector& detector : grid.detectors) {
+      if (detector.name == name) detector.name = text;
+    }
+    for (std::string& condition : grid.conditions) {
+      if (condition == name) condition = text;
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<SideFile> curve_files(const PaperPoints& all, const FigureRequest& request) {
+  std::vector<SideFile> out;
+  for (std::size_t folder = 0; folder < request.folders.size(); ++folder) {
+    report::Grid grid = grid_among(all, request, folder);
+    if (!report::has_lines(grid)) continue;
+    rename_parts(grid, request);
+    for (const report::PrintedCurves& figure :
+         report::print_curves(grid, request.is_wide, request.has_bands)) {
+      const std::string name =
+          out.empty() ? "curves" : "curves-" + std::to_string(out.size() / 2 + 1);
+      out.push_back({name + ".svg", figure.svg});
+      out.push_back({name + ".tex", figure.tex});
+    }
+  }
+  return out;
+}
+
+}  // namespace flatline::study

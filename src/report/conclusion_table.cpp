@@ -1,0 +1,60 @@
+// The few settings that stand beside a conclusion.
+
+#include <algorithm>
+
+#include "choosing.hpp"
+#include "conclusion_words.hpp"
+
+namespace flatline::report {
+namespace {
+
+void add_setting_row(const Conclusion& c, const std::string& name, const GridPoint& point,
+                     PageTable& table) {
+  std::vector<std::string> row{name, time_cell(c, point), rate_cell(c.grid, point)};
+  if (!c.input.source.replayed) row.push_back(messages_cell(point));
+  if (!c.asked.limits.empty()) row.emplace_back(standing_word(point.counted.standing));
+  table.rows.push_back(std::move(row));
+}
+
+// All of a few settings. Else the trade-offs around the choice, and the next best.
+std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few) {
+  std::vector<GridPoint> shown = c.choice.trade_offs;
+  if (are_few) shown.assign(c.grid.points.begin(), c.grid.points.end());
+  if (const auto& cheaper = c.choice.cheaper) {
+    const auto is_it = [index = cheaper->index](const GridPoint& point) {
+      return point.index == index;
+    };
+    if (std::none_of(shown.begin(), shown.end(), is_it)) shown.push_back(*cheaper);
+  }
+  std::stable_sort(shown.begin(), shown.end(), is_sooner);
+  return shown;
+}
+
+}  // namespace
+
+PageTable short_table(const Conclusion& c) {
+  constexpr std::size_t kFewSettings = 6;
+  const Grid& grid = c.grid;
+  const bool is_single = c.choice.settings == 1, are_few = grid.points.size() <= kFewSettings;
+  PageTable table;
+  table.columns = {are_few ? "setting" : "best trade-offs",
+                   "noticed\n(" + std::string(time_heading(grid)) + ")",
+                   "false alarms\nof " + rate_unit(grid)};
+  if (!c.input.source.replayed) table.columns.emplace_back("messages\na second");
+  if (!c.asked.limits.empty()) table.columns.emplace_back("targets");
+  for (const ConditionChoice& one : c.by_condition) {
+    table.columns.front() = is_single ? "condition" : "best under each condition";
+    if (const auto& best = one.choice.best)
+      add_setting_row(
+          c, grid.conditions[one.condition] + (is_single ? "" : ": " + setting_name(grid, *best)),
+          *best, table);
+  }
+  if (!c.by_condition.empty() || is_single || !c.choice.best) return table;
+  for (const GridPoint& point : settings_to_list(c, are_few)) {
+    if (point.index == c.choice.best->index) table.marked = {table.rows.size()};
+    add_setting_row(c, setting_name(grid, point), point, table);
+  }
+  return table;
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,193 @@
+// The curves of a grid for print: the scenes of the page as plain SVG and as TikZ.
+
+#include <algorithm>
+#include <sstream>
+
+#include "curves.hpp"
+#include "figure_layout.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/report/printed_curves.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr double kPointsOfPixel = 2.0 / 3;  // letters of 8 pt
+constexpr double kPrintGap = 24;
+constexpr std::size_t kMostPrintedPanels = 24;
+
+// How a shape is printed. Colours are RRGGBB; an empty one is not drawn.
+struct Pen {
+  std::string stroke, fill;
+  double width = 0, opacity = 1;
+  std::string dashes = {};  // in points
+};
+
+Pen pen_of(const SceneShape& shape) {
+  const PrintStyle& style =
+      print_style(static_cast<std::size_t>(shape.series) % Figure::kMostSeries);
+  const std::string colour(style.colour);
+  switch (shape.role) {
+    case ShapeRole::grid:
+      return {"DDDDDD", "", 0.5};
+    case ShapeRole::axis:
+    case ShapeRole::leader:
+      return {"000000", "", 0.6};
+    case ShapeRole::curve:
+      return {colour, "", 1.2, 1, std::string(style.dashes)};
+    case ShapeRole::whisker:
+      return {colour, "", 3, 0.3};
+    case ShapeRole::band:
+      return {"", colour, 0, 0.12};
+    case ShapeRole::wanted:
+    case ShapeRole::strip:
+      return {"", "F0F0F0"};
+    case ShapeRole::hollow:
+      return {colour, "FFFFFF", 0.9};
+    case ShapeRole::ring:
+      return {"000000", "", 1.2};
+    default:
+      return {"", colour};
+  }
+}
+
+// A line, an area or a circle.
+struct Outline {
+  std::vector<Pixel> points;
+  bool is_closed = false;
+  double radius = 0;
+};
+
+Outline outline_of(const SceneShape& shape, const Pen& pen) {
+  if (shape.role < ShapeRole::mark) return {shape.points, !pen.fill.empty()};
+  if (shape.role == ShapeRole::ring) return {shape.points, true, kRingRadius};
+  constexpr double kSmallerInPrint = 0.85;
+  const double size = kSmallerInPrint * (shape.role == ShapeRole::speck ? kSpeckSize : kMarkSize);
+  Outline out{marker_shape(shape.series), true};
+  if (out.points.empty()) return {shape.points, true, size * kMarkerRadius};
+  for (Pixel& corner : out.points)
+    corner = {shape.points[0].x + size * corner.x, shape.points[0].y + size * corner.y};
+  return out;
+}
+
+std::string colour_of(const SceneLabel& label) {
+  if (label.role != LabelRole::value && label.role != LabelRole::line_name) return "000000";
+  return std::string(
+      print_style(static_cast<std::size_t>(label.series) % Figure::kMostSeries).colour);
+}
+
+std::string printed_svg(const Scene& scene, const std::string& caption) {
+  const auto paint = [](const std::string& colour) {
+    return colour.empty() ? "none" : "#" + colour;
+  };
+  const std::string size =
+      "width=\"" + fixed(scene.width, 0) + "\" height=\"" + fixed(scene.height, 0) + "\"";
+  std::ostringstream out;
+  out << R"(<svg xmlns="http://www.w3.org/2000/svg" role="img" width=")"
+      << fixed(scene.width * kPointsOfPixel, 0) << "pt\" height=\""
+      << fixed(scene.height * kPointsOfPixel, 0) << "pt\" viewBox=\"0 0 " << fixed(scene.width, 0)
+      << " " << fixed(scene.height, 0)
+      << R"(" font-family="Times New Roman,Times,Liberation Serif,serif" stroke-linejoin="round">)"
+      << "<!-- Made by flatline figure. -->\n<title>" << escaped(caption) << "</title>\n<rect "
+      << size << " fill=\"#fff\"/>\n";
+  for (const SceneShape& shape : scene.shapes) {
+    const Pen pen = pen_of(shape);
+    const Outline outline = outline_of(shape, pen);
+    if (outline.radius > 0) {
+      out << "<circle cx=\"" << fixed(outline.points[0].x, 2) << "\" cy=\""
+          << fixed(outline.points[0].y, 2) << "\" r=\"" << fixed(outline.radius, 2);
+    } else {
+      out << (outline.is_closed ? "<polygon" : "<polyline") << " points=\"";
+      for (const Pixel& point : outline.points)
+        out << fixed(point.x, 2) << "," << fixed(point.y, 2) << " ";
+    }
+    out << "\" fill=\"" << paint(pen.fill) << "\" stroke=\"" << paint(pen.stroke)
+        << "\" stroke-width=\"" << fixed(pen.width, 1) << "\"";
+    if (pen.opacity < 1) out << " opacity=\"" << fixed(pen.opacity, 2) << "\"";
+    if (!pen.dashes.empty()) out << " stroke-dasharray=\"" << pen.dashes << "\"";
+    out << "/>\n";
+  }
+  for (const SceneLabel& label : scene.labels) {
+    out << "<text x=\"" << fixed(label.at.x, 2) << "\" y=\"" << fixed(label.at.y, 2)
+        << "\" font-size=\"" << fixed(letter_size(label.role), 0) << "\" fill=\"#"
+        << colour_of(label) << "\" text-anchor=\""
+        << (label.anchor == Anchor::start ? "start"
+            : label.anchor == Anchor::end ? "end"
+                                          : "middle")
+        << (is_bold(label.role) ? "\" font-weight=\"bold\">" : "\">") << escaped(label.text)
+        << "</text>\n";
+  }
+  return out.str() + "</svg>\n";
+}
+
+std::string printed_tikz(const Scene& scene) {
+  const auto place = [](Pixel at) { return "(" + fixed(at.x, 2) + "," + fixed(at.y, 2) + ")"; };
+  std::vector<std::string> colours;
+  const auto colour = [&](const std::string& code) {
+    if (code.empty()) return std::string("none");
+    if (std::find(colours.begin(), colours.end(), code) == colours.end()) colours.push_back(code);
+    return "flatline" + code;
+  };
+  std::ostringstream body;
+  for (const SceneShape& shape : scene.shapes) {
+    const Pen pen = pen_of(shape);
+    const Outline outline = outline_of(shape, pen);
+    body << "\\path[draw=" << colour(pen.stroke);
+    body << ", fill=" << colour(pen.fill) << ", line width=" << fixed(pen.width * kPointsOfPixel, 2)
+         << "pt, opacity=" << fixed(pen.opacity, 2) << dash_pattern(pen.dashes) << "] ";
+    for (std::size_t i = 0; i < outline.points.size(); ++i)
+      body << (i == 0 ? "" : "\n -- ") << place(outline.points[i]);
+    if (outline.radius > 0)
+      body << " circle[radius=" << fixed(outline.radius * kPointsOfPixel, 2) << "pt]";
+    body << (outline.is_closed && outline.radius == 0 ? " -- cycle;\n" : ";\n");
+  }
+  for (const SceneLabel& label : scene.labels) {
+    body << "\\node[inner sep=0pt, text=" << colour(colour_of(label)) << ", anchor=base"
+         << (label.anchor == Anchor::start ? " west"
+             : label.anchor == Anchor::end ? " east"
+                                           : "")
+         << "] at " << place(label.at) << " {" << (is_bold(label.role) ? "\\bfseries " : "")
+         << tex_text(label.text) << "};\n";
+  }
+  std::string out;
+  for (const std::string& code : colours)
+    out.append("\\definecolor{flatline")
+        .append(code)
+        .append("}{HTML}{")
+        .append(code)
+        .append("}%\n");
+  return out + "\\noindent\\begin{tikzpicture}[x=\\dimexpr\\linewidth/" + fixed(scene.width, 0) +
+         "-1sp\\relax, y=-" + fixed(kPointsOfPixel, 4) +
+         "pt, line join=round]\n\\useasboundingbox (0,0) rectangle " +
+         place({scene.width, scene.height}) + ";\n" + body.str() + "\\end{tikzpicture}";
+}
+
+}  // namespace
+
+std::vector<PrintedCurves> print_curves(const Grid& grid, std::optional<bool> is_wide,
+                                        bool has_bands) {
+  Curves curves = curves_of(grid, kMostPrintedPanels);
+  curves.has_bands = has_bands;
+  curves.is_for_print = true;
+  if (curves.drawn == 0) return {};
+  const bool has_two_columns = is_wide.value_or(curves.panels.size() > 1);
+  const std::size_t across = has_two_columns && curves.panels.size() > 1 ? 2 : 1;
+  const double whole = (has_two_columns ? kTwoColumns : kOneColumn) / kPointsOfPixel;
+  const std::vector<Scene> scenes =
+      panel_scenes(curves, across == 2 ? (whole - kPrintGap) / 2 : whole);
+  const std::string caption =
+      "False alarms against the time to notice a crash. " + curves_caption(curves);
+  std::vector<PrintedCurves> out;
+  // Two rows of panels fit on a page.
+  for (auto first = scenes.begin(); first != scenes.end();) {
+    const auto last =
+        first + std::min(scenes.end() - first, static_cast<std::ptrdiff_t>(2 * across));
+    Scene scene = tiled({first, last}, across, kPrintGap);
+    scene.width = whole;
+    out.push_back(
+        {printed_svg(scene, caption), tex_figure(printed_tikz(scene), caption, has_two_columns)});
+    first = last;
+  }
+  return out;
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,166 @@
+#!/usr/bin/env python3
+"""The conclusion of a table: which setting it names, and that it claims no more than the table shows."""
+
+import csv
+import re
+
+from grids import GRIDS, grid, PAUSES, TIMEOUTS
+from program import ProgramTest, main, small
+
+P99 = "detection_time_p99_s"
+MONTHLY = "false_alarms_per_node_month"
+
+
+def words(text):
+    return " ".join(text.split())
+
+
+class Concluding(ProgramTest):
+    def summary(self, folder, *targets):
+        text = self.succeed("report", folder, "--summary", *targets).out
+        lines = text.splitlines()[:-1]  # The last one names the page.
+        self.assertLessEqual(len(lines), 20, text)
+        self.assertLessEqual(max(map(len, lines)), 80, text)
+        page = (self.folder / folder / "report.html").read_text(encoding="utf-8")
+        self.assertTrue(words(text).startswith(re.search("<h1>(.*)</h1>", page)[1] + "."), text)
+        return words(text)
+
+
+class GivenTables(Concluding):
+    """The tables are written here, so each rule meets just the figures that it is about."""
+
+    def setUp(self):
+        super().setUp()
+        self.succeed("run", self.write("s.json", small(duration="1m")), "--out", "r", "--quiet")
+
+    def table(self, *settings, **more):
+        """Each setting: interval, timeout or phi threshold, p99, and false alarms a month with both bounds."""
+        rows = []
+        for interval, dial, time, monthly in settings:
+            kind = "phi_normal" if isinstance(dial, str) else "fixed_timeout"
+            row = {"cell": len(rows), "kind": kind, "label": kind, "state": "suspected", "interval_s": interval,
+                   "fixed_timeout.timeout_s": dial if kind == "fixed_timeout" else None,
+                   "phi_normal.threshold": dial if kind == "phi_normal" else None,
+                   "detection_time_mean_s": 0.9 * time, P99: time, "mistakes": 0, "messages_per_s": 10 / interval}
+            for end, value in zip(("", "_lo", "_hi"), monthly):
+                row[MONTHLY + end] = value
+                row["mistake_rate_per_hour" + end] = value and value / 720
+            rows.append({**row, **more})
+        with open(self.folder / "r/cells.csv", "w", encoding="utf-8", newline="") as file:
+            writer = csv.DictWriter(file, rows[0].keys())
+            writer.writeheader()
+            writer.writerows(rows)
+
+    def usual(self):
+        self.table((0.25, 2, 2, (40, 30, 50)), (0.25, 4, 4, (0.9, 0.7, 1.2)), (0.25, 5, 5, (0.5, 0.4, 0.7)),
+                   (0.25, 9, 9, (0.1, 0.06, 0.15)), (1, 4, 4, (20, 15, 25)), (1, 7, 7, (0.6, 0.5, 0.8)),
+                   (1, 20, 20, (None, None, 0.3)))
+
+    def test_without_targets_it_takes_the_fastest_that_surely_errs_once_a_month_at_most(self):
+        self.usual()
+        text = self.summary("r")
+        self.assertIn("Send every 250 ms, with a timeout of 5 s. It notices 99 % of crashes within 5 s. A healthy node "
+                      "is called dead about 6 times a year (4 to 9). All nodes together send 40 messages", text)
+        self.assertIn("Next best: timeout 7 s, every 1 s. That takes 7 s and needs a quarter of the messages.", text)
+
+    def test_each_target_gives_its_own_setting(self):
+        self.usual()
+        for targets, headline in ((("--at-most", "1/day"), "Send every 1 s, with a timeout of 4 s."),
+                                  (("--at-most", "1/week"), "Send every 250 ms, with a timeout of 4 s."),
+                                  (("--at-most", "2/year"), "Send every 250 ms, with a timeout of 9 s."),
+                                  (("--within", "6s"), "Send every 250 ms, with a timeout of 5 s.")):
+            self.assertIn(headline, self.summary("r", *targets))
+
+    def test_an_interval_that_holds_the_limit_proves_nothing(self):
+        self.usual()
+        text = self.summary("r", "--within", "4s", "--at-most", "1/month")
+        self.assertIn("No setting is proved to meet the targets. The nearest is timeout 4 s, every 250 ms.", text)
+
+    def test_where_all_miss_it_names_both_ends(self):
+        self.usual()
+        text = self.summary("r", "--within", "3s", "--at-most", "1/month")
+        self.assertIn("No setting meets the targets.", text)
+        self.assertIn("Fast enough: timeout 2 s, every 250 ms (false alarms: 1.3 a day). "
+                      "Quiet enough: timeout 5 s, every 250 ms (5 s).", text)
+
+    def test_no_false_alarm_in_a_short_run_is_no_advice(self):
+        self.table((1, 0.9189, 0.9, (None, None, 12800)), (1, 1.837, 1.8, (None, None, 12800)))
+        text = self.summary("r")
+        self.assertIn("Fastest without a false alarm: timeout 920 ms.", text)
+        self.assertIn("shows only that a healthy node is called dead less than 18 times an hour.", text)
+
+    def test_a_fixed_timeout_wins_against_a_slightly_faster_detector_only(self):
+        quiet = (0.5, 0.4, 0.7)
+        self.table((1, 5, 5, quiet), (1, "8", 4.7, quiet))
+        self.assertRegex(self.summary("r"), r"^Use a timeout of 5 s\..* About as fast .*: phi 8 \(4\.7 s\)\.")
+        self.table((1, 5, 5, quiet), (1, "8", 4, quiet))
+        self.assertRegex(self.summary("r"), r"^Use phi_normal with threshold 8\..*: timeout 5 s \(5 s\)\.")
+
+    def test_an_estimated_rate_is_a_rate_although_none_was_counted(self):
+        self.table((1, 5, 5, (0.5, 0.4, 0.7)), (1, 20, 20, (None, None, 0.05)), estimated="down to 1/year",
+                   tripped_by="partition at 1h", mistakes_by_loss=0, share_by_loss=1)
+        text = self.summary("r")
+        self.assertIn("about 6 times a year", text)
+        self.assertIn("Left out of the rates: the partition at 1h, which trips every setting.", text)
+        self.assertNotIn("none seen", text)
+        self.assertIn("lost messages", (self.folder / "r/causes.svg").read_text())
+
+
+class Simulated(Concluding):
+    def test_it_agrees_with_the_exit_code_of_sweep(self):
+        self.write("s.json", GRIDS["two-conditions"])
+        seen = set()
+        for within, most in (("2s", "1/month"), ("4s", "1/month"), ("4s", "2/day"), ("p50:1s", "50/day per cluster")):
+            targets = ("--within", within, "--at-most", most)
+            code = self.flatline("sweep", "s.json", "--out", "r", *targets).code
+            text = self.summary("r")  # The folder remembers the targets.
+            self.assertEqual(text, self.summary("r", *targets))
+            self.assertEqual(code == 0, text.startswith("Send") or "Some settings meet that" in text, text)
+            seen.add(code)
+        self.assertEqual(seen, {0, 10})
+
+    def test_one_scripted_partition_is_no_rate(self):
+        calm = {"link": {"delay": "20ms"}, "sweep": {"timeout": ["3s", "5s", "40s"]}}
+        partition = {"partition": {"a": "worker", "b": "monitor", "at": "1h", "length": "30s"}}
+        random = {"partition": {"a": "worker/0", "b": "monitor", "mean_time_between": "3h", "length": "4s"}}
+        self.succeed("sweep", self.write("a.json", grid("a", faults=[partition], **calm)), "--out", "a")
+        text = self.summary("a")
+        self.assertIn("Fastest without a false alarm: timeout 3 s.", text)
+        self.assertIn("Left out of the rates: the partition at 1 h, which trips 2 of 3 settings", text)
+        # Beside random partitions, the rates are those of the same run without it.
+        rates = []
+        for name, faults in (("b", [random, partition]), ("c", [random])):
+            self.succeed("sweep", self.write("s.json", grid(name, faults=faults, **calm)), "--out", name)
+            rates.append(re.findall(r"timeout \d+ s [\d.]+ s (none seen|[\d.]+ a \w+)", self.summary(name)))
+        self.assertEqual(rates[0], rates[1])
+        self.assertRegex(rates[0][0], r"a (day|month)")
+
+    def test_it_says_so_if_only_a_scripted_fault_misses_the_targets(self):
+        self.write("s.json", grid("s", nodes={"worker": 1, "monitor": 1}, link={"delay": "20ms"}, faults=[
+            {"stall": {"node": "worker", "at": f"{hour}h", "length": "9s"}} for hour in range(1, 21)]))
+        self.assertEqual(self.flatline("run", "s.json", "--out", "r", "--at-most", "11/day").code, 10)
+        self.assertRegex(self.summary("r"), "^The targets are not surely met, because of the 20 scripted stalls")
+
+    def test_pairs_and_nodes_are_named(self):
+        table = self.succeed("sweep", self.write("s.json", GRIDS["all-watch-all"]), "--out", "r")
+        self.assertIn("adds up all such pairs", words(table.err))
+        self.assertIn("of one node", self.summary("r"))
+        self.assertIn("of one pair", self.summary("r", "--at-most", "1/hour of suspected"))
+        self.assertIn("of the cluster", self.summary("r", "--at-most", "1/hour per cluster"))
+
+    def test_every_shape_fits_one_screen(self):
+        label = "a detector with a name that somebody has made as long as may be"
+        shapes = [grid("one row", duration="1h"), GRIDS["gossip"],
+                  grid("no crash", duration="5m", faults=[PAUSES], **{
+                      key: GRIDS["gossip"][key] for key in ("nodes", "watch")}),
+                  grid(label, duration="1h", detectors=[{"fixed_timeout": {"timeout": "3s"}, "label": label}],
+                       sweep={"loss": [i / 100 for i in range(15)], "timeout": TIMEOUTS})]
+        del shapes[2]["detectors"]
+        for number, scenario in enumerate(shapes):
+            self.succeed("sweep", self.write("s.json", scenario), "--out", f"r{number}")
+            for targets in ((), ("--within", "2s", "--at-most", "1/year")):
+                self.summary(f"r{number}", *targets)
+
+
+if __name__ == "__main__":
+    main()
