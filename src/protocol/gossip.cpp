@@ -3,6 +3,7 @@
 #include <cstring>
 
 #include "protocol/member.hpp"
+#include "protocol/stray.hpp"
 
 namespace flatline::protocol {
 namespace {
@@ -47,7 +48,9 @@ class GossipMember : public Member {
       context.send(roster().member(other), table,
                    kCounterBytes * static_cast<std::int64_t>(counters_.size()));
     next_round_ = next_tick(next_round_, interval, now);
-    context.set_timer(kRound, next_round_);
+    if (const auto& jitter = team_->settings.jitter)
+      next_round_ = next_round_ + stray_.next(*jitter, interval, draw(context));
+    context.set_timer(kRound, std::max(next_round_, now));
   }
 
   void on_message(Context& context, NodeId, std::span<const std::byte> payload) override {
@@ -80,6 +83,7 @@ class GossipMember : public Member {
 
   GossipTeam* team_;
   LocalInstant next_round_{};
+  Stray stray_;
   std::vector<std::uint64_t> counters_;
   std::vector<LocalInstant> grown_;  // when the counter last did
   std::vector<Belief> beliefs_;
@@ -97,6 +101,7 @@ std::optional<PushSettings> GossipSettings::pushes() const {
   push.from = push.to = members;
   push.interval = interval;
   push.phase = phase;
+  Jitter::set(push, jitter);
   push.gossips = Gossiping{fan_out, seeds};
   return push;
 }

@@ -8,6 +8,7 @@
 #include "flatline/base/draws.hpp"
 #include "flatline/protocol/push.hpp"
 #include "protocol/program_parts.hpp"
+#include "protocol/stray.hpp"
 
 namespace flatline::protocol {
 namespace {
@@ -89,7 +90,10 @@ class CassandraMember final : public NodeProgram {
     if (!asks_seed && !seeds_.empty() && below(context, others_) < seeds_.size())
       asked_.push_back(seeds_[below(context, seeds_.size())]);
     for (const std::uint32_t other : asked_) ask(context, settings_->from[other]);
-    context.set_timer(kNextRound, context.now() + settings_->interval);
+    Duration gap = settings_->interval;
+    if (const auto jitter = Jitter::get(*settings_))
+      gap = gap + stray_.next(*jitter, gap, draws_.next(context));
+    context.set_timer(kNextRound, context.now() + gap);
   }
 
   void on_message(Context& context, NodeId from, std::span<const std::byte> payload) override {
@@ -182,6 +186,7 @@ class CassandraMember final : public NodeProgram {
   std::uint32_t self_ = 0, others_ = 0;
   std::vector<std::uint32_t> seeds_;  // others than this
   OwnDraws draws_;
+  Stray stray_;
 
   Title title_;
   std::vector<std::byte> letter_;

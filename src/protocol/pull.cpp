@@ -7,6 +7,7 @@
 #include "flatline/base/check.hpp"
 #include "flatline/base/draws.hpp"
 #include "flatline/protocol/push.hpp"
+#include "protocol/stray.hpp"
 
 namespace flatline::protocol {
 namespace {
@@ -23,6 +24,7 @@ class AskingNode final : public NodeProgram {
   AskingNode(const PushSettings& settings, std::vector<NodeId> watched)
       : asking_(*settings.asks),
         interval_(settings.interval),
+        jitter_(Jitter::get(settings)),
         phase_(settings.phase),
         bytes_(settings.bytes) {
     std::sort(watched.begin(), watched.end());
@@ -31,6 +33,7 @@ class AskingNode final : public NodeProgram {
 
   void on_start(Context& context) override {
     if (checks_.empty()) return;
+    if (jitter_) jitter_draws_.open(context, "jitter");
     const DrawsId draws = context.open_draws("checks");
     for (std::size_t i = 0; i < checks_.size(); ++i) {
       const std::uint64_t bits = context.draw(draws, i);
@@ -77,6 +80,8 @@ class AskingNode final : public NodeProgram {
     std::int64_t tries = 0;   // of this check
     bool waits = false;       // for an answer
     std::uint32_t incarnation = 0;
+    Stray stray = {};
+    Duration strayed = {};  // what jitter added to the wait for this check
   };
   struct Due {
     LocalInstant at{};
@@ -99,10 +104,10 @@ class AskingNode final : public NodeProgram {
     if (check.waits && check.tries <= asking_.retries) return ask(context, i, now);
     if (check.waits) {  // in vain
       check.waits = false;
-      return wake(i, next_after(check, now));
+      return plan_next(context, i);
     }
     const bool is_first = check.number < 0;
-    const Duration since = is_first ? interval_ : check.due - check.begun;
+    const Duration since = is_first ? interval_ : check.due - check.begun - check.strayed;
     check.number += asking_.after_reply ? 1 : std::max<std::int64_t>(1, since.ns / interval_.ns);
     check.begun = check.due;
     check.tries = 0;
@@ -125,6 +130,12 @@ class AskingNode final : public NodeProgram {
     return check.begun + interval_ * std::max<std::int64_t>(1, missed);
   }
 
+  void plan_next(Context& context, std::size_t i) {
+    Check& check = checks_[i];
+    if (jitter_) check.strayed = check.stray.next(*jitter_, interval_, jitter_draws_.next(context));
+    wake(i, next_after(check, context.now()) + check.strayed);
+  }
+
   void take_answer(Context& context, NodeId from, const Heartbeat& answer) {
     const auto at =
         std::lower_bound(checks_.begin(), checks_.end(), from,
@@ -141,12 +152,14 @@ class AskingNode final : public NodeProgram {
       observation.kind = detect::ObservationKind::heartbeat;
     }
     context.observe(from, observation);
-    wake(static_cast<std::size_t>(at - checks_.begin()), next_after(*at, context.now()));
+    plan_next(context, static_cast<std::size_t>(at - checks_.begin()));
     set_timer(context);
   }
 
   Asking asking_;
   Duration interval_;
+  std::optional<Jitter> jitter_;
+  OwnDraws jitter_draws_;
   Phase phase_;
   std::int64_t bytes_;
   std::vector<Check> checks_;

@@ -3,6 +3,7 @@
 #include <boost/container/static_vector.hpp>
 
 #include "protocol/member.hpp"
+#include "protocol/stray.hpp"
 
 namespace flatline::protocol {
 namespace {
@@ -28,13 +29,15 @@ struct SwimTeam {
         ping_timeout(settings.ping_timeout.value_or(settings.period / 3)),
         suspicion(settings.suspicion.value_or(settings.period * most_sends)),
         indirect(static_cast<std::size_t>(settings.indirect)),
-        phase(settings.phase) {}
+        phase(settings.phase),
+        jitter(settings.jitter) {}
 
   Roster roster;
   std::uint32_t most_sends;  // of one piece of news by one member
   Duration period, ping_timeout, suspicion;
   std::size_t indirect;
   Phase phase;
+  std::optional<Jitter> jitter;
 };
 
 class alignas(64) SwimMember : public Member {
@@ -53,6 +56,9 @@ class alignas(64) SwimMember : public Member {
     const LocalInstant now = context.now();
     if (target_ != kNobody) fail(context);
     next_period_ = next_tick(next_period_, period(), now);
+    if (team_->jitter) [[unlikely]]
+      next_period_ =
+          std::max(now, next_period_ + stray_.next(*team_->jitter, period(), draw(context)));
     context.set_timer(kPeriod, next_period_);
     probe(context, now);
   }
@@ -196,6 +202,7 @@ class alignas(64) SwimMember : public Member {
   LocalInstant next_period_{};
   std::uint32_t number_ = 0;        // of the last probe
   std::uint32_t target_ = kNobody;  // whose answer is missing
+  Stray stray_;
 };
 
 }  // namespace

@@ -48,7 +48,12 @@ constexpr std::array kKinds{
         Takes::places, "object", "an object",
         R"({"type": "object", "propertyNames": {"$ref": "#/$defs/name"}, "additionalProperties":
                   {"anyOf": [{"$ref": "#/$defs/nodes"}, {"$ref": "#/$defs/SHAPE"}]}})"},
-    ValueKind{Takes::axes, "object", "an object", R"({"$ref": "#/$defs/sweep"})"}};
+    ValueKind{Takes::axes, "object", "an object", R"({"$ref": "#/$defs/sweep"})"},
+    ValueKind{
+        Takes::matrix, "list of rows, or file",
+        "a list of rows, such as [[1, 80], [80, 1]], or the name of a file",
+        R"({"anyOf": [{"type": "string"}, {"type": "array", "minItems": 1, "items": {"type": "array", "items":
+                  {"anyOf": [{"type": "number", "minimum": 0}, {"$ref": "#/$defs/duration"}, {"type": "null"}]}}}]})"}};
 
 }  // namespace
 

@@ -1,9 +1,11 @@
 // What a setting's name addresses.
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "flatline/base/text.hpp"
+#include "scenario/cluster_size.hpp"
 #include "scenario/reader.hpp"
 
 namespace flatline::scenario {
@@ -101,6 +103,24 @@ std::string kind_of_place(const std::string& pointer) {
   return kind;
 }
 
+/// Faults whose times have short names, as products have them: pause_every, pause_length.
+struct FaultName {
+  std::string_view word, kind;
+};
+constexpr std::array kFaultNames{FaultName{"pause", "stall"}, FaultName{"partition", "partition"},
+                                 FaultName{"crash", "crash"}};
+
+/// The median or mean of a distribution that has one as a parameter; else all of it.
+std::string usual_time(const Node& law, const std::string& pointer) {
+  for (const Member& family : law.members) {
+    for (const char* key : {"median", "mean"}) {
+      if (family.value.find(key) != nullptr)
+        return child(child(pointer, std::string_view(family.name)), key);
+    }
+  }
+  return pointer;
+}
+
 /// A search through one document.
 class PlaceFinder {
  public:
@@ -114,11 +134,17 @@ class PlaceFinder {
 
   Result<std::vector<std::string>> find() {
     if (!name_.empty() && name_.front() == '/') return find_pointer();
+    if (name_ == "nodes" && sweeps_cluster_size(root_)) {
+      const auto groups = watched_groups(root_);
+      if (groups.size() != 1) return unclear_size(root_);
+      return std::vector{size_pointer(*groups.front())};
+    }
     find_in_detectors();
     const std::vector<std::string> of_detectors = std::exchange(found_, {});
     find_in_world();
     found_.insert(found_.begin(), of_detectors.begin(), of_detectors.end());
     if (found_.empty()) {
+      if (auto problem = missing_fault()) return *std::move(problem);
       Problem problem =
           nothing_found(name_, in_quotes(name_) + " names nothing in this scenario", known_);
       problem.expected = "one of " + short_names(known_, problem.suggestion) +
@@ -223,14 +249,54 @@ class PlaceFinder {
     if (root_.find("detection_times") == nullptr) offer("detection_times", "/detection_times");
     const Member* watch = protocol_of(root_);
     const std::string protocol = watch != nullptr ? watch->name : "push";
-    if (find_key(protocol, "jitter") != nullptr) {
-      offer("jitter", "/watch/" + protocol + "/jitter/ratio");
-      if (found_.empty()) offer("ratio", "/watch/" + protocol + "/jitter/ratio");
+    const Key* jitter = find_key(protocol, "jitter");
+    if (jitter != nullptr && jitter->takes == Takes::object) {
+      const Node* written = watch != nullptr ? watch->value.find("jitter") : nullptr;
+      const bool is_ratio = written != nullptr && written->kind != Kind::object;
+      const std::string place = "/watch/" + protocol + (is_ratio ? "/jitter" : "/jitter/ratio");
+      offer("jitter", place);
+      if (found_.empty()) offer("ratio", place);
     }
+    if (found_.empty()) find_in_faults();
     for (const Key& key : keys_of("link")) {
       if (found_.empty() && !key.preset.empty())
         offer(std::string(key.name), child("/link", key.name));
     }
+  }
+
+  void find_in_faults() {
+    const Node* faults = root_.find("faults");
+    if (faults == nullptr) return;
+    for (std::size_t i = 0; i < faults->members.size(); ++i) {
+      for (const FaultName& known : kFaultNames) {
+        const Node* fault = faults->members[i].value.find(known.kind);
+        if (fault == nullptr) continue;
+        const std::string at = child(child("/faults", i), known.kind);
+        const std::string word(known.word);
+        for (const char* key : {"mean_time_between", "every", "time_between"}) {
+          if (const Node* law = fault->find(key))
+            offer(word + "_every", usual_time(*law, child(at, key)));
+        }
+        for (const char* key : {"length", "down", "recover_after"}) {
+          if (const Node* law = fault->find(key))
+            offer(word + "_length", usual_time(*law, child(at, key)));
+        }
+      }
+    }
+  }
+
+  /// The name is that of a fault which the scenario does not have, or which happens only once.
+  [[nodiscard]] std::optional<Problem> missing_fault() const {
+    for (const FaultName& known : kFaultNames) {
+      const std::string word(known.word), kind(known.kind);
+      if (name_ != word + "_every" && name_ != word + "_length") continue;
+      Problem problem;
+      problem.message =
+          "no " + in_quotes(kind) + " in \"faults\" has what " + in_quotes(name_) + " sets";
+      problem.expected = "one in the file first; see flatline explain scenario " + kind;
+      return problem;
+    }
+    return std::nullopt;
   }
 
   /// Every key of the shape that is there or has a default, and what lies below.

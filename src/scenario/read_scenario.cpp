@@ -38,6 +38,21 @@ bool read_into(Context& context, const Spot& spot, const KeyInfo&, std::vector<T
   return true;
 }
 
+bool read_into(Context& context, const Spot& spot, const KeyInfo&, protocol::Jitter& out) {
+  const auto& shape = kShape<protocol::Jitter>;
+  const Node& node = *spot.node;
+  if (node.kind == Kind::object) {
+    Fields(context, spot, shape).read(shape, out);
+    return true;
+  }
+  if (!node.is_number() && !is_percentage(node))
+    return context.refuse(spot, describe(node) + " is no share of the interval",
+                          R"(a share such as 0.1 or "10%", or {"ratio": 0.1, "of": "interval"})");
+  if (!read_into(context, spot, shape.keys.front(), out.ratio)) return false;
+  const auto flaw = protocol::Jitter::too_large(out);
+  return !flaw || context.refuse(spot, describe(node) + " " + flaw->message, flaw->expected);
+}
+
 namespace {
 
 /// What a record says by its length alone.

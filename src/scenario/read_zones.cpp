@@ -1,6 +1,7 @@
 // Zones, and the delays between them.
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
 
 #include "flatline/base/text.hpp"
@@ -22,14 +23,13 @@ class ZoneReader {
     fields.read(kShape<ZoneSource>, source);
     const auto members = zones_at(fields, source);
     zones.jitter = fields.value<Distribution>("jitter");
-    const Spot file = fields.has("round_trips") ? fields.get("round_trips") : Spot{};
-    const Matrix* matrix =
-        file && file.node->kind == Kind::text ? matrix_at(file, source) : nullptr;
+    const Spot trips = fields.get("round_trips");
+    const Matrix* matrix = trips ? matrix_at(trips, source) : nullptr;
     if (!members) return;
     zones.count = members->size();
     zones.zone_of.assign(nodes_.cluster.size(), -1);
     place_nodes(*members, zones);
-    if (matrix == nullptr || !read_ways(file, *matrix, *members, zones)) return;
+    if (matrix == nullptr || !read_ways(trips, *matrix, *members, zones)) return;
     out.zones = std::move(source);
     out.world.zones = std::move(zones);
   }
@@ -88,7 +88,44 @@ class ZoneReader {
     }
   }
 
-  const Matrix* matrix_at(const Spot& spot, const ZoneSource& source) {
+  /// A number in `unit`, or a duration; -1 for null.
+  std::optional<std::int64_t> round_trip_at(const Spot& spot, const std::string& unit) {
+    const Node& node = *spot.node;
+    if (node.kind == Kind::null) return -1;
+    if (!node.is_number()) {
+      const auto time = value_at<Duration>(context_, spot);
+      return time ? std::optional(time->ns) : std::nullopt;
+    }
+    const auto number = number_at(context_, spot);
+    if (!number) return std::nullopt;
+    const double ns = *number * static_cast<double>(unit_named(unit).value_or(milliseconds(1)).ns);
+    if (ns >= 0 && ns <= static_cast<double>(kLongestTime.ns)) return std::llround(ns);
+    context_.refuse(
+        spot, describe(node) + " is no round trip",
+        "a time from 0 to " + format_duration(kLongestTime) + ", or null where none was measured");
+    return std::nullopt;
+  }
+
+  const Matrix* rows_at(const Spot& spot, const std::string& unit) {
+    const std::size_t before = context_.problems().size();
+    for (std::size_t i = 0; i < spot.node->members.size(); ++i) {
+      const Spot row = spot.at(i);
+      std::vector<std::int64_t>& trips = rows_.emplace_back();
+      if (!is_list(context_, row, 1)) break;
+      for (std::size_t k = 0; k < row.node->members.size(); ++k)
+        trips.push_back(round_trip_at(row.at(k), unit).value_or(-1));
+    }
+    return context_.problems().size() == before ? &rows_ : nullptr;
+  }
+
+  const Matrix* matrix_at(const Spot& spot, ZoneSource& source) {
+    if (spot.node->kind == Kind::list) return rows_at(spot, source.unit);
+    if (spot.node->kind != Kind::text) {
+      context_.refuse(spot, describe(*spot.node) + " is not a matrix",
+                      value_kind(Takes::matrix).expected);
+      return nullptr;
+    }
+    source.round_trips = spot.node->text;
     Session& session = context_.session();
     if (!session.options.read_matrix) {
       context_.refuse(spot, "round trips cannot be read here: no reader of matrices was given",
@@ -120,11 +157,12 @@ class ZoneReader {
         const std::int64_t there = matrix[from][to];
         const std::int64_t trip = there < 0 ? matrix[to][from] : there;
         if (trip < 0 && !link_has_delay_ && (from != to || members[from].nodes.size() > 1)) {
-          context_.refuse(spot,
-                          "no round trip was measured between " + in_quotes(members[from].name) +
-                              " and " + in_quotes(members[to].name),
-                          "a number in the file, or a \"delay\" of \"link\", which such pairs have "
-                          "unless an entry of \"links\" gives them another");
+          context_.refuse(
+              spot,
+              "no round trip was measured between " + in_quotes(members[from].name) + " and " +
+                  in_quotes(members[to].name),
+              "a number in the matrix, or a \"delay\" of \"link\", which such pairs have "
+              "unless an entry of \"links\" gives them another");
           return false;
         }
         zones.one_way.push_back(trip < 0 ? world::Zones::kNotMeasured : Duration{(trip + 1) / 2});
@@ -136,6 +174,7 @@ class ZoneReader {
   Context& context_;
   const Nodes& nodes_;
   bool link_has_delay_;
+  Matrix rows_;  // that stand in the scenario itself
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/detect/names.hpp"
 #include "flatline/random/distribution.hpp"
+#include "scenario/guesses.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -129,6 +130,11 @@ bool Fields::may_have(std::string_view name) const {
 
 void Fields::report_unknown(const Member& member) {
   all_known_ = false;
+  if (std::string instead = instead_of_key(shape_, *spot_.node, member); !instead.empty()) {
+    context_.refuse_name(member, child(spot_.pointer, member.name),
+                         "unknown key " + in_quotes(member.name), std::move(instead));
+    return;
+  }
   std::vector<std::string> known;
   for (const KeyInfo& key : keys_) known.emplace_back(key.name);
   if (detector_ != nullptr || shape_ == "detector") known = key_names(shape_);

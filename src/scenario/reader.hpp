@@ -176,6 +176,7 @@ bool read_into(Context& context, const Spot& spot, const KeyInfo& key, std::vect
 bool read_into(Context& context, const Spot& spot, const KeyInfo& key, std::vector<Target>& out);
 bool read_into(Context& context, const Spot& spot, const KeyInfo& key, Distribution& out);
 bool read_into(Context& context, const Spot& spot, const KeyInfo& key, world::Loss& out);
+bool read_into(Context& context, const Spot& spot, const KeyInfo& key, protocol::Jitter& out);
 
 /// An enum, a whole number of another size, or a struct that has a shape.
 template <typename Value>

@@ -91,8 +91,24 @@ Node places_node(const world::Cluster& cluster) {
   return node;
 }
 
+/// The file of round trips, or the round trips themselves.
+Node round_trips_node(const ZoneSource& source, const world::Zones& zones) {
+  if (!source.round_trips.empty()) return text_node(source.round_trips);
+  Node rows = list_node();
+  for (std::size_t from = 0; from < zones.count; ++from) {
+    Node row = list_node();
+    for (std::size_t to = 0; to < zones.count; ++to) {
+      const Duration way = zones.one_way[from * zones.count + to];
+      add(row, "", way == world::Zones::kNotMeasured ? Node() : duration_node(way * 2));
+    }
+    add(rows, "", std::move(row));
+  }
+  return rows;
+}
+
 Node zones_node(const ZoneSource& source, const world::Zones& zones) {
   Node node = object_of({}, kShape<ZoneSource>, source);
+  node.members.insert(node.members.begin(), {"round_trips", 0, round_trips_node(source, zones)});
   const bool is_named = !source.names.empty();
   Node names = list_node();
   for (const std::string& name : is_named ? source.names : source.of) {

@@ -101,6 +101,7 @@ Node object_schema(const Object& object) {
       add(list, "items", reference("watch"));
       schema = any_of({std::move(schema), std::move(list)});
     }
+    if (key.shape == "jitter") schema = any_of({std::move(schema), reference("number")});
     add(properties, key.name, std::move(schema));
   }
   if (name == "detector") {

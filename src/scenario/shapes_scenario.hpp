@@ -37,18 +37,18 @@ inline constexpr auto kShape<scenario::ZoneSource> = shape<scenario::ZoneSource>
     {"zones", "Zones: `zones`",
      "A message between two nodes in zones takes half of the round trip between these zones, plus "
      "`jitter`. This applies to every pair for which no entry of `links` sets a delay; all other "
-     "pairs use `link.delay`. Row i and column i of the file belong to zone i. Numbers are "
+     "pairs use `link.delay`. Row i and column i belong to zone i. In a file, numbers are "
      "separated by tabs, commas or blanks, and lines that begin with # are skipped. The diagonal "
      "is the round trip within a zone. A field that is empty, `-`, `nan` or negative was not "
      "measured: then the round trip of the opposite direction is used. If that is missing, too, "
      "the pair uses `link.delay`, which must be set. A node can only be in one zone; a node in no "
      "zone has the delay of its links. With `\"names\": \"rack\"` every rack is a zone.",
-     R"("zones": {"round_trips": "rtt.tsv", "names": ["eu", "us"]})"},
-    field("round_trips", &scenario::ZoneSource::round_trips,
-          "A file with a square matrix of round trips, row by row; relative to the scenario's "
-          "folder.",
-          key::required),
-    field("unit", &scenario::ZoneSource::unit, "Unit of the numbers in the file.",
+     R"("zones": {"round_trips": [[1, 80], [80, 1]], "names": ["eu", "us"]})"},
+    row("round_trips", Takes::matrix,
+        "A square matrix of round trips: a list of rows of numbers, durations or null (not "
+        "measured), or a file, relative to the scenario's folder.",
+        key::required),
+    field("unit", &scenario::ZoneSource::unit, "Unit of the numbers in the matrix.",
           key::words({{"ns", 0}, {"us", 0}, {"ms", 0}, {"s", 0}})),
     row("names", Takes::nodes,
         "The nodes of each zone, as places or groups, in the order of the rows.", key::one_of(1)),

@@ -87,6 +87,9 @@ bool concerns_product(const std::string& place) {
 scenario::Document with_setting(scenario::Document document, const std::string& text, Where where,
                                 std::optional<systems::System>& system) {
   const auto [key, value] = in_scenario_words(text);
+  // With a number, "nodes" is the size of the cluster, and not the key of a fault.
+  if (const auto nodes = parse_typed_count(value); key == "nodes" && nodes.ok() && !system)
+    return value_or_fail(document.with_cluster_size(nodes.value(), "--set " + text), kUsage);
   bool matters = !system || where == Where::scenario;
   for (const std::string& place : places_of(document, key, system)) {
     if (system) require_own_name(*system, place, "--set", text);
@@ -99,7 +102,7 @@ scenario::Document with_setting(scenario::Document document, const std::string& 
     fail(kUsage, "--set " + text +
                      " changes nothing here: explain shows crashes on a quiet network; expected a "
                      "setting of " +
-                     system->name() + " or of its links. To see what it changes: flatline run" +
+                     system->name() + " or of its links. To see what it changes: flatline run " +
                      system->name());
   }
   return document;

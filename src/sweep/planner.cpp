@@ -178,7 +178,8 @@ void write(DetectorEntry& entry, std::size_t detector, const std::vector<std::st
 
 Planner::Planner(const scenario::Document& document, Scenario base, std::string base_folder,
                  const scenario::ReadOptions& options)
-    : document_(document.without("/sweep")),
+    : with_sweep_(document),
+      document_(document.without("/sweep")),
       base_(std::move(base)),
       base_folder_(std::move(base_folder)),
       options_(options) {
@@ -287,7 +288,7 @@ World Planner::world(const Plan& plan, const WorldOutline& outline) const {
 void Planner::place_axes(bool all, Problems& problems) {
   for (const scenario::Axis& axis : base_.sweep.axes) {
     if (!all && axis.name != "watch") continue;
-    auto places = document_.places(axis.name);
+    auto places = with_sweep_.places(axis.name);
     if (!places.ok()) {
       problems.insert(problems.end(), places.problems().begin(), places.problems().end());
       continue;

@@ -51,6 +51,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   /// Fails if a world is too long with its automatic warm-up.
   std::optional<Problem> settle_warm_up(Plan& plan);
 
+  scenario::Document with_sweep_;  // the values of an axis can decide what its name means
   scenario::Document document_;
   scenario::Scenario base_;
   std::string base_folder_;

@@ -1,6 +1,7 @@
 # The program from outside, as its users meet it.
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
-foreach(name newcomer usage systems input output sweep shard submit estimate tune tune_told targets compare bound resume
+foreach(name guesses
+        newcomer usage systems input output sweep shard submit estimate tune tune_told targets compare bound resume
         rare flapping memory older replay query explain lease heartbeats pings pauses alarms
         alarms_tune causes record short_record page fit formats recorded trials fuzz chain members completion typed
         facts cures freezes every_product growth no_detection configs check rules watch preview levels

@@ -16,7 +16,8 @@ def judged(watch, **changes):
 
 
 # What a protocol needs, what is set besides for all its cases, and two values for each other key.
-HEARTBEATS = {"interval": ("1s", "2s"), "phase": ("spread", "synchronised"), "bytes": (64, 100)}
+JITTER = {"jitter": (0.01, {"ratio": 0.1})}
+HEARTBEATS = {**JITTER, "interval": ("1s", "2s"), "phase": ("spread", "synchronised"), "bytes": (64, 100)}
 VOTERS = ["n/0", "n/1", "n/2"]
 CONTROLLER = {"controller": "m/0", "nodes": "n", "interval": "1s", "grace": "5s", "check_every": "1s",
               "evict": {"toleration": "3s", "rate": 1}}
@@ -30,10 +31,10 @@ PROTOCOLS = {
         "from": ("m", "m/0"), "to": ("n", "n/0"), **HEARTBEATS, "timeout": ("1s", "50ms"),
         "next": ("on_grid", "after_reply"), "retries": (0, 2), "fall": (3, 4), "rise": (2, 4)}),
     "gossip": (world, {"members": "n", "fail_after": "8s"}, {
-        **MEMBERS, "interval": ("1s", "2s"), "fan_out": (1, 2), "fail_after": ("8s", "12s"),
+        **MEMBERS, **JITTER, "interval": ("1s", "2s"), "fan_out": (1, 2), "fail_after": ("8s", "12s"),
         "phase": ("spread", "synchronised")}),
     "swim": (world, {"members": "n"}, {
-        **MEMBERS, "period": ("1s", "2s"), "ping_timeout": ("auto", "50ms"), "indirect": (0, 3),
+        **MEMBERS, **JITTER, "period": ("1s", "2s"), "ping_timeout": ("auto", "50ms"), "indirect": (0, 3),
         "suspicion": ("0s", "auto"), "phase": ("spread", "synchronised")}),
     "memberlist": (world, {"members": "n"}, {
         **MEMBERS, "profile": ("lan", "wan"), "probe_interval": ("1s", "2s"), "probe_timeout": ("500ms", "50ms"),

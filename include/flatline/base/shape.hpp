@@ -54,7 +54,8 @@ enum class Takes : std::uint8_t {
   texts,   ///< A list of texts.
   groups,  ///< Objects by group name.
   places,  ///< Lists of nodes or objects of `shape` by place name.
-  axes     ///< Axes by name.
+  axes,    ///< Axes by name.
+  matrix   ///< The name of a file, or a list of rows.
 };
 
 /// A word and the value of an enum, or of a bool, that it stands for.

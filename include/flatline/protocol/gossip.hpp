@@ -23,6 +23,7 @@ struct GossipSettings final : TeamSettings {
   std::optional<Duration> fail_after = {};  ///< counters only: T_fail, > 0
   std::vector<NodeId> seeds;                ///< cassandra only
   Phase phase = Phase::spread;
+  std::optional<Jitter> jitter = {};
 
   [[nodiscard]] std::unique_ptr<Team> gather(std::uint32_t nodes) const override;
   [[nodiscard]] Duration pace() const override { return interval; }
@@ -84,7 +85,7 @@ inline constexpr auto kShape<It> = shape<It>(
           "With cassandra: members that the others also contact now and then. The chance of this "
           "is the share of seeds among the members.",
           key::setting),
-    Rule<It>{protocol::flaw_of_gossip},
+    Rule<It>{protocol::flaw_of_gossip}, protocol::jitter_row<It>(),
     field("phase", &It::phase,
           "spread: each member starts uniformly within one interval; synchronised: all together.",
           protocol::kPhases, key::setting));

@@ -15,6 +15,7 @@ struct Members {
   Duration interval{};  ///< Between two heartbeats of one member, > 0.
   Phase phase = Phase::spread;
   std::int64_t bytes = 64;  ///< Payload bytes of one heartbeat.
+  std::optional<Jitter> jitter = {};
 
  protected:
   /// Heartbeats to all others.
@@ -24,6 +25,7 @@ struct Members {
     push.interval = interval;
     push.phase = phase;
     push.bytes = bytes;
+    Jitter::set(push, jitter);
     return push;
   }
   /// Heartbeats of member i to those that hearers_of(i) lists.
@@ -45,6 +47,7 @@ constexpr auto member_rows() {
       std::tuple(field("interval", &Settings::interval,
                        "Time between two heartbeats of one member.", key::required, key::above(0),
                        key::setting)),
+      std::tuple(jitter_row<Settings>()),
       std::tuple(
           field("phase", &Settings::phase,
                 "spread: each member starts uniformly within one interval; synchronised: all send "

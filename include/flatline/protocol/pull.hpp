@@ -15,6 +15,7 @@ struct PullSettings {
   std::int64_t fall = 3, rise = 2;  ///< Of the counter that judges where there is no detector.
   Phase phase = Phase::spread;
   std::int64_t bytes = 64;
+  std::optional<Jitter> jitter = {};
 
   [[nodiscard]] PushSettings pushes() const {
     PushSettings push;
@@ -24,12 +25,23 @@ struct PullSettings {
     push.phase = phase;
     push.bytes = bytes;
     push.asks = asks;
+    Jitter::set(push, jitter);
     return push;
   }
 
   /// How long a check takes that fails.
   [[nodiscard]] Duration in_vain() const { return asks.timeout * (asks.retries + 1); }
 };
+
+/// The counter of failed checks takes them to be regular. It would count a late check as failed.
+inline std::optional<Flaw> too_irregular(const PullSettings& pull) {
+  if (!pull.jitter) return std::nullopt;
+  const double gaps = pull.jitter->of == JitterOf::grid ? 2 : static_cast<double>(pull.fall);
+  if (gaps * pull.jitter->ratio * pull.interval.seconds() <= pull.in_vain().seconds() / 2)
+    return std::nullopt;
+  return Flaw{"jitter", "the jitter can make a check so late that it would count as failed",
+              "less jitter or a longer \"timeout\": jitter may delay a check by half the timeout"};
+}
 
 }  // namespace flatline::protocol
 
@@ -88,6 +100,7 @@ inline constexpr auto kShape<It> = shape<It>(
           key::from(1, 1000), key::setting),
     field("rise", &It::rise, "The number of successful checks in a row after which it is up again.",
           key::from(1, 1000), key::setting),
+    protocol::jitter_row<It>(), Rule<It>{protocol::too_irregular},
     field("phase", &It::phase,
           "spread: the checks of each node begin uniformly within one interval; synchronised: all "
           "together.",

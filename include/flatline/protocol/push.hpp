@@ -54,7 +54,7 @@ struct PushSettings {
   /// A heartbeat says whether the service works that the node is there for; one that says no counts
   /// as none. Only then are gray failures found.
   bool reports_health = false;
-  std::optional<Asking> asks = {};        ///< Then nobody beats by himself, and jitter is not read.
+  std::optional<Asking> asks = {};        ///< Then no node beats by itself; checks have the jitter.
   std::optional<Gossiping> gossips = {};  ///< The same; `from` and `to` are its members.
 
   /// Who watches from[sender].
@@ -181,6 +181,13 @@ struct Jitter {
   }
 };
 
+/// The row of "jitter" for settings that have a member of that name.
+template <typename Settings>
+constexpr auto jitter_row() {
+  return field("jitter", &Settings::jitter,
+               "How far sending deviates from the grid; absent: not at all.", key::setting);
+}
+
 inline std::optional<Flaw> nobody_watched(const PushSettings& push) {
   if (push.from.size() != 1 || push.from != push.to) return std::nullopt;
   return Flaw{"to", "nobody is watched: a node does not watch itself", "at least one other node"};
@@ -192,7 +199,9 @@ namespace flatline {
 
 template <std::same_as<protocol::Jitter> It>
 inline constexpr auto kShape<It> = shape<It>(
-    {"jitter", "Jitter of sending: `watch.push.jitter`", "How far sending deviates from the grid.",
+    {"jitter", "Jitter of sending: `watch.push.jitter`",
+     "How far sending deviates from the grid. A number alone is the `ratio`. The protocols `pull`, "
+     "`all_to_all`, `ring`, `tree`, `gossip` and `swim` take it, too.",
      R"("jitter": {"ratio": 0.1, "of": "grid"})"},
     field("ratio", &It::ratio,
           "Largest deviation as a share of the interval: below 0.5 of the grid, below 1 of the "

@@ -18,6 +18,7 @@ struct SwimSettings final : TeamSettings {
   /// at once (basic SWIM); empty: 3 ceil(ln(n + 1)) periods, as in the paper's prototype.
   std::optional<Duration> suspicion = Duration{};
   Phase phase = Phase::spread;
+  std::optional<Jitter> jitter = {};
 
   [[nodiscard]] std::unique_ptr<Team> gather(std::uint32_t nodes) const override;
   [[nodiscard]] Duration pace() const override { return period; }
@@ -52,6 +53,7 @@ inline constexpr auto kShape<It> = shape<It>(
           "How long a suspected member has to contradict before it is declared dead; 0s: it cannot "
           "contradict; auto: 3 ceil(ln(n + 1)) periods.",
           key::or_auto, key::setting),
+    protocol::jitter_row<It>(),
     field("phase", &It::phase,
           "spread: the periods of each member begin uniformly within one period; synchronised: all "
           "begin together.",

@@ -3,6 +3,7 @@
 // keys and deep nesting refused. Settings (--set, sweep axes) are written into the tree before it
 // is read as a Scenario.
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -25,6 +26,10 @@ class Document {
   /// Problems name `source` ("--set").
   [[nodiscard]] Result<Document> with(std::string_view pointer, std::string_view value,
                                       const std::string& source) const;
+
+  /// A copy in which so many nodes are watched. Several watched groups keep their proportions.
+  [[nodiscard]] Result<Document> with_cluster_size(std::int64_t nodes,
+                                                   const std::string& source) const;
 
   /// The member `name` of the whole as a document of its own; its problems still name the lines of
   /// the file. REQUIRES: it is there.

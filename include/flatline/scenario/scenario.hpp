@@ -52,7 +52,7 @@ struct Sweep {
 
 /// Where Model::zones comes from, as it is written.
 struct ZoneSource {
-  std::string round_trips;  ///< The file.
+  std::string round_trips;  ///< The file; empty if the scenario has the rows itself.
   std::string unit = "ms";  ///< "ns", "us", "ms" or "s".
   std::vector<std::string>
       names;  ///< Of each zone, as written; empty: a zone for each node of `of`.

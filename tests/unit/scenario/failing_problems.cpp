@@ -69,7 +69,7 @@ TEST_CASE("zones need a matrix that fits them") {
   refused(zones(R"("round_trips": "two.tsv", "of": "worker", "names": ["worker", "monitor"])"),
           "/zones", "both \"names\" and \"of\"", "one of them");
   refused(zones(R"("names": ["worker", "monitor"])"), "/zones", "missing key \"round_trips\"",
-          "text");
+          "a list of rows");
   refused(zones(R"("round_trips": "two.tsv", "of": "worker")"), "/zones/round_trips", "2 rows of 2",
           "3 by 3 numbers, a row and a column for each zone");
   refused(zones(R"("round_trips": "ragged.tsv", "names": ["worker", "monitor"])"),

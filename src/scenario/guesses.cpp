@@ -1,0 +1,126 @@
+#include "scenario/guesses.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "flatline/base/text.hpp"
+#include "scenario/keys.hpp"
+
+namespace flatline::scenario {
+namespace {
+
+struct Guess {
+  std::string_view word, key;
+};
+
+// The first key that the object has is meant.
+constexpr std::array kGuesses{Guess{"latency", "delay"},
+                              Guess{"packet_loss", "loss"},
+                              Guess{"drop", "loss"},
+                              Guess{"network", "link"},
+                              Guess{"pause", "stall"},
+                              Guess{"pauses", "stall"},
+                              Guess{"gc", "stall"},
+                              Guess{"freeze", "stall"},
+                              Guess{"stalls", "stall"},
+                              Guess{"crashes", "crash"},
+                              Guess{"restart", "crash"},
+                              Guess{"partitions", "partition"},
+                              Guess{"netsplit", "partition"},
+                              Guess{"failures", "faults"},
+                              Guess{"events", "faults"},
+                              Guess{"troubles", "faults"},
+                              Guess{"grid", "sweep"},
+                              Guess{"axes", "sweep"},
+                              Guess{"heartbeat", "watch"},
+                              Guess{"heartbeats", "watch"},
+                              Guess{"protocol", "watch"},
+                              Guess{"topology", "watch"},
+                              Guess{"mesh", "all_to_all"},
+                              Guess{"all", "all_to_all"},
+                              Guess{"regions", "zones"},
+                              Guess{"racks", "places"},
+                              Guess{"period", "interval"},
+                              Guess{"interval", "period"},
+                              Guess{"duration", "length"},
+                              Guess{"duration", "down"},
+                              Guess{"length", "down"},
+                              Guess{"downtime", "down"},
+                              Guess{"rate", "mean_time_between"},
+                              Guess{"mtbf", "mean_time_between"},
+                              Guess{"start", "at"},
+                              Guess{"nodes", "members"},
+                              Guess{"distribution", "law"},
+                              Guess{"distributions", "law"}};
+
+std::string time_or(const Node* value, const char* otherwise) {
+  const bool is_time = value != nullptr && value->kind == Kind::text && parse_duration(value->text);
+  return in_quotes(is_time ? value->text : otherwise);
+}
+
+// As netem reads "delay 20ms 5ms".
+std::string varying_delay(const Node* delay, const Node* jitter) {
+  return R"("delay": {"normal": {"mean": )" + time_or(delay, "20ms") + R"(, "deviation": )" +
+         time_or(jitter, "5ms") + "}}";
+}
+
+std::string example_of(std::string_view name) {
+  for (const Object& object : objects()) {
+    if (object.heading.name == name) return std::string(object.heading.example);
+  }
+  return {};
+}
+
+bool is_protocol(std::string_view shape) {
+  const std::span<const Key> protocols = keys_of("watch");
+  return std::any_of(protocols.begin(), protocols.end(),
+                     [&](const Key& key) { return key.shape == shape; });
+}
+
+// Where a key belongs that stands at the top of the file.
+std::string home_of(std::string_view key) {
+  if (find_key("fault", key) != nullptr)
+    return R"(it in the list "faults": "faults": [{)" + example_of(key) + "}]";
+  if (find_key("link", key) != nullptr) return R"(it in "link": )" + example_of("link");
+  if (key == "interval" || key == "jitter")
+    return R"(it in "watch": "watch": {)" + example_of("push") + "}";
+  if (key == "timeout" || key == "threshold")
+    return R"(it in "detectors": )" + example_of("detector");
+  return {};
+}
+
+}  // namespace
+
+std::string_view key_meant_by(std::string_view word) {
+  const auto* const found = std::find_if(kGuesses.begin(), kGuesses.end(),
+                                         [&](const Guess& guess) { return guess.word == word; });
+  return found == kGuesses.end() ? std::string_view() : found->key;
+}
+
+std::string instead_of_key(std::string_view shape, const Node& object, const Member& member) {
+  const std::string& word = member.name;
+  const bool is_link = shape == "link" || shape == "link_rule";
+  if (is_link && word == "jitter") {
+    return "a delay that varies: " + varying_delay(object.find("delay"), &member.value) +
+           " (for other shapes: flatline list distributions)";
+  }
+  if (is_link && (word == "rtt" || word == "round_trip"))
+    return R"("delay", which is half of the round trip)";
+  if (is_protocol(shape) && word == "jitter") {
+    return R"(none, because this protocol keeps the timers of its product; to vary when messages )"
+           R"(arrive: "link": {)" +
+           varying_delay(nullptr, &member.value) + "}";
+  }
+  if (shape == "watch" && (word == "jitter" || word == "interval"))
+    return R"(it inside the protocol: "watch": {"push": {..., )" + in_quotes(word) + ": ...}}";
+  if (shape == "partition" && (word == "between" || word == "nodes" || word == "from"))
+    return R"(the two sides as "a" and "b": )" + example_of("partition");
+  for (const Guess& guess : kGuesses) {
+    if (guess.word == word && find_key(shape, guess.key) != nullptr) return in_quotes(guess.key);
+  }
+  if (shape != "scenario") return {};
+  const std::string home = home_of(word);
+  return home.empty() ? home_of(key_meant_by(word)) : home;
+}
+
+}  // namespace flatline::scenario
