@@ -47,6 +47,7 @@ struct Command {
 /// Every command, in the order of the help. A new one is a line here and a file that defines
 /// commands::NAME.
 #define FLATLINE_COMMANDS(X) \
+  X(init)                    \
   X(tune)                    \
   X(check)                   \
   X(run)                     \

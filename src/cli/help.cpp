@@ -38,7 +38,9 @@ constexpr std::array kExitCodes{
 constexpr const char* kHelpFormats = "text|man";
 
 constexpr const char* kFirstSteps =
-    "  flatline list systems   find your product\n"
+    "  flatline init   describe your cluster in scenario.json\n"
+    "  flatline sweep scenario.json   compare intervals, timeouts and thresholds\n"
+    "  flatline list systems   or find your product\n"
     "  flatline tune kubernetes --within 60s --at-most 1/month   find a setting for your targets\n"
     "  flatline tune ping.txt --within 10s --at-most 1/month   the same for your own network\n";
 

@@ -1,0 +1,23 @@
+#pragma once
+// The scenario to start from: `flatline init` writes it, and the demo and the playground show it.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "flatline/base/time.hpp"
+
+namespace flatline::study {
+
+/// What a user runs today. A time that is left out follows from the other: three heartbeats.
+struct Starter {
+  std::optional<Duration> interval;  ///< Without either: 1 s.
+  std::optional<Duration> timeout;
+  std::int64_t nodes = 20;
+};
+
+/// The text of a scenario with comments and a grid around these values. It has fewer than 60 lines
+/// of at most 80 columns. Throws Failure(kUsage) for values that make no sense.
+std::string starter_scenario(const Starter& starter = {});
+
+}  // namespace flatline::study

@@ -1,0 +1,105 @@
+// flatline init: a scenario to start from.
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <filesystem>
+#include <iostream>
+#include <system_error>
+
+#include "cli/command.hpp"
+#include "cli/terminal.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/shards/submit.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/starter.hpp"
+
+namespace flatline::cli {
+
+namespace po = boost::program_options;
+
+namespace {
+
+std::optional<Duration> given_time(const po::variables_map& values, const char* name) {
+  if (!values.contains(name)) return std::nullopt;
+  const std::string text = option_or(values, name);
+  const auto time = parse_duration(text);
+  if (!time.ok())
+    fail(kUsage, "--" + std::string(name) + " " + text + ": " + time.problems().front().text());
+  return time.value();
+}
+
+// The path as a command takes it.
+std::string as_argument(const std::string& path) {
+  return study::for_shell(path.starts_with('-') ? "./" + path : path);
+}
+
+[[noreturn]] void refuse_existing(const std::string& path) {
+  std::error_code error;
+  if (std::filesystem::is_directory(path, error))
+    fail(kInputOutput, path + ": is a folder; expected the name of a new file");
+  fail(kInputOutput,
+       path + ": exists already, and init replaces no file; expected the name of a new file");
+}
+
+// The system refuses a name that is taken, even by a link that leads nowhere.
+void write_new_file(const std::string& path, std::string_view text) {
+  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+  if (file < 0 && errno == EEXIST) refuse_existing(path);
+  if (file < 0)
+    fail(kInputOutput, path + ": cannot create: " + std::generic_category().message(errno));
+  int error = 0;
+  while (!text.empty() && error == 0) {
+    const ssize_t written = ::write(file, text.data(), text.size());
+    if (written >= 0) text.remove_prefix(static_cast<std::size_t>(written));
+    if (written < 0 && errno != EINTR) error = errno;
+  }
+  if (::close(file) != 0 && error == 0) error = errno;
+  if (error == 0) return;
+  ::unlink(path.c_str());
+  fail(kInputOutput, path + ": cannot write: " + std::generic_category().message(error));
+}
+
+int init_command(const Command& command, const Arguments& arguments) {
+  po::options_description options("Options");
+  options.add_options()("interval", takes("TIME"),
+                        "time between two heartbeats (default: 1s, or a third of the timeout)")(
+      "timeout", takes("TIME"),
+      "silence after which a node counts as dead (default: three intervals)")(
+      "nodes", takes("N"), "number of nodes that are watched (default: 20)")("quiet,q",
+                                                                             "no messages");
+  po::variables_map values;
+  if (!parse(command, arguments, options, {"file"}, values)) return kOk;
+  study::Starter starter;
+  starter.interval = given_time(values, "interval");
+  starter.timeout = given_time(values, "timeout");
+  if (values.contains("nodes")) starter.nodes = count_of(values, "nodes", 1);
+  const std::string text = study::starter_scenario(starter);
+  const std::string path = option_or(values, "file", "scenario.json");
+  if (path.empty()) fail(kUsage, "the name of the file is empty; expected one such as mine.json");
+  if (path == "-") {
+    std::cout << text;
+    return kOk;
+  }
+  // A file of that name would hide the product from every later command.
+  if (study::is_system(path))
+    fail(kUsage, path + " is a product, and needs no scenario file. Ask it directly:\n" +
+                     "  flatline tune " + path);
+  write_new_file(path, text);
+  if (!values.contains("quiet"))
+    print_text("Wrote " + path + ". Edit it to describe your cluster. Then draw its curves:\n" +
+               "  flatline sweep " + as_argument(path));
+  return kOk;
+}
+
+}  // namespace
+
+const Command commands::init{
+    "init", "write a scenario to start from, with a grid of settings", "init [FILE] [options]",
+    "  flatline init   writes scenario.json; it never replaces a file\n"
+    "  flatline init workers.json --interval 5s --timeout 15s --nodes 300\n"
+    "  flatline init -   prints the scenario instead\n",
+    init_command};
+
+}  // namespace flatline::cli
