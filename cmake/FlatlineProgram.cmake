@@ -1,4 +1,5 @@
-# What users of the program get, and nothing for those who link its libraries: the program, its scenarios, its manual.
+# What users of the program get, and nothing for those who link its libraries: the program, its scenarios, its manual,
+# the notebooks, and the one header that a plug-in needs.
 # `cmake --install` takes both, the Debian package (`cpack` in the build folder) only this.
 set(manual ${PROJECT_BINARY_DIR}/manual)
 file(MAKE_DIRECTORY ${manual}/docs/systems)
@@ -36,6 +37,11 @@ install(FILES ${manual}/flatline.fish DESTINATION ${share}/fish/vendor_completio
 install(FILES ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/CITATION.cff ${PROJECT_SOURCE_DIR}/cmake/debian/copyright
         DESTINATION ${share}/doc/flatline COMPONENT program)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${manual}/docs DESTINATION ${share}/doc/flatline COMPONENT program)
+# The notebooks name "../scenarios", so they lie beside that folder.
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/notebooks DESTINATION ${share}/flatline COMPONENT program
+        FILES_MATCHING PATTERN *.ipynb PATTERN *.py PATTERN __pycache__ EXCLUDE PATTERN .ipynb_checkpoints EXCLUDE)
+install(FILES ${PROJECT_SOURCE_DIR}/include/flatline/detect/plugin.h
+        DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/flatline/detect COMPONENT program)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_COMPONENTS_ALL program)

@@ -35,8 +35,10 @@ bool is_first_byte(char c) {
 // An apostrophe inside a word opens no quotation.
 bool opens_quote(std::string_view text, std::size_t at) {
   const char sign = text[at];
-  const bool is_first = at == 0 || std::string_view(" =('").find(text[at - 1]) != std::string_view::npos;
-  return (sign == '"' || sign == '`' || (sign == '\'' && is_first)) && text.find(sign, at + 1) != std::string_view::npos;
+  const bool is_first =
+      at == 0 || std::string_view(" =('").find(text[at - 1]) != std::string_view::npos;
+  return (sign == '"' || sign == '`' || (sign == '\'' && is_first)) &&
+         text.find(sign, at + 1) != std::string_view::npos;
 }
 
 Words words_of(std::string_view text) {
@@ -71,7 +73,8 @@ bool is_option(std::string_view word) {
 
 // An option, a file, a number, a placeholder or a sign of the shell.
 bool is_argument(std::string_view word) {
-  return word.starts_with('\'') || bare(word).find_first_not_of("abcdefghijklmnopqrstuvwxyz'") != std::string_view::npos;
+  return word.starts_with('\'') ||
+         bare(word).find_first_not_of("abcdefghijklmnopqrstuvwxyz'") != std::string_view::npos;
 }
 
 bool is_unit(std::string_view word) {

@@ -215,4 +215,12 @@ Configuration configuration_of(const std::vector<ConfigFile>& files,
   return out;
 }
 
+std::vector<std::string> products_configured(const ConfigFile& file) {
+  try {
+    return products_in(texts_of({file}));
+  } catch (const Failure&) {
+    return {};
+  }
+}
+
 }  // namespace flatline::study

@@ -62,6 +62,16 @@ std::optional<Reading> reading_of(const std::vector<config::Text>& texts, const 
   return by_sign;
 }
 
+std::vector<std::string> products_in(const std::vector<config::Text>& texts) {
+  std::vector<std::string> names;
+  for (const std::string& name : System::names()) {
+    const System product = System::find(name).value();
+    const auto reading = product.has_own_ways() ? reading_of(texts, product, true) : std::nullopt;
+    if (reading && sureness_of(*reading) > Sureness::last_resort) names.push_back(name);
+  }
+  return names;
+}
+
 System product_of(const std::vector<config::Text>& texts, std::vector<std::string>& notes) {
   Sureness best = Sureness::only_sign;
   std::vector<std::string> names, with_settings;

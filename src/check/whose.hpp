@@ -21,6 +21,9 @@ struct Reading {
 std::optional<Reading> reading_of(const std::vector<config::Text>& texts,
                                   const systems::System& product, bool guesses = false);
 
+/// The products whose settings the files surely have.
+std::vector<std::string> products_in(const std::vector<config::Text>& texts);
+
 /// The one product that the files configure. Throws Failure if there is none, or several.
 systems::System product_of(const std::vector<config::Text>& texts, std::vector<std::string>& notes);
 

@@ -4,6 +4,7 @@
 #include <csignal>
 #include <iostream>
 
+#include "cli/activity.hpp"
 #include "cli/help.hpp"
 #include "cli/unknown_option.hpp"
 #include "flatline/base/text.hpp"
@@ -23,6 +24,12 @@ std::string known_word(const std::string& word, const char* option, const std::s
   const std::string nearest = nearest_name(word, known);
   fail(kUsage, "--" + std::string(option) + " " + (word.empty() ? "\"\"" : word) + " is not " +
                    all + (nearest.empty() ? "" : "; did you mean " + nearest + "?"));
+}
+
+// Such a command is silent while it waits, or tells of its progress itself.
+bool waits_for_others(const Command& command) {
+  const std::string_view name = command.name;
+  return name == "record" || name == "watch" || name == "submit" || name == "completion";
 }
 
 }  // namespace
@@ -58,13 +65,18 @@ bool parse(const Command& command, const Arguments& arguments, po::options_descr
   } catch (const po::unknown_option& error) {
     fail(kUsage, unknown_option(error.get_option_name(), arguments, visible) + hint);
   } catch (const po::too_many_positional_options_error&) {
+    require_no_bare_setting(command, arguments, visible);
     fail(kUsage, "too many arguments; usage: flatline " + std::string(command.usage) + hint);
   } catch (const po::error& error) {
     fail(kUsage, error.what() + hint);
   }
-  if (!values.contains("help")) return true;
-  give_help(command, visible);
-  return false;
+  if (values.contains("help")) {
+    give_help(command, visible);
+    return false;
+  }
+  require_no_bare_setting(command, arguments, visible);
+  begin_activity(command.name, values.contains("quiet") || waits_for_others(command));
+  return true;
 }
 
 po::typed_value<std::string>* takes(const std::string& what) {
@@ -90,7 +102,8 @@ std::string required(const po::variables_map& values, const std::string& name,
   if (!values.contains(name)) {
     const std::string examples = command.examples;
     fail(kUsage, "a " + name + " is missing; usage: flatline " + std::string(command.usage) +
-                     "\nfor example:\n" + examples.substr(0, examples.find('\n')));
+                     "\nfor example:\n" + examples.substr(0, examples.find('\n')) +
+                     (name == "scenario" ? "\nto write a scenario: flatline init" : ""));
   }
   return values[name].as<std::string>();
 }

@@ -80,6 +80,10 @@ int explain_command(const Command& command, const Arguments& given) {
     return deliver(study::explain_system(*loaded.system), delivery);
   }
   const std::string topic = option_or(values, "topic");
+  const bool is_on_screen =
+      delivery.format == "table" && delivery.html.empty() && delivery.out.empty();
+  if (topic == "scenario" && !values.contains("name") && is_on_screen)
+    return deliver(study::scenario_overview(), delivery);
   if (topic == "scenario" || topic == "protocol")
     return deliver(study::explain_scenario(topic == "protocol" ? required(values, "name", command)
                                                                : option_or(values, "name")),
@@ -107,7 +111,7 @@ const Command commands::explain{
     "  flatline explain detector cassandra --scenario service-mesh\n"
     "  flatline explain detectors --format markdown\n"
     "  flatline explain protocol swim\n"
-    "  flatline explain scenario queue\n"
+    "  flatline explain scenario faults\n"
     "  flatline explain load --html load.html\n"
     "  flatline explain lease --ttl 10s --drift 200ppm --pause p99.9:2s\n"
     "  flatline explain causes flapping-causes\n"

@@ -6,10 +6,13 @@
 #include <string_view>
 
 #include "cli/help.hpp"
+#include "cli/proposals.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/detect/names.hpp"
 #include "flatline/detect/registry.hpp"
+#include "flatline/explain/explain.hpp"
 #include "flatline/explain/lists.hpp"
+#include "flatline/results/begun.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/shipped.hpp"
@@ -23,10 +26,36 @@ struct Synonym {
   std::string_view word, meant;
 };
 constexpr std::array kSynonyms{
-    Synonym{"products", "list systems"}, Synonym{"simulate", "run"},   Synonym{"diff", "compare"},
-    Synonym{"why", "explain causes"},    Synonym{"recommend", "tune"}, Synonym{"suggest", "tune"},
-    Synonym{"optimize", "tune"},         Synonym{"ping", "record"},
+    Synonym{"products", "list systems"},
+    Synonym{"simulate", "run"},
+    Synonym{"diff", "compare"},
+    Synonym{"why", "explain causes"},
+    Synonym{"recommend", "tune"},
+    Synonym{"suggest", "tune"},
+    Synonym{"optimize", "tune"},
+    Synonym{"optimise", "tune"},
+    Synonym{"ping", "record"},
+    Synonym{"new", "init"},
+    Synonym{"create", "init"},
+    Synonym{"setup", "init"},
+    Synonym{"template", "init"},
+    Synonym{"example", "init"},
+    Synonym{"generate", "init"},
+    Synonym{"scaffold", "init"},
+    Synonym{"grid", "sweep"},
+    Synonym{"sim", "run"},
+    Synonym{"lint", "validate"},
+    Synonym{"ls", "list"},
+    Synonym{"examples", "list scenarios"},
+    Synonym{"analyze", "inspect"},
+    Synonym{"analyse", "inspect"},
+    Synonym{"describe", "explain"},
+    Synonym{"docs", "help"},
 };
+
+/// Words for "show me the curves": of results, of a scenario, or of a trace.
+constexpr std::array<std::string_view, 9> kDrawingWords{
+    "plot", "chart", "graph", "draw", "curves", "show", "view", "visualize", "visualise"};
 
 /// What `explain` takes first.
 constexpr std::array<std::string_view, 10> kTopics{"system",    "detector", "detectors", "protocol",
@@ -59,11 +88,18 @@ Arguments joined(std::string_view first, const Arguments& rest) {
   return out;
 }
 
-std::string on_a_line(const Arguments& words) {
-  std::string out = "\n  flatline";
-  for (const std::string& word : words)
-    out += " " + (word.find_first_of(" '") == std::string::npos ? word : "\"" + word + "\"");
-  return out;
+Arguments drawing(const Arguments& rest) {
+  const std::string file = rest.empty() ? "" : study::found_file(rest.front());
+  std::error_code error;
+  const bool is_file = std::filesystem::is_regular_file(file, error);
+  const bool is_product = !rest.empty() && study::is_system(rest.front());
+  if (is_product || (is_file && study::is_scenario(file))) return joined("sweep --summary", rest);
+  return joined(is_file ? "figure" : "report", rest);
+}
+
+bool is_results_folder(const std::string& path) {
+  std::error_code error;
+  return std::filesystem::exists(path + "/manifest.json", error) || results::unfinished(path);
 }
 
 /// The products that have a setting of that name.
@@ -106,8 +142,12 @@ std::vector<std::string> products_telling_of(const std::string& word) {
     text += on_a_line({"explain", "system", product}) + "   (" + word + " is a setting of it)";
   for (const std::string& detector : detect::detectors_like(word))
     text += on_a_line({"explain", "detector", detector});
-  const std::string nearest = nearest_name(word, systems::System::names());
-  if (!nearest.empty()) text += on_a_line({"explain", "system", nearest});
+  if (study::is_scenario_key(word)) text += on_a_line({"explain", "scenario", word});
+  std::vector<std::string> products = systems::System::names_like(word);
+  if (const std::string nearest = nearest_name(word, systems::System::names());
+      products.empty() && !nearest.empty())
+    products = {nearest};
+  for (const std::string& product : products) text += on_a_line({"explain", "system", product});
   const std::vector<std::string> topics(kTopics.begin(), kTopics.end());
   const bool is_mistyped = !nearest_name(word, topics).empty();
   if (text.ends_with("one of") && !is_mistyped) {
@@ -133,6 +173,8 @@ Arguments with_topic(const Arguments& arguments) {
   if (detect::find_detector(word) != nullptr) return joined("detector", arguments);
   if (lists("protocols", word)) return joined("protocol", arguments);
   if (study::is_scenario(study::found_file(word))) return joined("causes", arguments);
+  if (study::is_scenario_key(word) && products_with(word).empty())
+    return joined("scenario", arguments);
   nothing_to_explain(word);
 }
 
@@ -143,6 +185,8 @@ Arguments with_command(const Arguments& arguments) {
   for (const Synonym& known : kSynonyms) {
     if (word == known.word) return joined(known.meant, rest);
   }
+  if (std::find(kDrawingWords.begin(), kDrawingWords.end(), word) != kDrawingWords.end())
+    return drawing(rest);
   const auto& topics = study::topics();
   if (std::any_of(topics.begin(), topics.end(), [&](const auto& t) { return t.name == word; }))
     return joined("list", arguments);
@@ -151,18 +195,18 @@ Arguments with_command(const Arguments& arguments) {
   std::error_code error;  // a word may be too long for a name
   const bool is_product = study::is_system(word);
   const bool is_file = std::filesystem::is_regular_file(file, error);
-  if (is_product || is_file) {
+  if (is_product || is_file || is_results_folder(file)) {
     // "kubernetes tune": the other way round.
     if (!rest.empty() && find_command(rest.front()) != nullptr) {
       Arguments turned = arguments;
       std::swap(turned[0], turned[1]);
       return turned;
     }
-    std::string text = "\"" + word + "\" is a " + (is_product ? "product" : "file") +
-                       "; say what to do with it:" + on_a_line(joined("tune", arguments));
-    if (is_product) text += on_a_line({"explain", "system", word});
-    if (is_product || study::is_scenario(file)) text += on_a_line({"run", word});
-    if (!is_product && !study::is_scenario(file)) text += on_a_line({"fit", word});
+    fail(kUsage, proposals_for(word, rest));
+  }
+  if (const auto products = systems::System::names_like(word); !products.empty()) {
+    std::string text = "no command \"" + word + "\"; to ask about a product:";
+    for (const std::string& product : products) text += on_a_line({"tune", product});
     fail(kUsage, text);
   }
   std::vector<std::string> names = systems::System::names();

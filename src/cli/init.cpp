@@ -76,7 +76,7 @@ int init_command(const Command& command, const Arguments& arguments) {
   starter.timeout = given_time(values, "timeout");
   if (values.contains("nodes")) starter.nodes = count_of(values, "nodes", 1);
   const std::string text = study::starter_scenario(starter);
-  const std::string path = option_or(values, "file", "scenario.json");
+  const std::string path = option_or(values, "file", study::kStarterFile);
   if (path.empty()) fail(kUsage, "the name of the file is empty; expected one such as mine.json");
   if (path == "-") {
     std::cout << text;

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <iostream>
 
+#include "cli/activity.hpp"
 #include "cli/command.hpp"
 #include "cli/guess.hpp"
 #include "cli/help.hpp"
@@ -55,6 +56,9 @@ void print_error(const std::string& message) {
 }
 
 int dispatch(const Arguments& arguments) {
+  struct Ending {
+    ~Ending() { end_activity(); }
+  } const ending;
   if (arguments.empty()) {
     std::cerr << overview(terminal_width(Stream::err));
     return kUsage;

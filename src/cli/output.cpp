@@ -4,6 +4,7 @@
 #include <iostream>
 #include <utility>
 
+#include "cli/activity.hpp"
 #include "cli/command.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/base/layout.hpp"
@@ -179,6 +180,7 @@ void ProgressMeter::operator()(const sweep::Progress& progress) {
                    std::to_string(progress.worlds) + " worlds are done");
     }
   }
+  if (quiet_) note_activity("the simulation is done", progress.done);  // another command may run it
   if (!line_.is_due()) return;
   const std::chrono::duration<double> elapsed = Clock::now() - begin_;
   const std::string left =

@@ -6,10 +6,13 @@
 #include "cli/file_options.hpp"
 #include "cli/output.hpp"
 #include "cli/pictures.hpp"
+#include "cli/proposals.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/results/begun.hpp"
+#include "flatline/study/input_file.hpp"
 #include "flatline/study/results_folder.hpp"
+#include "flatline/study/starter.hpp"
 #include "flatline/tune/conclusion.hpp"
 
 namespace flatline::cli {
@@ -33,6 +36,12 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
     std::error_code error;
     if (std::filesystem::exists(folder + "/manifest.json", error)) return folder;
     if (const auto begun = results::unfinished(folder)) fail(kInputOutput, text_of(folder, *begun));
+    if (study::is_scenario(folder))
+      fail(
+          kInputOutput,
+          folder +
+              ": this is a scenario; expected a results folder. To simulate it and draw its page:" +
+              on_a_line({"sweep", folder, "--summary"}));
     const std::string page = folder + "/report.html";
     fail(kInputOutput, folder + ": there are no results of run, sweep or replay here; " +
                            (std::filesystem::exists(page, error)
@@ -42,7 +51,10 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
   const std::string latest = study::latest_results();
   if (latest.empty()) {
     fail(kUsage, "a folder is missing, and " + std::string(study::kResults) +
-                     "/ holds no results yet; usage: flatline " + command.usage);
+                     "/ holds no results yet; usage: flatline " + command.usage +
+                     "\nto make some:" +
+                     (study::is_scenario(study::kStarterFile) ? "" : on_a_line({"init"})) +
+                     on_a_line({"sweep", study::kStarterFile}));
   }
   if (!values.contains("quiet")) print_remark("report on the latest results, " + latest);
   return latest;

@@ -262,6 +262,7 @@ int simulate(const RunRequest& request) {
   if (request.until_decided) lengthen_runs(loaded);
   if (!request.quiet) {
     print_remarks(loaded);
+    if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
     const bool is_mended =
         request.until_decided && sim::fair_duration(loaded.scenario) == loaded.scenario.duration;
     const std::string rare = is_mended ? "" : sim::too_short(loaded.scenario);

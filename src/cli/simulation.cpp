@@ -6,6 +6,7 @@
 #include "cli/command.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/shards/submit.hpp"
 
 namespace flatline::cli {
 
@@ -45,6 +46,20 @@ void add_set_option(po::options_description& options) {
 void print_remarks(const Loaded& loaded) {
   if (!loaded.system) return;
   for (const std::string& remark : loaded.system->remarks()) print_remark(remark);
+}
+
+void remark_on_swept(const Loaded& loaded, const std::vector<std::string>& set) {
+  for (const std::string& text : set) {
+    const auto places = loaded.document.places(text.substr(0, text.find('=')));
+    if (!places.ok()) continue;
+    for (const scenario::Axis& axis : loaded.scenario.sweep.axes) {
+      const auto swept = loaded.document.places(axis.name);
+      if (!swept.ok() || swept.value() != places.value()) continue;
+      print_remark("--set " + text + " is overruled by the axis " + axis.name +
+                   " of the sweep. To try only that value: --axis " +
+                   study::for_shell(axis.name + text.substr(text.find('='))));
+    }
+  }
 }
 
 Simulation simulation_of(const po::variables_map& values) {

@@ -31,6 +31,8 @@ void add_set_option(boost::program_options::options_description& options);
 
 /// What a product makes of its settings, to stderr.
 void print_remarks(const Loaded& loaded);
+/// Says which of the settings in `set` an axis of the sweep overrules.
+void remark_on_swept(const Loaded& loaded, const std::vector<std::string>& set);
 
 /// What they say, --plugin included, which it loads. Throws Failure(kUsage).
 Simulation simulation_of(const boost::program_options::variables_map& values);

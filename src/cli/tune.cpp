@@ -15,6 +15,7 @@
 #include "cli/trace_input.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/shards/shared_work.hpp"
+#include "flatline/shards/submit.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/tune/alarms.hpp"
@@ -110,7 +111,11 @@ std::optional<study::Seen> seen_of(const po::variables_map& values) {
   if (seen.empty() || now.empty())
     fail(kUsage,
          "--seen and --now belong together: the number of false alarms, and the setting that makes "
-         "them. To see what a setting does without them: --axis timeout=3s,10s");
+         "them." +
+             (now.find('=') == std::string::npos
+                  ? ""
+                  : " To see what that setting does without a count, replace --now by --axis " +
+                        study::for_shell(now)));
   auto read = study::parse_seen(seen, now);
   if (!read.ok()) fail(kUsage, "--seen " + seen + ": " + text_of(read.problems()));
   return std::move(read).value();

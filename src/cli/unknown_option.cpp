@@ -1,8 +1,10 @@
 #include "cli/unknown_option.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "cli/help.hpp"
+#include "cli/proposals.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/study/product.hpp"
 
@@ -67,6 +69,33 @@ std::string unknown_option(const std::string& written, const Arguments& argument
   for (const auto& option : options.options()) names.push_back("--" + option->long_name());
   const std::string nearest = nearest_name("--" + meant.name, names);
   return out + (nearest.empty() ? "" : "; did you mean " + nearest + "?");
+}
+
+void require_no_bare_setting(const Command& command, const Arguments& arguments,
+                             const boost::program_options::options_description& options) {
+  if (options.find_nothrow("set", false) == nullptr) return;
+  Arguments right{command.name};
+  std::string first;
+  bool is_value = false;
+  for (const std::string& word : arguments) {
+    const std::size_t equals = word.find('=');
+    std::error_code error;
+    if (!is_value && !word.starts_with('-') && equals != std::string::npos &&
+        word.find('/') > equals && !std::filesystem::exists(word, error)) {
+      const bool is_list =
+          word.find(',') != std::string::npos && options.find_nothrow("axis", false) != nullptr;
+      right.emplace_back(is_list ? "--axis" : "--set");
+      if (first.empty()) first = word;
+    }
+    right.push_back(word);
+    const bool is_option = !is_value && word.starts_with('-') && word.size() > 1;
+    const auto* option =
+        is_option ? options.find_nothrow(word.starts_with("--") ? word.substr(2) : word, false)
+                  : nullptr;
+    is_value = option != nullptr && option->semantic()->max_tokens() > 0;
+  }
+  if (!first.empty())
+    fail(kUsage, first + " is no file; a setting needs its option:" + on_a_line(right));
 }
 
 }  // namespace flatline::cli

@@ -12,4 +12,8 @@ namespace flatline::cli {
 std::string unknown_option(const std::string& written, const Arguments& arguments,
                            const boost::program_options::options_description& options);
 
+/// Throws Failure(kUsage) with the right command line if a KEY=VALUE stands without its --set.
+void require_no_bare_setting(const Command& command, const Arguments& arguments,
+                             const boost::program_options::options_description& options);
+
 }  // namespace flatline::cli

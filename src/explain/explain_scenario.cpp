@@ -1,9 +1,11 @@
 // The manual of scenario files: how they are written, and every key.
 
 #include <algorithm>
+#include <utility>
 
 #include "build_info.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/explain/explain.hpp"
 #include "flatline/scenario/manual.hpp"
 #include "flatline/study/failure.hpp"
@@ -17,8 +19,10 @@ using Rows = std::vector<std::vector<std::string>>;
 constexpr const char* kSmallestScenario = R"({
   "name": "standby takes over",
   "nodes": {"primary": 2, "witness": 1},
-  "link": {"delay": {"lognormal": {"median": "800us", "sigma": 0.4}}, "loss": 0.002},
-  "watch": {"push": {"from": "primary", "to": "witness", "interval": "500ms"}},
+  "link": {"delay": {"lognormal": {"median": "800us", "sigma": 0.4}},
+           "loss": 0.002},
+  "watch": {"push": {"from": "primary", "to": "witness",
+                     "interval": "500ms"}},
   "detectors": [{"fixed_timeout": {"timeout": "2s"}}],
   "duration": "7d"
 }
@@ -34,7 +38,7 @@ const std::vector<std::string>& introduction() {
       "`flatline validate --resolved FILE` prints a scenario with all defaults filled in. "
       "[scenario.schema.json](scenario.schema.json) lets an editor complete keys and check values. "
       "`flatline explain scenario --format markdown` prints this page, and `flatline explain "
-      "scenario queue` shows one object of it."};
+      "scenario faults` shows one key of it."};
   return all;
 }
 
@@ -142,28 +146,160 @@ report::PageTable table_of(const scenario::ManualSection& section) {
   return table;
 }
 
-}  // namespace
+using Manual = std::vector<scenario::ManualSection>;
 
-Answer explain_scenario(const std::string& object) {
+Answer empty_answer() {
   Answer answer;
   answer.page.kind = "flatline explain";
   answer.page.version = FLATLINE_VERSION;
   answer.page.title = "The scenario file";
-  if (object.empty()) {
+  answer.rows.columns = {"key", "value", "meaning"};
+  return answer;
+}
+
+void add_section(const scenario::ManualSection& section, Answer& answer) {
+  answer.page.tables.push_back(table_of(section));
+  for (const scenario::ManualKey& key : section.keys)
+    answer.rows.rows.push_back({key.name, key.value, key.meaning});
+}
+
+// "stall.length" for "/faults/0/stall/length": the last two names of a path.
+std::string as_key(const std::string& word) {
+  std::string object, key;
+  for (std::size_t at = 0; at < word.size();) {
+    const std::size_t end = std::min(word.find_first_of("./", at), word.size());
+    if (end > at && !is_digit(word[at])) object = std::exchange(key, word.substr(at, end - at));
+    at = end + 1;
+  }
+  return object.empty() ? key : object + "." + key;
+}
+
+// The key of that full name, else the keys of that name in any object.
+std::vector<scenario::ManualKey> keys_named(const Manual& manual, const std::string& name) {
+  const std::string last = "." + name.substr(name.rfind('.') + 1);
+  std::vector<scenario::ManualKey> out;
+  for (const scenario::ManualSection& section : manual) {
+    for (const scenario::ManualKey& key : section.keys) {
+      if (key.name == name) return {key};
+      if (key.name.ends_with(last)) out.push_back(key);
+    }
+  }
+  return out;
+}
+
+// A line for each kind of fault or protocol, to copy.
+void add_examples(const Manual& manual, const scenario::ManualSection& kinds, Answer& answer) {
+  constexpr std::string_view kExample = "Example: ";
+  report::PageTable table;
+  table.heading = "Examples";
+  table.columns = {"kind", "example"};
+  for (const scenario::ManualKey& kind : kinds.keys) {
+    for (const scenario::ManualSection& section : manual) {
+      if (section.name == kind.section && section.about.back().starts_with(kExample))
+        table.rows.push_back({kind.name.substr(kind.name.find('.') + 1),
+                              section.about.back().substr(kExample.size())});
+    }
+  }
+  table.note = "For all keys of one kind: flatline explain scenario " + table.rows.front().front();
+  answer.page.tables.push_back(std::move(table));
+}
+
+// Adds the objects of that name; tells whether there are any.
+bool add_object(const Manual& manual, const std::string& name, Answer& answer) {
+  const std::size_t before = answer.page.tables.size();
+  for (const scenario::ManualSection& section : manual) {
+    if (section.name != name && section.name != "watch." + name) continue;
+    add_section(section, answer);
+    if (name == "fault" || name == "watch") add_examples(manual, section, answer);
+  }
+  return answer.page.tables.size() > before;
+}
+
+// Adds the keys of that name, and the objects that they hold; tells whether there are any.
+bool add_key(const Manual& manual, const std::string& name, Answer& answer) {
+  const std::vector<scenario::ManualKey> keys = keys_named(manual, name);
+  if (keys.empty()) return false;
+  add_section({name, "The key `" + name + "`", {}, keys}, answer);
+  std::vector<std::string> added;
+  for (const scenario::ManualKey& key : keys) {
+    if (std::find(added.begin(), added.end(), key.section) != added.end()) continue;
+    added.push_back(key.section);
+    add_object(manual, key.section, answer);
+  }
+  return true;
+}
+
+// What the manual says about a word; no tables if it says nothing.
+Answer looked_up(const Manual& manual, const std::string& word) {
+  Answer answer = empty_answer();
+  std::string name = word;
+  if (!add_object(manual, name, answer) && !add_key(manual, as_key(name), answer)) {
+    name = scenario::key_meant_by(word);
+    if (!name.empty() && !add_object(manual, name, answer)) add_key(manual, name, answer);
+  }
+  for (report::PageTable& table : first_tables()) {
+    const std::string& about = table.columns.front();
+    const bool is_of_sweep = name == "sweep" || name == "where";
+    if (about == "target" ? name == "targets" : about != "value" && is_of_sweep)
+      answer.page.tables.push_back(std::move(table));
+  }
+  return answer;
+}
+
+}  // namespace
+
+bool is_scenario_key(const std::string& word) {
+  return !looked_up(scenario::manual(), word).page.tables.empty();
+}
+
+Answer scenario_overview() {
+  Answer answer = empty_answer();
+  answer.page.summary = {"A scenario is a JSON file with comments. To write one: flatline init"};
+  report::PageTable table;
+  table.columns = {"key", "what it says"};
+  table.rows = {{"nodes", "groups of nodes, and their sizes"},
+                {"watch", "who sends heartbeats to whom, and how often"},
+                {"link", "delay and loss between any two nodes"},
+                {"links", "exceptions for some pairs"},
+                {"places", "racks and regions: named sets of nodes"},
+                {"zones", "round trips between places or groups"},
+                {"faults", "crashes, pauses (stall), partitions and more"},
+                {"detectors", "timeouts and phi detectors that judge the heartbeats"},
+                {"sweep", "the grid: values to try for any setting"},
+                {"targets", "how soon crashes must be noticed, and how rare false alarms must be"},
+                {"duration", "how long is simulated"}};
+  std::vector<std::string> others;
+  const Manual manual = scenario::manual();
+  for (const scenario::ManualKey& key : manual.front().keys) {
+    const auto is_listed = [&](const auto& row) { return row.front() == key.name; };
+    if (std::none_of(table.rows.begin(), table.rows.end(), is_listed)) others.push_back(key.name);
+  }
+  table.rows.push_back({"others", flatline::joined(others, ", ")});
+  answer.page.tables = {std::move(table), {}};
+  answer.page.tables.back().columns = {"to see", "type"};
+  answer.page.tables.back().rows = {{"any key, with examples", "flatline explain scenario faults"},
+                                    {"the whole reference", "flatline explain scenario all"}};
+  return answer;
+}
+
+Answer explain_scenario(const std::string& object) {
+  const Manual manual = scenario::manual();
+  if (object.empty() || object == "all") {
+    Answer answer = empty_answer();
     answer.page.summary = introduction();
     answer.page.paste = {{"The smallest useful scenario", "", kSmallestScenario}};
     answer.page.tables = first_tables();
+    for (const scenario::ManualSection& section : manual) add_section(section, answer);
+    return answer;
   }
-  answer.rows.columns = {"key", "value", "meaning"};
+  Answer answer = looked_up(manual, object);
+  if (!answer.page.tables.empty()) return answer;
   std::vector<std::string> known;
-  for (const scenario::ManualSection& section : scenario::manual()) {
-    known.push_back(section.name);
-    if (!object.empty() && section.name != object && section.name != "watch." + object) continue;
-    answer.page.tables.push_back(table_of(section));
+  for (const scenario::ManualSection& section : manual) known.push_back(section.name);
+  for (const scenario::ManualSection& section : manual) {
     for (const scenario::ManualKey& key : section.keys)
-      answer.rows.rows.push_back({key.name, key.value, key.meaning});
+      known.push_back(key.name.substr(key.name.rfind('.') + 1));
   }
-  if (!answer.rows.rows.empty()) return answer;
   if (systems::System::is_known(object)) {
     const systems::System product = systems::System::find(object).value();
     const std::string protocol = product.dial().judge->of_team()
@@ -173,7 +309,7 @@ Answer explain_scenario(const std::string& object) {
                      "flatline explain system " + object);
   }
   const std::string nearest = nearest_name(object, known);
-  fail(kUsage, "no object of a scenario is called \"" + object + "\"" +
+  fail(kUsage, "no object or key of a scenario is called \"" + object + "\"" +
                    (nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?") +
                    "\ntry: flatline explain scenario");
 }

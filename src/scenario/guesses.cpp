@@ -4,6 +4,7 @@
 #include <array>
 
 #include "flatline/base/text.hpp"
+#include "flatline/scenario/manual.hpp"
 #include "scenario/keys.hpp"
 
 namespace flatline::scenario {
@@ -37,7 +38,7 @@ constexpr std::array kGuesses{Guess{"latency", "delay"},
                               Guess{"protocol", "watch"},
                               Guess{"topology", "watch"},
                               Guess{"mesh", "all_to_all"},
-                              Guess{"all", "all_to_all"},
+
                               Guess{"regions", "zones"},
                               Guess{"racks", "places"},
                               Guess{"period", "interval"},

@@ -8,9 +8,6 @@
 
 namespace flatline::scenario {
 
-/// The key of a scenario that people mean by `word`: "stall" for "pauses". Empty if there is none.
-std::string_view key_meant_by(std::string_view word);
-
 /// What to write in place of `member`, which is no key of `object`, an object of that shape. Empty
 /// if nothing is known of it.
 std::string instead_of_key(std::string_view shape, const Node& object, const Member& member);

@@ -36,7 +36,8 @@ std::string listed(const std::vector<std::string>& names) {
 std::vector<ManualKey> keys_under(const std::string& object, std::span<const Key> keys) {
   std::vector<ManualKey> out;
   for (const Key& key : keys)
-    out.push_back({object + std::string(key.name), value_of(key), std::string(key.help)});
+    out.push_back({object + std::string(key.name), value_of(key), std::string(key.help),
+                   std::string(key.shape)});
   return out;
 }
 

@@ -75,15 +75,15 @@ Problem nothing_found(std::string_view name, std::string message,
           name.empty() ? "" : nearest_name(name, known)};
 }
 
-/// The short names that there are, each once, the nearest first.
-std::string short_names(std::vector<std::string> known, const std::string& nearest) {
-  std::erase_if(known, [](const std::string& name) { return name.find('.') != std::string::npos; });
-  std::sort(known.begin(), known.end(), [&](const std::string& a, const std::string& b) {
-    return std::pair(a != nearest, a) < std::pair(b != nearest, b);
-  });
-  known.erase(std::unique(known.begin(), known.end()), known.end());
-  std::string out;
-  for (const std::string& name : known) out += (out.empty() ? "" : ", ") + name;
+/// The short names that people set most, as far as they are among `known`; the nearest first.
+std::string short_names(const std::vector<std::string>& known, const std::string& nearest) {
+  std::string out = nearest.empty() || nearest == "nodes" ? "nodes" : nearest + ", nodes";
+  for (const char* name :
+       {"interval", "timeout", "threshold", "jitter", "delay", "loss", "pause_every",
+        "pause_length", "partition_every", "partition_length", "duration"}) {
+    if (name != nearest && std::find(known.begin(), known.end(), name) != known.end())
+      out += std::string(", ") + name;
+  }
   return out;
 }
 
@@ -148,7 +148,7 @@ class PlaceFinder {
       Problem problem =
           nothing_found(name_, in_quotes(name_) + " names nothing in this scenario", known_);
       problem.expected = "one of " + short_names(known_, problem.suggestion) +
-                         ", LABEL.PARAMETER or a JSON pointer";
+                         ", another key of the file, LABEL.PARAMETER or a JSON pointer";
       return problem;
     }
     for (const std::string& place : found_) {

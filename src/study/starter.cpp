@@ -75,7 +75,7 @@ using Times = std::vector<Duration>;
 constexpr Duration kShortestInterval = milliseconds(1), kLongestInterval = hours(1);
 constexpr Duration kLongestTimeout = hours(24);
 constexpr std::int64_t kMostWorkers = 100'000;
-constexpr std::int64_t kUsualMisses = 3;
+constexpr std::int64_t kUsualMisses = 3, kMostMisses = 10'000;
 
 // The times that people choose, in ascending order.
 const Times& round_times() {
@@ -143,7 +143,7 @@ Duration run_length(const Times& intervals, std::int64_t nodes, Duration longest
   for (const Duration interval : intervals)
     per_second += static_cast<double>(nodes) / interval.seconds();
   const double wanted = std::min(kHeartbeats / per_second, days(365).seconds());
-  const Duration least = std::min(intervals.back() * 50, longest_timeout * 2);
+  const Duration least = std::min(intervals.back() * 10, longest_timeout * 2);
   return round_near(std::max(Duration{static_cast<std::int64_t>(wanted * 1e9)}, least));
 }
 
@@ -176,6 +176,11 @@ void require_sense(const Starter& starter) {
     fail(kUsage, "--timeout " + format_duration(*timeout) +
                      " ends before the next heartbeat comes; expected a time above --interval " +
                      format_duration(*interval));
+  if (interval && timeout && *timeout > *interval * kMostMisses)
+    fail(kUsage, "--timeout " + format_duration(*timeout) + " waits for more than " +
+                     std::to_string(kMostMisses) + " heartbeats of --interval " +
+                     format_duration(*interval) +
+                     "; expected a shorter timeout or a longer interval");
   if (nodes < 1 || nodes > kMostWorkers)
     fail(kUsage, "--nodes " + std::to_string(nodes) + " is too " + (nodes < 1 ? "few" : "many") +
                      "; expected a number from 1 to " + std::to_string(kMostWorkers));
@@ -201,7 +206,7 @@ std::string starter_scenario(const Starter& starter) {
   const Times timeouts = axis_between(std::max(intervals.front() * 3 / 2, timeout / 5),
                                       round_above(within * 2), {timeout});
   // Phi fills its window before the run is measured, which takes long with many nodes.
-  const int window = starter.nodes <= 300 ? 1000 : 100;
+  const int window = starter.nodes <= 300 ? 1000 : starter.nodes <= 5000 ? 100 : 10;
   const std::vector<std::pair<std::string_view, std::string>> values{
       {"<nodes>", std::to_string(starter.nodes)},
       {"<interval>", json_time(interval)},

@@ -8,6 +8,7 @@
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/scenario/node.hpp"
 #include "systems/embedded.hpp"
 #include "systems/filled.hpp"
@@ -106,9 +107,26 @@ std::string how_often(double every_ns, const std::string& text) {
 System::System(std::shared_ptr<const Product> product)
     : product_(std::move(product)), called_(product_->name), values_(product_->facts.size()) {}
 
+std::vector<std::string> System::names_like(const std::string& word) {
+  constexpr std::size_t kShortest = 3, kMost = 4;
+  std::vector<std::string> out;
+  if (word.size() < kShortest) return out;
+  for (const auto& one : known()) {
+    // Names in a title begin with a capital; "postgres" is the beginning of one.
+    const std::string title = " " + one->title;
+    const std::size_t at = lower_case(title).find(" " + lower_case(word));
+    const bool is_named = at != std::string::npos && small_letter(title[at + 1]) != title[at + 1];
+    if (is_named || one->name.starts_with(word + "-")) out.push_back(one->name);
+  }
+  if (out.size() > kMost) out.clear();  // such as "cluster"
+  return out;
+}
+
 Result<System> System::find(const std::string& name) {
   auto product = known_as(name);
   if (product == nullptr) {
+    if (const auto like = names_like(name); !like.empty())
+      return problem_of("there is no system \"" + name + "\"", joined(like, " or "), "");
     std::vector<std::string> all = names();
     for (const auto& one : known()) all.insert(all.end(), one->also.begin(), one->also.end());
     return problem_of("there is no system \"" + name + "\"",

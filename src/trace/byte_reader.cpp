@@ -2,17 +2,26 @@
 
 #include <zlib.h>
 
+#include <atomic>
 #include <cerrno>
+#include <filesystem>
 #include <system_error>
 
 #include "flatline/trace/feed.hpp"
+#include "flatline/trace/reading.hpp"
 
 namespace flatline::trace {
 namespace {
 
 constexpr unsigned kZlibBuffer = 1u << 18;
 
+std::atomic<ReadingObserver> reading_observer{nullptr};
+
 }  // namespace
+
+void observe_reading(ReadingObserver observer) {
+  reading_observer = observer;
+}
 
 struct ByteReader::State {
   explicit State(gzFile handle) : gz(handle) {}
@@ -22,6 +31,8 @@ struct ByteReader::State {
 
   gzFile gz;
   Feed* feed = nullptr;  // in place of the file
+  std::string path;
+  double size = 0;  // of a regular file
   std::string trouble;
   bool cut = false;
 };
@@ -38,7 +49,12 @@ Result<ByteReader> ByteReader::open(const std::string& path) {
     return file_problem(
         path, "cannot open: " + std::generic_category().message(errno != 0 ? errno : ENOMEM));
   gzbuffer(gz, kZlibBuffer);
-  return ByteReader(std::make_unique<State>(gz));
+  auto state = std::make_unique<State>(gz);
+  std::error_code error;
+  const std::uintmax_t size = std::filesystem::file_size(path, error);
+  state->path = path;
+  state->size = error ? 0 : static_cast<double>(size);
+  return ByteReader(std::move(state));
 }
 
 ByteReader ByteReader::of(Feed& feed) {
@@ -56,6 +72,8 @@ std::size_t ByteReader::read(char* to, std::size_t room) {
   }
   const int got = gzread(x_->gz, to, static_cast<unsigned>(room));
   const std::size_t count = got > 0 ? static_cast<std::size_t>(got) : 0;
+  if (const ReadingObserver observer = reading_observer; observer != nullptr && x_->size > 0)
+    observer(x_->path, static_cast<double>(gzoffset(x_->gz)) / x_->size);
   if (count == room) return count;
   // A cut stream ends like a whole one, but for the error that it leaves behind.
   int error = Z_OK;

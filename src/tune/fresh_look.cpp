@@ -220,6 +220,26 @@ std::size_t FreshLook::rounder_than(const Verdict& verdict) const {
   return out;
 }
 
+std::size_t FreshLook::or_as_quiet_and_faster(const Verdict& verdict) const {
+  constexpr double kHardlyMore = 1.02;
+  const Figures& own = verdict.option().figures;
+  const Standing standing = question_.standing(own);
+  // Without any false alarm, or beyond a record, a longer wait is a margin of safety.
+  const double alarms = own.monthly.mean.value_or(0);
+  if (question_.prefer != Preference::fast || question_.losses || question_.record_s ||
+      standing == Standing::met || alarms <= 0 || request_.system)
+    return verdict.chosen;
+  std::size_t out = verdict.chosen;
+  for (std::size_t i = 0; i < verdict.options.size(); ++i) {
+    const Figures& other = verdict.options[i].figures;
+    if (!other.always_suspects && other.monthly.mean.value_or(0) <= kHardlyMore * alarms &&
+        question_.standing(other) <= standing &&
+        question_.rank(other) < question_.rank(verdict.options[out].figures))
+      out = i;
+  }
+  return out;
+}
+
 std::size_t FreshLook::or_the_default(const Verdict& verdict) const {
   const Option* const usual = option_at(verdict, default_to_keep(request_));
   return usual != nullptr && question_.standing(usual->figures) == Standing::met
@@ -302,6 +322,7 @@ Verdict FreshLook::at(const Candidate& candidate, std::uint64_t number) const {
     out.chosen = or_a_little_slower(out);
     values.near.push_back(value_at(out.chosen));
     out.chosen = rounder_than(out);
+    out.chosen = or_as_quiet_and_faster(out);
     out.chosen = or_the_default(out);
     // What stands so near the chosen one tells nobody anything.
     const detect::Value chosen = value_at(out.chosen);

@@ -41,6 +41,9 @@ class FreshLook {
   [[nodiscard]] std::vector<detect::Value> all_values_of(const Line& line) const;
   /// The next option that surely does what is asked, where the chosen one falls short by a little.
   [[nodiscard]] std::size_t or_a_little_slower(const Verdict& verdict) const;
+  /// Where no option is proved: the fastest one that makes no more false alarms than the chosen
+  /// one.
+  [[nodiscard]] std::size_t or_as_quiet_and_faster(const Verdict& verdict) const;
   /// Which option people would rather type, if it is as good; else the chosen one.
   [[nodiscard]] std::size_t rounder_than(const Verdict& verdict) const;
   /// The default of the product, if that is to be kept and surely does what is asked; else the

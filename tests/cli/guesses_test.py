@@ -3,13 +3,16 @@
 
 import csv
 import json
+import re
+import shlex
 
-from program import ProgramTest, digest, main, small
+from program import ProgramTest, digest, flowing, main, small
 
 CALM = {"delay": "1ms"}
 TIMEOUTS = [{"fixed_timeout": {"timeout": "1.05s"}, "label": "tight"},
             {"fixed_timeout": {"timeout": "1.21s"}, "label": "loose"}]
-STALL = {"stall": {"nodes": "worker", "mean_time_between": "10m", "length": {"lognormal": {"median": "1s", "sigma": 1}}}}
+STALL = {"stall": {"nodes": "worker", "mean_time_between": "10m",
+                   "length": {"lognormal": {"median": "1s", "sigma": 1}}}}
 CRASH = {"crash": {"nodes": "worker", "mean_time_between": "1h", "down": "1m"}}
 
 
@@ -137,6 +140,89 @@ class Settings(ScenarioTest):
                  "--set", "/faults/1/stall/mean_time_between=1d"]
         self.assertEqual(self.resolved(scenario, *short), self.resolved(scenario, *whole))
         self.refuse(2, ["validate", "s.json", "--set", "partition_every=1d"], "flatline explain scenario partition")
+
+    def test_a_setting_that_the_sweep_overrules_is_named(self):
+        self.write("s.json", small(sweep={"timeout": ["2s", "3s"]}))
+        self.assertIn("--axis timeout=5s", flowing(self.succeed("sweep", "s.json", "--set", "timeout=5s").err))
+        self.assertNotIn("overruled", self.succeed("sweep", "s.json", "--set", "interval=500ms").err)
+        self.assertNotIn("overruled", self.succeed("run", "s.json", "--set", "timeout=5s").err)
+
+    def test_tune_does_not_wait_longer_for_nothing(self):
+        cut = {"partition": {"a": "worker", "b": "monitor", "at": "1h", "length": "30s"}}
+        self.write("s.json", small(faults=[cut], link=CALM, duration="1d", sweep={"timeout": ["2s", "3s", "5s"]}))
+        done = self.flatline("tune", "s.json", "--within", "6s", "--at-most", "2/day", "-q")
+        self.assertIn("timeout to 2 s", flowing(done.out))
+
+
+class Reference(ProgramTest):
+    def test_the_overview_fits_a_screen_and_leads_to_the_whole(self):
+        overview = self.succeed("explain", "scenario").out
+        self.assertLessEqual(len(overview.splitlines()), 24)
+        whole = self.succeed("explain", "scenario", "all").out
+        for row in json.loads(self.succeed("explain", "scenario", "--format", "json").out):
+            self.assertIn(row["key"], whole)
+        for key in json.loads(self.succeed("schema").out)["properties"]:
+            self.assertIn(key, overview)
+
+    def test_every_key_of_a_file_can_be_looked_up(self):
+        keys = set(re.findall(r'"([a-z_]+)":', self.succeed("init", "-").out)) - {"worker", "monitor"}
+        for key in sorted(keys | set(json.loads(self.succeed("schema").out)["properties"])):
+            self.assertIn(key, self.succeed("explain", "scenario", key).out)
+        for word, found in (("faults", '"partition": {"a"'), ("links", "both_ways"), ("pauses", "stall.length"),
+                            ("/faults/0/stall/length", "lognormal"), ("targets", "per node-month")):
+            self.assertIn(found, flowing(self.succeed("explain", "scenario", word).out))
+
+
+class Commands(ProgramTest):
+    def proposed(self, *arguments):
+        """The commands that an error lists."""
+        done = self.flatline(*arguments)
+        self.assertIn(done.code, (2, 4), done)
+        commands = [shlex.split(line)[1:] for line in done.err.splitlines() if line.startswith("  flatline ")]
+        self.assertTrue(commands, done)
+        return commands
+
+    def test_every_command_proposed_for_a_file_runs(self):
+        files = {
+            "my scenario.json": small(duration="10m"),
+            "system.log": "".join(f"INFO  [GossipStage:1] 2026-03-0{day} 10:0{minute}:00,000 Gossiper.java:1011 - "
+                                  f"InetAddress /10.0.0.7 is now {state}\n"
+                                  for day in range(1, 9) for minute, state in ((0, "DOWN"), (1, "UP"))),
+            "few.csv": "arrival_ms\n0\n1000\n2000\n",
+            "many.csv": "arrival_ms\n" + "".join(f"{i * 1000 + i % 7}\n" for i in range(1200)),
+            "rtt.tsv": "0\t20\t90\n20\t0\t80\n90\t80\t0\n",
+            "sentinel.conf": "sentinel down-after-milliseconds mymaster 30000\n"}
+        for name, content in files.items():
+            for command in self.proposed(self.write(name, content)):
+                with self.subTest(command=command):
+                    self.assertIn(self.flatline(*command).code, (0, 10))
+        self.assertEqual(self.proposed("results/small"), [["report", "results/small"]])
+        self.refuse(2, [self.write("notes.txt", "hello\n")], "does not recognise")
+
+    def test_a_setting_without_its_option_gets_the_whole_line(self):
+        self.assertEqual(self.proposed("tune", "kubernetes", "nodes=300", "--now", "a=b"),
+                         [["tune", "kubernetes", "--set", "nodes=300", "--now", "a=b"]])
+        self.write("s.json", small())
+        (command,) = self.proposed("sweep", "s.json", "timeout=2s,3s")
+        self.succeed(*command)
+        self.succeed("run", self.write("loss=high.json", small()))
+
+    def test_now_without_a_count_proposes_an_axis_that_the_product_has(self):
+        axis = self.flatline("tune", "zookeeper", "--now", "sessionTimeout=10000").err.split()[-2:]
+        self.succeed("tune", "zookeeper", *axis)
+
+    def test_a_name_of_several_products_lists_them(self):
+        self.refuse(4, ["tune", "postgres"], "patroni")
+        self.refuse(4, ["tune", "redis"], "redis-cluster", "redis-sentinel")
+        self.refuse(2, ["explain", "system", "redis"], "redis-cluster", "redis-sentinel")
+        self.assertEqual(self.proposed("PostgreSQL"), [["tune", "patroni"]])
+
+    def test_new_writes_a_scenario_and_plot_draws_results(self):
+        self.assertEqual(self.proposed("plot"), [["init"], ["sweep", "scenario.json"]])
+        self.succeed("new")
+        self.assertEqual((self.folder / "scenario.json").read_text(), self.succeed("init", "-").out)
+        self.succeed("run", self.write("s.json", small()))
+        self.assertIn("results/small/report.html", self.succeed("plot").out)
 
 
 if __name__ == "__main__":

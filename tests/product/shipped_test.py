@@ -39,7 +39,8 @@ class Shipped(unittest.TestCase):
         for file in ("bin/flatline", "share/man/man1/flatline.1.gz", "share/bash-completion/completions/flatline",
                      "share/zsh/vendor-completions/_flatline", "share/fish/vendor_completions.d/flatline.fish",
                      "share/doc/flatline/copyright", "share/doc/flatline/README.md",
-                     "share/flatline/scenarios/database-failover.json",
+                     "share/flatline/scenarios/database-failover.json", "include/flatline/detect/plugin.h",
+                     "share/flatline/notebooks/flatline.py", "share/flatline/notebooks/tuning-curves.ipynb",
                      "share/flatline/scenarios/traces/busy-host.csv.gz",
                      *(f"share/doc/flatline/docs/{page}.md" for page in ("SYSTEMS", *WRITTEN)),
                      *(f"share/doc/flatline/docs/systems/{file.stem}.md" for file in PRODUCTS)):
@@ -63,6 +64,10 @@ class Shipped(unittest.TestCase):
         self.assertIn("monitoring", run([program, "list", "scenarios"], work))
         self.assertIn("59885", run([program, "fit", "scenarios/traces/busy-host.csv.gz", "--format", "json", "--quiet"],
                                    work))
+        examples = prefix / "share/doc/flatline/docs/examples/plugin"
+        run(["cc", "-std=c99", "-shared", "-fPIC", "-I", prefix / "include", "-o", "libk.so", examples / "k_missed.c"],
+            work)
+        self.assertIn("k_missed", run([program, "list", "detectors", "--plugin", "./libk.so"], work))
         # Without them it says what is missing.
         shutil.rmtree(prefix / "share")
         done = subprocess.run([program, "list", "scenarios"], capture_output=True, text=True, check=False)

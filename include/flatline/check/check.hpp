@@ -58,4 +58,7 @@ struct Checked {
 /// Failure.
 Checked check(const CheckRequest& request);
 
+/// The products whose settings the file has; none if it cannot be read as a configuration.
+std::vector<std::string> products_configured(const ConfigFile& file);
+
 }  // namespace flatline::study

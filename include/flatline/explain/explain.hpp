@@ -25,9 +25,15 @@ struct ExplainRequest {
 /// Throws Failure.
 Answer explain_detectors(const ExplainRequest& request);
 
-/// The manual of scenario files, or the part of it about one object ("queue"). Throws
-/// Failure(kUsage) if there is no such object.
+/// The manual of scenario files, or the part of it about one object ("queue") or key ("faults",
+/// "stall.length"). "" and "all" give the whole. Throws Failure(kUsage) if there is no such object.
 Answer explain_scenario(const std::string& object);
+
+/// Whether explain_scenario knows an object or a key of that name.
+bool is_scenario_key(const std::string& word);
+
+/// The parts of a scenario file on one screen, and how to look up more.
+Answer scenario_overview();
 
 /// What a product does, what can be set, and how soon a crash is noticed, which is simulated with
 /// its settings as they are. Throws Failure.

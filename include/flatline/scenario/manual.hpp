@@ -2,6 +2,7 @@
 // The manual of scenario files: every object and every key, from the shapes that also read them.
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "flatline/detect/state.hpp"
@@ -12,6 +13,7 @@ struct ManualKey {
   std::string name;     ///< "queue.load"; a key of the whole file is "seed"
   std::string value;    ///< "number from 0 to 1; default 0"
   std::string meaning;  ///< One sentence.
+  std::string section = {};  ///< That describes its value, if that is an object: "fault"
 };
 
 /// An object of the file, or a detector.
@@ -24,5 +26,8 @@ struct ManualSection {
 };
 
 std::vector<ManualSection> manual();
+
+/// The key that people mean by `word`: "stall" for "pauses". Empty if there is none.
+std::string_view key_meant_by(std::string_view word);
 
 }  // namespace flatline::scenario

@@ -9,6 +9,9 @@
 
 namespace flatline::study {
 
+/// Where `flatline init` writes it unless told otherwise.
+inline constexpr const char* kStarterFile = "scenario.json";
+
 /// What a user runs today. A time that is left out follows from the other: three heartbeats.
 struct Starter {
   std::optional<Duration> interval;  ///< Without either: 1 s.

@@ -115,6 +115,8 @@ class System {
   static bool is_known(const std::string& name);
   /// Names of all that flatline knows, in order.
   static const std::vector<std::string>& names();
+  /// The few products that people may mean by a word that names none: "redis", "postgres".
+  static std::vector<std::string> names_like(const std::string& word);
 
   [[nodiscard]] const std::string& name() const;   ///< "kubernetes"
   [[nodiscard]] const std::string& title() const;  ///< "Kubernetes node leases"

@@ -1,0 +1,20 @@
+#pragma once
+// A sign of life from any command that works for long without printing.
+
+#include <string>
+
+namespace flatline::cli {
+
+/// From now on, whenever the program has been silent for a while, stderr says what it does and for
+/// how long it has run. On a terminal that line disappears before any other output. Only the first
+/// call counts, so a command that runs another one decides for both.
+void begin_activity(const std::string& command, bool quiet);
+
+/// What the line says for the next few seconds: "reading big.log", and the share of it that is
+/// done.
+void note_activity(const std::string& what, double share);
+
+/// Clears the line and ends its thread. Called before the program ends.
+void end_activity();
+
+}  // namespace flatline::cli

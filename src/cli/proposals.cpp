@@ -1,0 +1,109 @@
+#include "cli/proposals.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <vector>
+
+#include "cli/help.hpp"
+#include "flatline/check/check.hpp"
+#include "flatline/recordings/alarm_log.hpp"
+#include "flatline/recordings/trace_scan.hpp"
+#include "flatline/shards/submit.hpp"
+#include "flatline/study/input_file.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/shipped.hpp"
+#include "flatline/trace/arrivals.hpp"
+
+namespace flatline::cli {
+namespace {
+
+struct Proposed {
+  std::string what;                 // "a scenario"
+  std::vector<Arguments> commands;  // each without the name, which comes before its options
+};
+
+constexpr std::int64_t kEnoughToFit = 1000;
+
+// How many heartbeats the file has, up to kEnoughToFit.
+std::int64_t first_heartbeats(const std::string& file) {
+  try {
+    const std::vector<study::TraceInput> senders = study::senders_of({file, {}, "auto"});
+    if (senders.empty()) return 0;
+    if (senders.front().heard)
+      return std::min<std::int64_t>(std::ssize(senders.front().heard->arrivals), kEnoughToFit);
+    auto reader = value_or_fail(trace::ArrivalReader::open(file, {}), kInvalid);
+    std::int64_t count = 0;
+    while (count < kEnoughToFit && value_or_fail(reader.next(), kInvalid)) ++count;
+    return count;
+  } catch (const Failure&) {
+    return 0;
+  }
+}
+
+Proposed proposed_for_file(const std::string& name) {
+  const std::string file = study::found_file(name);
+  std::error_code error;
+  if (std::filesystem::is_directory(file, error)) {
+    const bool is_done = std::filesystem::exists(file + "/manifest.json", error);
+    return {"a results folder", {{is_done ? "report" : "status"}}};
+  }
+  if (study::is_scenario(file)) return {"a scenario", {{"sweep"}, {"run"}, {"tune"}}};
+  if (study::holds_alarms(file, study::alarm_words({})))
+    return {"a log of alarms", {{"inspect"}, {"tune"}}};
+  if (const std::vector<std::string> products = study::products_configured({name, file});
+      !products.empty()) {
+    Proposed out{"a configuration", {}};
+    for (const std::string& product : products)
+      out.commands.push_back({"check", "--system", product, "--at-most", "1/month"});
+    return out;
+  }
+  const auto format = trace::format_of(file);
+  const trace::Kind kind = format.ok() ? trace::held_by(format.value()) : trace::Kind::heartbeats;
+  if (kind == trace::Kind::round_trips)
+    return {"a matrix of round trips, perhaps in ms", {{"fit", "--unit", "ms"}}};
+  if (kind == trace::Kind::pauses) return {"a log of pauses", {{"inspect"}}};
+  const std::int64_t heartbeats = format.ok() ? first_heartbeats(file) : 0;
+  if (heartbeats == kEnoughToFit) return {"a file of heartbeats", {{"inspect"}, {"fit"}, {"tune"}}};
+  if (heartbeats > 0) return {"a short file of heartbeats", {{"inspect"}}};
+  return {"a file, but flatline does not recognise what it holds", {}};
+}
+
+// Whether the command knows every option among the words.
+bool takes_all(const std::string& command, const Arguments& words) {
+  const CommandHelp help = help_of(*find_command(command));
+  return std::all_of(words.begin(), words.end(), [&](const std::string& word) {
+    const auto is_named = [&](const OptionHelp& option) {
+      return word.substr(0, word.find('=')) == "--" + option.name || word == "-" + option.letter;
+    };
+    return !word.starts_with('-') ||
+           std::any_of(help.options.begin(), help.options.end(), is_named);
+  });
+}
+
+}  // namespace
+
+std::string on_a_line(const Arguments& words) {
+  std::string out = "\n  flatline";
+  for (const std::string& word : words) out += " " + study::for_shell(word);
+  return out;
+}
+
+std::string proposals_for(const std::string& name, const Arguments& options) {
+  const bool is_product = study::is_system(name);
+  const Proposed proposed = is_product || kInBrowser ? Proposed{"a product", {{"tune"}, {"run"}}}
+                                                     : proposed_for_file(name);
+  std::string text = "\"" + name + "\" is " + proposed.what;
+  if (proposed.commands.empty())
+    return text + "; expected a scenario, a product's configuration, a log or a recording";
+  text += "; say what to do with it:";
+  for (Arguments words : proposed.commands) {
+    words.insert(words.begin() + 1, name);
+    const bool has_options = !options.empty() && options.front().starts_with('-');
+    if (has_options && takes_all(words.front(), options))
+      words.insert(words.end(), options.begin(), options.end());
+    text += on_a_line(words);
+  }
+  return is_product ? text + on_a_line({"explain", "system", name}) : text;
+}
+
+}  // namespace flatline::cli

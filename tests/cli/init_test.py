@@ -1,0 +1,79 @@
+#!/usr/bin/env python3
+"""flatline init: the scenario that it writes, for any values, and the files that it leaves alone."""
+
+import json
+import re
+import shlex
+
+from program import ProgramTest, main
+
+SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600, "d": 86400}
+
+
+def seconds(text):
+    return round(sum(float(number) * SECONDS[unit] for number, unit in re.findall(r"([\d.]+)([a-z]+)", text)), 9)
+
+
+def parsed(text):
+    return json.loads(re.sub(r"^ *//.*$", "", text, flags=re.MULTILINE))
+
+
+class Init(ProgramTest):
+    def test_it_writes_every_part_and_names_the_next_command(self):
+        done = self.succeed("init")
+        self.assertEqual(done.out.splitlines()[-1], "  flatline sweep scenario.json")
+        scenario = parsed((self.folder / "scenario.json").read_text())
+        self.assertEqual([next(iter(fault)) for fault in scenario["faults"]], ["stall", "partition", "crash"])
+        self.assertEqual([next(iter(one)) for one in scenario["detectors"]], ["fixed_timeout", "phi_exponential"])
+        self.assertEqual(list(scenario["sweep"]), ["interval", "timeout", "threshold", "where"])
+
+    def test_the_grid_lies_around_any_values(self):
+        for interval, timeout, nodes in (("1ms", "2ms", 1), ("10ms", "30ms", 5000), ("333ms", "1.234s", 7),
+                                         ("1s", "1.1s", 20), ("5s", "15s", 300), ("100ms", "10m", 100_000),
+                                         ("1m23.456789012s", "4m56.789012345s", 2), ("1h", "24h", 1)):
+            with self.subTest(interval=interval, timeout=timeout):
+                text = self.succeed("init", "-", "--interval", interval, "--timeout", timeout, f"--nodes={nodes}").out
+                self.assertLess(len(text.splitlines()), 60)
+                self.assertLessEqual(max(map(len, text.splitlines())), 80)
+                scenario = parsed(text)
+                self.assertEqual(scenario["nodes"]["worker"], nodes)
+                for name, given in (("interval", interval), ("timeout", timeout)):
+                    values = [seconds(value) for value in scenario["sweep"][name]]
+                    self.assertEqual(values, sorted(set(values)))
+                    self.assertIn(seconds(given), values[1:-1])
+                self.succeed("validate", self.write("s.json", text))
+                # The condition of the sweep keeps the given pair.
+                factor = 1.5 if "1.5" in scenario["sweep"]["where"] else 1
+                self.assertGreaterEqual(seconds(timeout), factor * seconds(interval))
+
+    def test_one_time_follows_from_the_other(self):
+        self.assertEqual(self.succeed("init", "-", "--interval", "5s").out,
+                         self.succeed("init", "-", "--timeout", "15s").out)
+
+    def test_nonsense_is_refused_with_its_cause(self):
+        for options, cause in ((["--interval", "5"], "unit"), (["--interval", "0s"], "too short"),
+                               (["--timeout", "2d"], "too long"), (["--nodes", "0"], "from 1"),
+                               (["--nodes", "2000000"], "too many"),
+                               (["--interval", "1ms", "--timeout", "1h"], "10000"),
+                               (["--interval", "5s", "--timeout", "5s"], "before the next heartbeat"),
+                               (["etcd"], "flatline tune etcd"), ([""], "empty")):
+            self.refuse(2, ["init", *options], cause)
+
+    def test_it_never_replaces_a_file(self):
+        self.succeed("init")
+        self.write("mine.json", "mine")
+        self.write("empty.json", "")
+        (self.folder / "link.json").symlink_to("nowhere.json")
+        for name in ("scenario.json", "mine.json", "empty.json", "link.json"):
+            self.refuse(4, ["init", name], f"{name}: exists already")
+        self.assertEqual((self.folder / "mine.json").read_text(), "mine")
+        self.refuse(4, ["init", "."], "is a folder")
+        self.refuse(4, ["init", "absent/s.json"], "cannot create")
+
+    def test_the_next_command_takes_any_name(self):
+        name = "it's my rather long name of a $file, which does not fit on one line of a terminal.json"
+        self.assertEqual(shlex.split(self.succeed("init", name).out.splitlines()[-1]), ["flatline", "sweep", name])
+
+
+if __name__ == "__main__":
+    main()
