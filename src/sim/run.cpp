@@ -149,6 +149,17 @@ qos::Tally run_stream(const PreparedWorld& world, const std::vector<JudgedSettin
   return run_stream(stage, block, stop);
 }
 
+qos::Tally run_steered(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
+                       const Block& block, world::Steering* steering) {
+  Stage stage(world, settings, block.replication, steering);
+  if (!needs_events(world.scenario())) return run_stream(stage, block, nullptr);
+  qos::Tally tally = stage.make_tally();
+  EventEngine engine(stage, block, {world.scenario().duration.ns}, tally, Judging::together,
+                     nullptr);
+  engine.run(nullptr);
+  return tally;
+}
+
 qos::Tally run_stream(Stage& stage, const Block& block, const std::atomic<bool>* stop) {
   const PreparedWorld& world = *stage.world;
   const protocol::PushSettings& push = world.scenario().push;

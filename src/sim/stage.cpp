@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "flatline/base/draws.hpp"
+#include "flatline/world/steering.hpp"
 #include "sim/ledger.hpp"
 
 namespace flatline::sim {
@@ -11,6 +12,13 @@ namespace {
 bool any_pauses(const world::Truth& truth, const std::vector<NodeId>& nodes) {
   return std::any_of(nodes.begin(), nodes.end(),
                      [&](NodeId node) { return !truth.stalls(node).empty(); });
+}
+
+world::Truth truth_of(const PreparedWorld& world, const random::StreamFactory& streams,
+                      world::Steering* steering) {
+  world::Truth truth = world.truth(streams);
+  truth.steer(steering);
+  return truth;
 }
 
 /// How often in a row a check has to fail, by a setting's own count.
@@ -44,11 +52,11 @@ qos::Notice notice_of(const PreparedWorld& world, const JudgedSetting& judged) {
 }  // namespace
 
 Stage::Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& settings,
-             std::uint32_t replication_number)
+             std::uint32_t replication_number, world::Steering* steering)
     : world(&prepared),
       replication(replication_number),
       streams(prepared.scenario().seed, replication_number),
-      truth(prepared.truth(streams)),
+      truth(truth_of(prepared, streams, steering)),
       panel(prepared.scenario().team ? std::vector<JudgedSetting>() : settings,
             prepared.scenario().push.interval, sample_every(prepared.scenario()),
             has_several_monitors(prepared.scenario().push),
@@ -145,8 +153,9 @@ const Monitor& Stage::monitor(NodeId node) {
 
 std::optional<detect::Range> Stage::usual_delays(NodeId from, NodeId to) const {
   const SamplePlan& plan = world->sample_plan();
-  if (!plan.has_usual_delays() || !truth.clock(from).perfect() || !truth.clock(to).perfect() ||
-      !truth.route_shifts(from, to).empty() || !truth.backlogs(from, to).empty())
+  if (!plan.has_usual_delays() || truth.steering() != nullptr || !truth.clock(from).perfect() ||
+      !truth.clock(to).perfect() || !truth.route_shifts(from, to).empty() ||
+      !truth.backlogs(from, to).empty())
     return std::nullopt;
   return plan.usual_delays(world->links().law(from, to));
 }
@@ -206,7 +215,8 @@ world::Link Stage::open_link(NodeId from, NodeId to) {
           streams,
           link_name(from, to),
           {truth.partitions(from, to), truth.route_shifts(from, to), truth.backlogs(from, to),
-           truth.hold_ups(from, to)},
+           truth.hold_ups(from, to),
+           truth.steering() != nullptr ? truth.steering()->link(from, to) : nullptr},
           truth.begin(),
           std::move(queue)};
 }

@@ -60,7 +60,7 @@ struct RunBuffer {
 
 struct Stage {
   Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& settings,
-        std::uint32_t replication);
+        std::uint32_t replication, world::Steering* steering = nullptr);
 
   /// One crash experiment in so many is booked row by row where rows share a slope: few enough to
   /// be cheap, and a power of two. Seen from the plan alone.

@@ -5,8 +5,12 @@
 namespace flatline::world {
 
 BurstState::BurstState(BurstLaw law, const random::Stream& sojourns, SimInstant begin)
-    : good_(std::move(law.good)), bad_(std::move(law.bad)), sojourns_(sojourns), until_(begin) {
-  if (!law.law.laws) {
+    : good_(std::move(law.good)),
+      bad_(std::move(law.bad)),
+      sojourns_(sojourns),
+      changes_(std::move(law.changes)),
+      until_(begin) {
+  if (!law.law.laws && !changes_) {
     // Stationary start: sojourns are exponential, so what is left of the first is a whole one in
     // law.
     const double good_mean = law.law.good_mean.seconds();
@@ -17,6 +21,10 @@ BurstState::BurstState(BurstLaw law, const random::Stream& sojourns, SimInstant 
 }
 
 void BurstState::stay() {
+  if (changes_) {
+    until_ = index_ < changes_->size() ? (*changes_)[index_++] : SimInstant::never();
+    return;
+  }
   // At least 1 ns, so that walking the states always moves on.
   const std::int64_t sojourn_ns = (is_bad_ ? bad_ : good_)(sojourns_.bits(index_++));
   until_ += Duration{std::max<std::int64_t>(1, sojourn_ns)};

@@ -16,7 +16,15 @@ void point_at_whom(FaultIn<Of>& out, Fault& fault) {
 // `timing` is a fault, or its Strikes.
 template <typename Of, typename Timing>
 void point_at_times(FaultIn<Of>& out, Timing& timing) {
-  if constexpr (requires { timing.at; }) out.at = timing.at;
+  if constexpr (requires { timing.at; }) {
+    out.at = timing.at;
+    out.repeat = &timing.repeat;
+  }
+  if constexpr (requires { timing.at.ns; }) {
+    out.set_time = &timing.at;
+  } else if constexpr (requires { timing.at; }) {
+    if (timing.at) out.set_time = &*timing.at;
+  }
   if constexpr (requires { timing.variation; }) {
     out.mean_time_between = &timing.mean_time_between;
     out.variation = &timing.variation;

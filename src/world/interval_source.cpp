@@ -127,7 +127,8 @@ std::optional<Interval> IntervalSource::next_strike() {
 
 std::optional<Interval> IntervalSource::next_listed() {
   while (position_ < scheduled_.size()) {
-    const Interval interval = scheduled_[position_++];
+    Interval interval = scheduled_[position_++];
+    if (by_.ns != 0) interval.by = by_;
     if (interval.start < interval.end) return interval;
   }
   return std::nullopt;

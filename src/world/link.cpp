@@ -36,6 +36,7 @@ Link::Link(LinkLaw law, const random::StreamFactory& streams, const std::string&
     may_lose_ = true;
     loss_good_ = chance(law.bursts->law.loss_good);
     const Chance loss = chance(law.bursts->law.loss_bad);
+    if (conditions.steering != nullptr) law.bursts->changes = conditions.steering->burst_changes();
     const std::string& shared = law.bursts->law.shared;
     const std::string owner = shared.empty() ? name : "shared/" + shared;
     bursts_ = std::make_unique<Bursts>(
@@ -48,9 +49,10 @@ Link::Link(LinkLaw law, const random::StreamFactory& streams, const std::string&
   retransmits_ = law.transport == Transport::tcp;
   const bool plain =
       law.draws_each_delay() && !queued && conditions.shifts.empty() && conditions.backlogs.empty();
-  if (plain && conditions.hold_ups.empty()) return;
+  if (plain && conditions.hold_ups.empty() && conditions.steering == nullptr) return;
   extras_ = std::make_unique<Extras>();
   extras_->only_hold_ups = plain;
+  extras_->steering = conditions.steering;
   extras_->hold_ups = TimelineView(std::move(conditions.hold_ups));
   if (law.correlation_time.ns > 0)
     extras_->linked = std::make_unique<LinkedDraws>(law.correlation_time);
@@ -93,7 +95,9 @@ std::shared_ptr<Bottleneck> shared_queue(const LinkLaw& law, const random::Strea
 
 SimInstant Link::next_interruption(SimInstant t) {
   const SimInstant cut = partitions_.next_start(t);
-  return extras_ ? std::min(cut, extras_->hold_ups.next_start(t)) : cut;
+  if (!extras_) return cut;
+  const SimInstant held = std::min(cut, extras_->hold_ups.next_start(t));
+  return extras_->steering != nullptr ? std::min(held, extras_->steering->next_window(t)) : held;
 }
 
 void Link::lose_by(const Chance& now, std::uint64_t first,

@@ -7,6 +7,13 @@
 #include "world/normal.hpp"
 
 namespace flatline::world {
+namespace {
+
+Fate fate_of(const Transmission& transmission) {
+  return transmission.is_lost ? Fate::lost : Fate::delivered;
+}
+
+}  // namespace
 
 std::uint64_t LinkedDraws::next(SimInstant t, std::uint64_t fresh) {
   const double news = normal_from(fresh);
@@ -48,6 +55,17 @@ Duration Link::Extras::extra_delay(SimInstant t) {
   return std::min(sum, kLongestTime);
 }
 
+std::optional<Transmission> Link::steered(SimInstant sent, SimInstant at) {
+  LinkSteering* const steering = extras_->steering;
+  if (steering == nullptr) return std::nullopt;
+  partitions_.forget_before(sent);
+  if (partitions_.start_after(at) <= at) return std::nullopt;
+  if (!bursts_) return steering->transmit(sent, at, false);
+  const std::unique_ptr<Connection>& connection = extras_->connection;
+  return steering->transmit(
+      sent, at, connection ? connection->states->bad_at(at) : bursts_->state.bad_at(at));
+}
+
 Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t bytes) {
   Extras& extras = *extras_;
   if (extras.connection) {
@@ -56,8 +74,16 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
   }
   // Moves on with every message that is offered, lost or not.
   std::uint64_t bits = delay_draws_.bits(index);
-  if (extras.linked) bits = extras.linked->next(t, bits);
   Duration extra = shift_ + extras.extra_delay(t);
+  const std::optional<Transmission> decided = steered(t, t);
+  Duration steered_by{};
+  if (decided && decided->delay) {
+    bits = decided->delay->bits;
+    // The draw of a part of a mixture does not give that delay in the whole mixture.
+    if (!extras.linked) steered_by = decided->delay->time - Duration{delay_(bits)};
+    extra += steered_by;
+  }
+  if (extras.linked) bits = extras.linked->next(t, bits);
   if (extras.recorded) {
     const std::size_t place = extras.recorded->place_at(t);
     const RecordedPlaces& record = *extras.recorded->record().places;
@@ -69,7 +95,9 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
     passage.fate = extras.connection->reset_by;
     return passage;
   }
-  Fate fate = extras.connection ? met_by(t, loss_draws_.bits(index)) : met(t, index);
+  Fate fate = decided             ? fate_of(*decided)
+              : extras.connection ? met_by(t, loss_draws_.bits(index))
+                                  : met(t, index);
   extras.hold_ups.forget_before(t);
   // What is lost on the link does not wait for it.
   if (extras.queue && fate == Fate::delivered) {
@@ -86,7 +114,7 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
   }
   passage.arrival = arrival_after(t, bits, extra);
   if (copies_ && copies_->chance.hits(copies_->draws.bits(index))) {
-    passage.duplicate = arrival_after(t, copies_->delay_draws.bits(index), extra);
+    passage.duplicate = arrival_after(t, copies_->delay_draws.bits(index), extra - steered_by);
   }
   return passage;
 }
@@ -105,7 +133,9 @@ Passage Link::transmit_reliably(SimInstant t, std::uint64_t index, Fate first, D
     timeout = std::min(2 * timeout, longest);
     // Later than anything happens.
     if (at.ns > kLongestTime.ns) break;
-    now = met_by(at, connection.retries.bits(64 * index + static_cast<std::uint64_t>(k)));
+    const std::optional<Transmission> decided = steered(t, at);
+    now = decided ? fate_of(*decided)
+                  : met_by(at, connection.retries.bits(64 * index + static_cast<std::uint64_t>(k)));
   }
   if (now != Fate::delivered) {
     passage.fate = first;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "flatline/world/link.hpp"
+#include "flatline/world/steering.hpp"
 
 namespace flatline::world {
 
@@ -70,6 +71,7 @@ struct Link::Extras {
   std::unique_ptr<Detours> detours;  // null: none
   std::unique_ptr<Connection> connection;
   TimelineView hold_ups;
+  LinkSteering* steering = nullptr;
   bool only_hold_ups = false;  // between two of them the link is a plain one
 
   /// Other than the queue's.

@@ -50,9 +50,10 @@ std::vector<std::size_t> kinds_of_nodes(const Model& model) {
 std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const {
   auto path = std::make_unique<Path>();
   LinkLaw law = links_->law(from, to);
-  path->remembers = law.bursts || law.duplicate > 0 || law.order == Order::fifo ||
-                    law.correlation_time.ns > 0 || law.record || law.queue.bytes_per_second > 0 ||
-                    law.transport == Transport::tcp || !truth_->hold_ups(from, to).empty() ||
+  path->remembers = truth_->steering() != nullptr || law.bursts || law.duplicate > 0 ||
+                    law.order == Order::fifo || law.correlation_time.ns > 0 || law.record ||
+                    law.queue.bytes_per_second > 0 || law.transport == Transport::tcp ||
+                    !truth_->hold_ups(from, to).empty() ||
                     !truth_->route_shifts(from, to).empty() || !truth_->backlogs(from, to).empty();
   path->delay = std::move(law.delay);
   path->shift = law.shift;

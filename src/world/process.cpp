@@ -17,6 +17,14 @@ Duration at_highest(Duration mean, double factor) {
 
 }  // namespace
 
+std::optional<double> Process::cycle_s() const {
+  if (!at) return mean_gap_s + length.mean_seconds();
+  if (repeat.every.ns == 0 || repeat.times != 0) return std::nullopt;
+  // A repetition that would overlap the one before is left out.
+  const double every = repeat.every.seconds();
+  return every * std::max(1.0, std::ceil(length.mean_seconds() / every));
+}
+
 Process random_process(Duration mean_time_between, const Variation& variation,
                        const random::Distribution& length) {
   Process process;
@@ -38,6 +46,7 @@ Process random_process(Duration mean_time_between, const Variation& variation,
   } else {
     process.gap = random::exponential_times(mean_time_between);
   }
+  process.mean_gap_s = variation.between ? process.gap.mean_seconds() : mean_time_between.seconds();
   return process;
 }
 

@@ -19,6 +19,10 @@ struct Process {
   random::Sampler calm, busy;  // sojourns
   random::Sampler length;
   OnWake on_wake = OnWake::send;
+  double mean_gap_s = 0;  // at random: from an end to the next start
+
+  // From one start to the next, on average; nothing if the process ends by itself.
+  [[nodiscard]] std::optional<double> cycle_s() const;
 };
 
 /// At random.

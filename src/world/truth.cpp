@@ -4,6 +4,7 @@
 
 #include "flatline/world/clock.hpp"
 #include "flatline/world/extra_delay.hpp"
+#include "flatline/world/steering.hpp"
 #include "flatline/world/timeline.hpp"
 #include "world/laws.hpp"
 #include "world/process.hpp"
@@ -36,15 +37,15 @@ std::string stream_of(const FaultTarget& target, const Roster::Line& line, const
 }
 
 // All faults of one kind that strike a node; processes[i] is that of faults[i].
-template <typename Fault>
+template <typename Fault, typename SourceOf>
 std::vector<IntervalSource> sources_of(const std::vector<Fault>& faults,
                                        const std::vector<Process>& processes,
-                                       std::span<const Roster::Line> lines, const Origin& origin,
-                                       const Cluster& cluster) {
+                                       std::span<const Roster::Line> lines, const Cluster& cluster,
+                                       const SourceOf& source_of) {
   std::vector<IntervalSource> sources;
   for (const Roster::Line& line : lines) {
-    sources.push_back(source_of(processes[line.fault], origin,
-                                stream_of(faults[line.fault].target, line, cluster)));
+    sources.push_back(
+        source_of(processes[line.fault], stream_of(faults[line.fault].target, line, cluster)));
   }
   return sources;
 }
@@ -155,6 +156,27 @@ Truth::Truth(const Model& model, const random::StreamFactory& streams, Duration 
       end_(end),
       laws_(laws ? std::move(laws) : compile_faults(model)) {}
 
+IntervalSource Truth::source_of(const Process& process, const std::string& stream) const {
+  const std::optional<double> cycle_s = steering_ != nullptr ? process.cycle_s() : std::nullopt;
+  if (!cycle_s) return world::source_of(process, {streams_, begin_}, stream);
+  const auto source = [process, stream](const random::StreamFactory& streams, SimInstant begin) {
+    return world::source_of(process, {streams, begin}, stream);
+  };
+  return IntervalSource(steering_->intervals(stream, {&process, process.length, *cycle_s, source}));
+}
+
+IntervalSource Truth::source_of(const void* entry, const std::string& stream, const Periodic& when,
+                                Duration length, OnWake on_wake) const {
+  const Duration at{when.first.ns};
+  IntervalSource plain = scheduled(at, length, when.repeat, on_wake);
+  if (steering_ == nullptr) return plain;
+  const Process process = scheduled_process(at, when.repeat, Distribution::constant(length));
+  const std::optional<double> cycle_s = process.cycle_s();
+  if (!cycle_s) return plain;
+  const auto source = [plain](const random::StreamFactory&, SimInstant) { return plain; };
+  return IntervalSource(steering_->intervals(stream, {entry, process.length, *cycle_s, source}));
+}
+
 SimInstant Truth::last_stall() const {
   constexpr std::int64_t kTimes = 10;
   if (end_ == SimInstant::never()) return end_;
@@ -178,7 +200,7 @@ std::vector<IntervalSource> Truth::crash_sources(NodeId node, bool slow_starts) 
     if (slow_starts && !slow_start) continue;
     const std::string stream =
         stream_of(model_->faults.random_crashes[line.fault].target, line, model_->cluster);
-    IntervalSource source = source_of(process, {streams_, begin_}, stream);
+    IntervalSource source = source_of(process, stream);
     if (slow_starts) {
       const random::Stream lengths = streams_.stream(stream + "/slow_start");
       source = std::move(source).followed_by(*slow_start, lengths);
@@ -193,13 +215,14 @@ std::vector<IntervalSource> Truth::stall_sources(NodeId node, bool shared_only) 
   for (const Roster::Line& line : laws_->scheduled_stalled.of(node)) {
     const ScheduledStall& stall = model_->faults.scheduled_stalls[line.fault];
     if (shared_only && !stall.whole_host) continue;
-    sources.push_back(scheduled(stall.at, stall.length, stall.repeat, stall.on_wake));
+    sources.push_back(source_of(&stall, "scheduled stall/" + std::to_string(line.fault),
+                                {{stall.at.ns}, stall.repeat}, stall.length, stall.on_wake));
   }
   for (const Roster::Line& line : laws_->stalled.of(node)) {
     if (shared_only && line.place == 0) continue;
     const FaultTarget& target = model_->faults.random_stalls[line.fault].target;
-    sources.push_back(source_of(laws_->stalls[line.fault], {streams_, begin_},
-                                stream_of(target, line, model_->cluster)));
+    sources.push_back(
+        source_of(laws_->stalls[line.fault], stream_of(target, line, model_->cluster)));
   }
   if (!laws_->reconnect) return sources;
   const random::Stream draws = streams_.stream("reconnect/" + model_->cluster.name(node));
@@ -227,14 +250,15 @@ Timeline Truth::partitions(NodeId from, NodeId to) const {
   for (std::size_t i = 0; i < laws_->scheduled_partitions.size(); ++i) {
     if (!laws_->scheduled_partitions[i].lies_between(from, to)) continue;
     const ScheduledPartition& partition = model_->faults.scheduled_partitions[i];
-    sources.push_back(scheduled(partition.at, partition.length, partition.repeat, OnWake::send));
+    sources.push_back(source_of(&partition, "scheduled partition/" + std::to_string(i),
+                                {{partition.at.ns}, partition.repeat}, partition.length,
+                                OnWake::send));
   }
   for (std::size_t i = 0; i < laws_->partitions.size(); ++i) {
     const auto& [cut, process] = laws_->partitions[i];
     if (!cut.lies_between(from, to)) continue;
     // The cut is one process: every pair across it sees the same intervals.
-    sources.push_back(
-        source_of(process, {streams_, begin_}, model_->faults.random_partitions[i].stream));
+    sources.push_back(source_of(process, model_->faults.random_partitions[i].stream));
   }
   return Timeline(std::move(sources));
 }
@@ -244,19 +268,21 @@ Timeline Truth::hold_ups(NodeId from, NodeId to) const {
   for (std::size_t i = 0; i < laws_->hold_ups.size(); ++i) {
     const auto& [cut, process] = laws_->hold_ups[i];
     if (!cut.lies_between(from, to)) continue;
-    sources.push_back(source_of(process, {streams_, begin_}, model_->faults.hold_ups[i].stream));
+    sources.push_back(source_of(process, model_->faults.hold_ups[i].stream));
   }
   return Timeline(std::move(sources));
 }
 
 Timeline Truth::gray_failures(NodeId node) const {
   return Timeline(sources_of(model_->faults.gray_failures, laws_->gray_failures,
-                             laws_->gray.of(node), {streams_, begin_}, model_->cluster));
+                             laws_->gray.of(node), model_->cluster,
+                             [this](const auto&... of) { return source_of(of...); }));
 }
 
 Timeline Truth::overloads(NodeId node) const {
   return Timeline(sources_of(model_->faults.overloads, laws_->overloads, laws_->overloaded.of(node),
-                             {streams_, begin_}, model_->cluster));
+                             model_->cluster,
+                             [this](const auto&... of) { return source_of(of...); }));
 }
 
 std::vector<RouteShift> Truth::route_shifts(NodeId from, NodeId to) const {
@@ -265,8 +291,7 @@ std::vector<RouteShift> Truth::route_shifts(NodeId from, NodeId to) const {
     const auto& [cut, process, extra] = laws_->route_changes[i];
     if (!cut.lies_between(from, to)) continue;
     const std::string& stream = model_->faults.route_changes[i].stream;
-    shifts.emplace_back(source_of(process, {streams_, begin_}, stream), extra,
-                        streams_.stream(stream + "/extra"));
+    shifts.emplace_back(source_of(process, stream), extra, streams_.stream(stream + "/extra"));
   }
   return shifts;
 }
@@ -283,7 +308,8 @@ std::vector<Backlog> Truth::backlogs(NodeId from, NodeId to) const {
       const Overload& overload = model_->faults.overloads[fault];
       backlogs.emplace_back(
           Timeline(sources_of(model_->faults.overloads, laws_->overloads, left.first(n),
-                              {streams_, begin_}, model_->cluster)),
+                              model_->cluster,
+                              [this](const auto&... of) { return source_of(of...); })),
           overload.growth, overload.drain);
       left = left.subspan(n);
     }
@@ -295,8 +321,8 @@ Clock Truth::clock(NodeId node) const {
   std::vector<IntervalSource> steps;
   for (const Roster::Line& line : laws_->set.of(node)) {
     const ClockStep& step = model_->faults.clock_steps[line.fault];
-    steps.push_back(source_of(laws_->clock_steps[line.fault], {streams_, begin_},
-                              stream_of(step.target, line, model_->cluster)));
+    steps.push_back(
+        source_of(laws_->clock_steps[line.fault], stream_of(step.target, line, model_->cluster)));
     steps.back().set_by(step.by);
   }
   return {laws_->clocks.empty() ? ClockLaw{} : laws_->clocks[node.value],

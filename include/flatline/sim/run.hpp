@@ -17,6 +17,7 @@
 #include "flatline/world/link.hpp"
 
 namespace flatline::world {
+class Steering;
 class Truth;
 struct FaultLaws;
 }  // namespace flatline::world
@@ -130,6 +131,11 @@ qos::Tally run_reference(const PreparedWorld& world, const std::vector<JudgedSet
 /// needs_events().
 qos::Tally run_stream(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
                       const Block& block, const std::atomic<bool>* stop);
+
+/// Runs one block on the engine that suits it, while `steering` (may be null) decides its troubles.
+/// REQUIRES: the scenario has no team, its members do not gossip, and its links share no queue.
+qos::Tally run_steered(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
+                       const Block& block, world::Steering* steering);
 
 /// The first suspicion or crash that is found in the first `search` of measured time of the block.
 /// The search ends early once `*stop` is set.

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <memory>
+#include <vector>
 
 #include "flatline/base/time.hpp"
 #include "flatline/random/distribution.hpp"
@@ -15,6 +17,8 @@ namespace flatline::world {
 struct BurstLaw {
   GilbertElliott law;
   random::Sampler good, bad;
+  /// When the state changes, beginning with a good one. Null: the sojourns are drawn.
+  std::shared_ptr<const std::vector<SimInstant>> changes = {};
 };
 
 /// The state of a two-state process at an instant, walked forwards in time. With exponential
@@ -40,6 +44,7 @@ class BurstState {
 
   random::Sampler good_, bad_;
   random::Stream sojourns_;
+  std::shared_ptr<const std::vector<SimInstant>> changes_;
   std::uint64_t index_ = 0;
   SimInstant until_ = SimInstant::never();
   bool is_bad_ = false;

@@ -39,6 +39,8 @@ struct FaultIn {
 
   // When it strikes: first at `at`, or at random.
   std::optional<Duration> at;
+  Part<Duration> set_time = nullptr;  ///< Where `at` is kept.
+  Part<Repeat> repeat = nullptr;
   Part<Duration> mean_time_between = nullptr;
   Part<Variation> variation = nullptr;
 

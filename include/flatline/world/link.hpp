@@ -98,12 +98,16 @@ struct Uneventful {
   std::int64_t lost_at_end = 0;  ///< In a row, with those before the first if all are lost.
 };
 
+class LinkSteering;
+struct Transmission;
+
 /// What strikes a link from outside.
 struct Conditions {
   Timeline partitions;
   std::vector<RouteShift> shifts;
   std::vector<Backlog> backlogs;
   Timeline hold_ups;
+  LinkSteering* steering = nullptr;  ///< Null in an ordinary run; else it outlives the link.
 };
 
 /// The queue of the links whose law names `law.queue.shared`, for all of them: its stream is
@@ -127,8 +131,8 @@ class Link {
 
   /// Whether transmit_run() may be used: no message ever comes twice, and none is sent again.
   [[nodiscard]] bool runs() const { return !copies_ && !retransmits_; }
-  /// When the link is next cut or held up: `t` if it is, never() if it will never be. REQUIRES: `t`
-  /// never goes back.
+  /// When the link is next cut, held up or steered: `t` if it is, never() if it will never be.
+  /// REQUIRES: `t` never goes back.
   [[nodiscard]] SimInstant next_interruption(SimInstant t);
   /// transmit() of messages `first`, `first` + 1 ... sent at `sent`: when each arrives, or never()
   /// if it is lost. REQUIRES: runs(), and the last is sent before next_interruption().
@@ -159,6 +163,8 @@ class Link {
   // What a message meets at its send instant.
   [[nodiscard]] Fate met(SimInstant t, std::uint64_t index);
   [[nodiscard]] Fate met_by(SimInstant t, std::uint64_t bits);
+  // The transmission at `at` of a message sent at `sent`; nothing unless it is steered.
+  [[nodiscard]] std::optional<Transmission> steered(SimInstant sent, SimInstant at);
   void connect(const Tcp& law, const random::Stream& retries);
   Passage transmit_specially(SimInstant t, std::uint64_t index, std::int64_t bytes);
   Passage transmit_reliably(SimInstant t, std::uint64_t index, Fate first, Duration extra,

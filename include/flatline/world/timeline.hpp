@@ -7,6 +7,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "flatline/base/time.hpp"
@@ -209,6 +210,8 @@ class TimelineView {
 class RouteShift;
 class Backlog;
 class Clock;
+class Steering;
+struct Process;
 
 /// Every law of every fault, compiled, and whom each strikes.
 struct FaultLaws;
@@ -223,6 +226,11 @@ class Truth {
   /// outlives this; `laws` are its own, if given.
   Truth(const Model& model, const random::StreamFactory& streams, Duration warm_up,
         SimInstant end = SimInstant::never(), std::shared_ptr<const FaultLaws> laws = nullptr);
+
+  /// From now on `steering` decides when recurring faults strike. REQUIRES: it outlives this.
+  void steer(Steering* steering) { steering_ = steering; }
+  /// Null in an ordinary run.
+  [[nodiscard]] Steering* steering() const { return steering_; }
 
   [[nodiscard]] Timeline crashes(NodeId node) const;
   /// When the process neither sends nor receives: stalls and slow starts.
@@ -248,6 +256,11 @@ class Truth {
   [[nodiscard]] SimInstant last_stall() const;
 
  private:
+  [[nodiscard]] IntervalSource source_of(const Process& process, const std::string& stream) const;
+  // A stall or partition at set times; `entry` is its place in the model.
+  [[nodiscard]] IntervalSource source_of(const void* entry, const std::string& stream,
+                                         const Periodic& when, Duration length,
+                                         OnWake on_wake) const;
   // Of the crashes of a node, or of the slow starts that follow them.
   [[nodiscard]] std::vector<IntervalSource> crash_sources(NodeId node, bool slow_starts) const;
   [[nodiscard]] std::vector<IntervalSource> stall_sources(NodeId node, bool shared_only) const;
@@ -256,6 +269,7 @@ class Truth {
   SimInstant begin_{};
   SimInstant end_ = SimInstant::never();
   std::shared_ptr<const FaultLaws> laws_;
+  Steering* steering_ = nullptr;
 };
 
 }  // namespace flatline::world

@@ -1,0 +1,63 @@
+#pragma once
+// A run can be steered into rare trouble: somebody else then decides when faults strike, and what
+// happens to some messages. Room `rare` does that, and knows how likely each outcome was.
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/base/ids.hpp"
+#include "flatline/base/time.hpp"
+#include "flatline/random/distribution.hpp"
+#include "flatline/random/stream.hpp"
+#include "flatline/world/timeline.hpp"
+
+namespace flatline::world {
+
+/// A trouble that comes again and again, as it strikes one node, one place or one cut.
+struct Recurring {
+  const void* entry = nullptr;  ///< The same for all whom one entry of the scenario strikes.
+  random::Sampler length;
+  double cycle_s = 0;  ///< From one start to the next, on average.
+  /// Makes its intervals as they come without steering.
+  std::function<IntervalSource(const random::StreamFactory&, SimInstant begin)> source;
+};
+
+/// What a steered transmission meets.
+struct Transmission {
+  /// A delay, and the draw that gives it. Correlated delays take the draw.
+  struct Delay {
+    Duration time{};
+    std::uint64_t bits = 0;
+  };
+  bool is_lost = false;
+  std::optional<Delay> delay = {};  ///< Empty: the link draws it.
+};
+
+/// Steers one direction of a pair.
+class LinkSteering {
+ public:
+  virtual ~LinkSteering() = default;
+  /// The first instant from `t` on at which messages are steered.
+  [[nodiscard]] virtual SimInstant next_window(SimInstant t) const = 0;
+  /// Decides the transmission at `at` of a message that was sent at `sent` and is not cut off;
+  /// nothing leaves it to the link. REQUIRES: `sent` never goes back.
+  virtual std::optional<Transmission> transmit(SimInstant sent, SimInstant at, bool in_burst) = 0;
+  /// When the link's bursts of loss begin and end, in turn. Null if the link has none.
+  [[nodiscard]] virtual std::shared_ptr<const std::vector<SimInstant>> burst_changes() const = 0;
+};
+
+/// Steers one replication.
+class Steering {
+ public:
+  virtual ~Steering() = default;
+  /// The intervals that replace those of a trouble. The same stream must get the same intervals.
+  virtual std::vector<Interval> intervals(const std::string& stream, const Recurring& trouble) = 0;
+  /// Null if the link is left alone. The result lives as long as this object.
+  virtual LinkSteering* link(NodeId from, NodeId to) = 0;
+};
+
+}  // namespace flatline::world
