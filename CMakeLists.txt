@@ -59,7 +59,8 @@ flatline_room(live     USES base trace)
 flatline_room(results  USES base                                    PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(sim      USES base random detect engine world protocol qos scenario
               PRIVATE Boost::headers)
-flatline_room(sweep    USES base random detect engine world protocol qos scenario sim results
+flatline_room(rare     USES base random detect world protocol qos scenario sim)
+flatline_room(sweep    USES base random detect engine world protocol qos scenario sim rare results
               PRIVATE nlohmann_json::nlohmann_json Threads::Threads)
 flatline_room(report   USES base qos results                        PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(study    USES base random detect world qos oracle scenario systems trace sim results sweep report
@@ -68,7 +69,7 @@ include(cmake/FlatlineCommit.cmake)
 # What users ask, a room for each kind of question.
 flatline_room(recordings USES base detect qos scenario systems trace fit sim results sweep report study
               PRIVATE nlohmann_json::nlohmann_json)
-flatline_room(tune     USES base random world qos oracle scenario systems sim results sweep report study recordings
+flatline_room(tune     USES base random world qos oracle scenario systems sim rare results sweep report study recordings
               PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(explain  USES base detect qos oracle scenario systems results sweep report study
               PRIVATE nlohmann_json::nlohmann_json)
@@ -90,6 +91,7 @@ target_compile_options(flatline_random PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-fsched
 foreach(room IN ITEMS trace fit results sweep)
   target_compile_options(flatline_${room} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
+target_compile_options(flatline_rare PRIVATE $<$<CONFIG:Release>:-O2>)
 foreach(room IN ITEMS scenario config systems report live ${question_rooms})
   target_compile_options(flatline_${room} PRIVATE $<$<CONFIG:Release>:-Og>)
 endforeach()

@@ -42,7 +42,7 @@ endfunction()
 # flatline_for_the_web(): makes the program one that a page loads, once all targets are there.
 function(flatline_for_the_web)
   # The download should be small, so only the rooms in which a question spends its time are made fast.
-  set(fast_rooms base random detect engine world protocol qos sim)
+  set(fast_rooms base random detect engine world protocol qos sim rare)
   get_property(rooms GLOBAL PROPERTY FLATLINE_ROOMS)
   foreach(room IN LISTS rooms)
     if(room IN_LIST fast_rooms)

@@ -98,7 +98,10 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine) {
     running += cost.per_heartbeat * world.heartbeats / sweep::expected_ns(world);
   }
   const auto count = static_cast<double>(samples.size());
-  return first + (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
+  double estimates_ns = 0;
+  for (const sweep::WorldOutline& world : plan.worlds) estimates_ns += world.estimate_ns;
+  return first + estimates_ns * 1e-9 +
+         (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
 }
 
 }  // namespace flatline::cli

@@ -2,22 +2,33 @@
 
 #include <filesystem>
 
+#include "cli/down_to.hpp"
 #include "cli/output.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/shards/submit.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "flatline/tune/conclusion.hpp"
 
 namespace flatline::cli {
 namespace {
 
 // The rows of a finished folder, judged by the targets of the plan.
-int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan,
-                 const std::string& format, bool quiet) {
+int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view) {
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
-  return print_cells(folder.path() + "/cells.csv",
-                     study::judging_of(plan.base, manifest.engine != study::kReplay), format,
-                     quiet);
+  const study::Judging judging = study::judging_of(plan.base, manifest.engine != study::kReplay);
+  const std::string wide =
+      plan.base.down_to && !view.quiet ? remark_on_estimates(folder.path()) : "";
+  if (!wide.empty()) print_remark(wide);
+  int code = kOk;
+  if (view.prints_rows())
+    code =
+        print_cells(folder.path() + "/cells.csv", judging, view.format, view.quiet || view.summary);
+  if (!view.summary) return code;
+  const report::Conclusion conclusion = study::conclude(folder.path(), judging);
+  const std::string page = offer_page(folder.path(), conclusion, view);
+  print_conclusion(conclusion, page + (view.prints_rows() ? "" : "\nEvery row: add --all"), view);
+  return exit_code_of(conclusion, judging);
 }
 
 }  // namespace
@@ -38,32 +49,30 @@ std::string command_line(const Command& command, const Arguments& arguments) {
   return line;
 }
 
-int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan,
-                const std::string& format, bool quiet) {
+int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view) {
   const std::string remark = study::remark_on_edition(folder.path());
   // A folder that cannot be written keeps its old texts: its rows are none the worse. One of an
   // earlier flatline stays as it is, so that that can read it.
   if (remark.empty()) (void)folder.renew_texts(plan.base.name, plan.resolved);
-  if (!quiet) print_remark(folder.path() + " already contains this result");
-  if (!quiet && !remark.empty()) print_remark(remark);
+  if (!view.quiet) print_remark(folder.path() + " already contains this result");
+  if (!view.quiet && !remark.empty()) print_remark(remark);
   // From now on it is the latest; where nothing may be written it is not, and no harm is done.
   std::error_code error;
   std::filesystem::last_write_time(folder.path(), std::filesystem::file_time_type::clock::now(),
                                    error);
-  return print_stored(folder, plan, format, quiet);
+  return print_stored(folder, plan, view);
 }
 
 int finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
                   const results::FinishedFiles& files, const study::MadeBy& made_by,
-                  const std::string& format, bool quiet) {
+                  const View& view) {
   study::finish_folder(folder, plan, files, made_by);
-  return show_new(folder, plan, format, quiet);
+  return show_new(folder, plan, view);
 }
 
-int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan,
-             const std::string& format, bool quiet) {
-  const int code = print_stored(folder, plan, format, quiet);
-  if (quiet) return code;
+int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view) {
+  const int code = print_stored(folder, plan, view);
+  if (view.quiet || view.summary) return code;
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
   print_remark("results in " + folder.path() + " (" + manifest.engine +
                (manifest.engine == study::kReplay ? "" : " engine") + ", digest " +

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "cli/command.hpp"
+#include "cli/view.hpp"
 #include "flatline/study/results_folder.hpp"
 
 namespace flatline::cli {
@@ -17,18 +18,16 @@ bool left_out_detection(const sweep::Plan& plan, const results::ResultsFolder& f
 /// The command line as one would type it again.
 std::string command_line(const Command& command, const Arguments& arguments);
 
-/// Prints the rows of a folder that holds them already, and says so; it gets the texts of today's
+/// Shows the results of a folder that holds them already, and says so; it gets the texts of today's
 /// scenario.
-int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan,
-                const std::string& format, bool quiet);
+int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view);
 
-/// Writes the files of a finished plan, prints its rows, judged by its targets, and says where they
-/// are. Gives the exit code, as show_stored does.
+/// Writes the files of a finished plan, shows its results, judged by its targets, and says where
+/// they are. Gives the exit code, as show_stored does.
 int finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
                   const results::FinishedFiles& files, const study::MadeBy& made_by,
-                  const std::string& format, bool quiet);
+                  const View& view);
 /// The part of that after the files are written.
-int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan,
-             const std::string& format, bool quiet);
+int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view);
 
 }  // namespace flatline::cli

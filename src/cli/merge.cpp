@@ -65,18 +65,33 @@ std::string shard_to_begin_with(const std::string& path) {
   return shards == 0 ? "" : " --shard 1/" + std::to_string(shards);
 }
 
+// Worlds that several shards shared are put together, and estimated if the scenario asks for it.
+void combine(const sweep::Plan& plan, const results::ResultsFolder& folder,
+             const std::vector<std::size_t>& missing, bool quiet) {
+  if (!plan.base.down_to)
+    return void(value_or_fail(sweep::combine(plan, folder, missing), kInputOutput));
+  Simulation simulation;
+  simulation.jobs = all_cores();
+  ProgressMeter meter(quiet);
+  const auto options = execute_options(simulation, sweep::suitable_engine(plan), meter);
+  const sweep::Executed done =
+      value_or_fail(sweep::combine(plan, folder, missing, options), kInputOutput);
+  if (done.outcome == sweep::Outcome::interrupted)
+    fail(kInterrupted, "interrupted; the same command continues from there");
+}
+
 int merge_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   options.add_options()("partial", "make tables of the finished worlds; the rest can follow");
   add_detection_option(options);
   add_plugin_option(options);
-  add_format(options);
+  add_view_options(options);
   options.add_options()("quiet,q", "no progress, no messages");
   po::variables_map values;
   if (!parse(command, arguments, options, {"folder"}, values)) return kOk;
   const std::string path = required(values, "folder", command);
-  const std::string format = format_of(values);
-  const bool quiet = values.contains("quiet");
+  const View view = view_of(values);
+  const bool quiet = view.quiet;
   const auto plugins = load_plugins(values);
   const auto begun = results::read_begun(path);
   const bool is_finished = results::read_manifest(path).ok();
@@ -85,24 +100,23 @@ int merge_command(const Command& command, const Arguments& arguments) {
          path + ": no sweep was started here; expected the folder that its shards fill");
 
   auto [plan, folder] = planned_in(path, plugins);
-  if (folder.complete()) return show_stored(folder, plan, format, quiet);
+  if (folder.complete()) return show_stored(folder, plan, view);
   if (!begun) fail(kInputOutput, study::damaged(path));
   if (begun->edition < results::kEdition)
     fail(kIncomplete, path + ": an earlier flatline (" + begun->version +
                           ") began this, whose numbers differ; to simulate it again: " +
                           begun->command + shard_to_begin_with(path));
   const auto taken = value_or_fail(folder.take(), kInputOutput);
-  if (taken == results::ResultsFolder::Taken::complete)
-    return show_stored(folder, plan, format, quiet);
+  if (taken == results::ResultsFolder::Taken::complete) return show_stored(folder, plan, view);
   const bool was_left_out = left_out_detection(plan, folder);
   plan.with_detection = !was_left_out && !values.contains(kNoDetection);
   const std::vector<std::size_t> missing = sweep::missing_worlds(plan, folder);
   if (!missing.empty() && (!values.contains("partial") || missing.size() == plan.worlds.size()))
     fail(kIncomplete, incomplete(path, missing.size(), plan.worlds.size()));
-  value_or_fail(sweep::combine(plan, folder, missing), kInputOutput);
-  const int code = finish_folder(
-      folder, plan, sweep::stored_files(plan, folder, missing),
-      {begun->engine, begun->command, missing, digests_of(plan.base, plugins)}, format, quiet);
+  combine(plan, folder, missing, quiet);
+  const int code =
+      finish_folder(folder, plan, sweep::stored_files(plan, folder, missing),
+                    {begun->engine, begun->command, missing, digests_of(plan.base, plugins)}, view);
   if (!quiet && was_left_out && !values.contains(kNoDetection))
     print_remark("there is no detection.csv: the work was done with --" +
                  std::string(kNoDetection));

@@ -13,6 +13,7 @@
 #include "cli/terminal.hpp"
 #include "cli/trace_input.hpp"
 #include "flatline/recordings/query.hpp"
+#include "flatline/tune/conclusion.hpp"
 
 namespace flatline::cli {
 
@@ -30,6 +31,7 @@ void require_query_alone(const po::variables_map& values) {
   if (texts_of(values, "detector").size() > 1) refuse("one --detector");
   if (texts_of(values, "trace").size() > 1) refuse("one trace");
   if (values.contains("deadlines")) refuse("no --deadlines");
+  if (values.contains("summary")) refuse("no --summary");
   if (values.contains("axis")) refuse("--set in place of --axis");
   if (values.contains("out")) refuse("no --out: the answers go to stdout");
   if (values.contains("within") || values.contains("at-most"))
@@ -45,8 +47,8 @@ int query(const study::Judged& judged, const po::variables_map& values, const st
   return deliver(study::answer_queries(query, trace_input_of(values, path)), delivery);
 }
 
-bool is_for_people(const std::string& format) {
-  return format == "table" || format == "markdown";
+bool is_for_people(const View& view) {
+  return view.prints_rows() && (view.format == "table" || view.format == "markdown");
 }
 
 void print_across_traces(const results::Table& traces, const results::Table& wins,
@@ -65,37 +67,43 @@ void print_remarks_of(const study::Replay& replay, const po::variables_map& valu
 
 int replay_and_keep(study::Replay& replay, const po::variables_map& values,
                     const std::vector<LoadedPlugin>& plugins, const std::string& command_line) {
-  const std::string format = format_of(values);
+  const View view = view_of(values);
   const ReplayedInto done = replay_into(option_or(values, "out"), replay, plugins, command_line);
   if (!done.was_there) print_remarks_of(replay, values);
-  const int code = (done.was_there ? show_stored : show_new)(done.folder, replay.plan(), format,
-                                                             values.contains("quiet"));
+  const int code = (done.was_there ? show_stored : show_new)(done.folder, replay.plan(), view);
   const auto stored = [&](const char* name) {
     const auto text = results::read_file(done.folder.path() + "/" + name);
     return value_or_fail(results::read_csv(value_or_fail(text, kInputOutput)), kInputOutput);
   };
-  if (texts_of(values, "trace").size() > 1 && is_for_people(format))
-    print_across_traces(stored(study::kTracesFile), stored(study::kWinsFile), format);
+  if (texts_of(values, "trace").size() > 1 && is_for_people(view))
+    print_across_traces(stored(study::kTracesFile), stored(study::kWinsFile), view.format);
   return code;
 }
 
 int replay_and_print(study::Replay& replay, const po::variables_map& values) {
-  const std::string format = format_of(values);
+  const View view = view_of(values);
   replay.run();
   print_remarks_of(replay, values);
   const results::Table rows = replay.rows();
-  const int code =
-      print_cells([&](const report::UseLot& use) { return use(rows); },
-                  study::judging_of(replay.plan().base, false), format, values.contains("quiet"));
-  if (!replay.traces().empty() && is_for_people(format))
+  const report::TableLots lots = [&](const report::UseLot& use) { return use(rows); };
+  const sweep::Plan& plan = replay.plan();
+  const study::Judging judging = study::judging_of(plan.base, false);
+  int code = kOk;
+  if (view.prints_rows())
+    code = print_cells(lots, judging, view.format, view.quiet || view.summary);
+  if (!replay.traces().empty() && is_for_people(view))
     print_across_traces(study::traces_table(replay.traces()),
-                        study::wins_table(rows, replay.traces()), format);
-  return code;
+                        study::wins_table(rows, replay.traces()), view.format);
+  if (!view.summary) return code;
+  const report::Conclusion conclusion = study::conclude(
+      lots, study::manifest_for(plan, {study::kReplay, ""}), plan.resolved, judging);
+  print_conclusion(conclusion, "Curves: add --out FOLDER\nEvery row: add --all", view);
+  return exit_code_of(conclusion, judging);
 }
 
 int print_arrivals(const po::variables_map& values, const Texts& paths) {
-  if (const auto option =
-          first_given(values, {"detector", "deadlines", "query", "out", "within", "at-most"}))
+  if (const auto option = first_given(
+          values, {"detector", "deadlines", "query", "out", "within", "at-most", "summary"}))
     fail(kUsage, "--arrivals judges nothing; expected no " + *option);
   study::write_arrivals(traces_of(values, paths),
                         [](const std::string& text) { print_as("csv", text); });
@@ -112,14 +120,14 @@ int replay_command(const Command& command, const Arguments& arguments) {
       "out", takes("FOLDER"), "results folder to write, as run does (default: none)");
   add_detection_option(options);
   add_targets(options);
-  add_format(options);
+  add_view_options(options);
   options.add_options()("quiet,q", "no messages");
   po::variables_map values;
   if (!parse(command, arguments, options, {"trace..."}, values)) return kOk;
   const Texts paths = texts_of(values, "trace");
   const std::string usage = "; usage: flatline " + std::string(command.usage);
   if (paths.empty()) fail(kUsage, "a trace is missing" + usage);
-  format_of(values);
+  view_of(values);
   if (values.contains("arrivals")) return print_arrivals(values, paths);
   if (!values.contains("detector") && !values.contains("deadlines"))
     fail(kUsage, "--detector is missing" + usage);

@@ -6,6 +6,7 @@
 #include "build_info.hpp"
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"
+#include "cli/down_to.hpp"
 #include "cli/estimate.hpp"
 #include "cli/file_options.hpp"
 #include "cli/folder.hpp"
@@ -39,13 +40,13 @@ struct RunRequest {
   Simulation simulation;
   std::vector<scenario::Target> targets;
   std::string out;
-  std::string format;
+  View view;
   std::string record;
   std::string levels;
   std::optional<results::Shard> shard;
   std::string command_line;          // of all shards
   std::vector<std::string> plugins;  // as they were named
-  bool quiet = false;
+
   bool dry_run = false;
   bool axes = false;
   bool until_decided = false;
@@ -75,8 +76,9 @@ void add_options(po::options_description& options, bool sweep) {
                           "timeout=log:1s:1m:64 (points); repeatable")(
         "dry-run", "list worlds, cells and the cost, which a short trial measures; save nothing");
   }
+  add_down_to_option(options);
   add_targets(options);
-  add_format(options);
+  add_view_options(options);
   options.add_options()("quiet,q", "no progress, no messages");
 }
 
@@ -85,12 +87,12 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   RunRequest request;
   request.scenario = required(values, "scenario", command);
   request.axes = std::string(command.name) == "sweep";
-  request.format = format_of(values);
-  request.quiet = values.contains("quiet");
+  request.view = view_of(values);
   request.dry_run = values.contains("dry-run");
   request.simulation = simulation_of(values);
   request.targets = targets_of(values);
   request.simulation.overrides.axes = texts_of(values, "axis");
+  request.simulation.overrides.down_to = down_to_of(values);
   request.out = option_or(values, "out");
   request.record = option_or(values, "record");
   request.levels = option_or(values, "levels");
@@ -120,7 +122,7 @@ void print_plan(const sweep::Plan& plan, sweep::Engine engine) {
     const sweep::World world = plan.world(index);
     std::cout << "world " << index++ << ":";
     for (std::size_t i = 0; i < world.values.size(); ++i) {
-      std::cout << " " << plan.world_axes[i] << "=" << world.values[i];
+      print_as("table", " " + plan.world_axes[i] + "=" + world.values[i]);
     }
     std::cout << " cells " << outline.first_cell << ".." << outline.first_cell + outline.cells - 1
               << ", warm-up " << format_duration(world.warm_up) << ", "
@@ -148,7 +150,7 @@ void write_levels(const std::string& path, const sweep::Plan& plan, bool quiet) 
 }
 
 int report_shard(const RunRequest& request, const std::string& path, const std::string& what) {
-  if (request.quiet) return kOk;
+  if (request.view.quiet) return kOk;
   const std::string folder = study::for_shell(path);
   print_remark("shard " + std::to_string(request.shard->number) + " of " +
                std::to_string(request.shard->of) + " " + what + "; flatline status " + folder +
@@ -176,7 +178,13 @@ std::string command_to_go_on(const RunRequest& request, const std::string& folde
 // Below the rows that people read: what a product's false alarms come from, and what happens after
 // the verdict, and before.
 void print_notes(const RunRequest& request, const Loaded& loaded) {
-  if (request.quiet || request.format != "table") return;
+  if (request.view.quiet || request.view.format != "table") return;
+  if (request.view.summary) {
+    if (loaded.system)
+      print_text("The troubles of " + loaded.system->name() +
+                 " are assumed. To see them: flatline explain system " + loaded.system->name());
+    return;
+  }
   // Targets are told so with their own words.
   if (const std::string missing = study::missing_crashes(loaded.scenario);
       !missing.empty() && loaded.scenario.targets.empty())
@@ -186,9 +194,8 @@ void print_notes(const RunRequest& request, const Loaded& loaded) {
   report::ChartPage notes;
   notes.summary = {"False alarms come from troubles of the network and its nodes. " +
                    study::assumptions(*loaded.system, besides)};
-  std::cout << "\n"
-            << report::plain_text(notes, terminal_width())
-            << study::chain_text(*loaded.system, terminal_width());
+  print_as("table", "\n" + report::plain_text(notes, terminal_width()) +
+                        study::chain_text(*loaded.system, terminal_width()));
 }
 
 // The scenario as it was loaded, with its targets, and so many replications.
@@ -221,7 +228,7 @@ std::optional<int> decided_before(const RunRequest& request, const PlanOf& plan_
                            "nothing; expected another folder");
   }
   if (!study::has_all_tables(request.out, plan)) return std::nullopt;
-  return show_stored(folder.value(), plan, request.format, request.quiet);
+  return show_stored(folder.value(), plan, request.view);
 }
 
 int run_until_decided(const RunRequest& request, const Loaded& loaded, const sweep::Plan& first) {
@@ -235,16 +242,16 @@ int run_until_decided(const RunRequest& request, const Loaded& loaded, const swe
   };
   if (const auto code = decided_before(request, plan_of, first)) return *code;
   const SimulatedPlan done =
-      simulate_until_decided(plan_of, first, request.simulation, request.quiet);
+      simulate_until_decided(plan_of, first, request.simulation, request.view.quiet);
   const auto [folder, taken] =
       study::claim_folder(request.out, done.plan, digest_of(done.plan, request.simulation.plugins));
   if (taken == results::ResultsFolder::Taken::complete)
-    return show_stored(folder, done.plan, request.format, request.quiet);
+    return show_stored(folder, done.plan, request.view);
   value_or_fail(sweep::keep_inputs(done.plan, folder), kInputOutput);
   for (std::size_t w = 0; w < done.worlds.size(); ++w)
     value_or_fail(sweep::keep_world(done.plan, folder, w, done.worlds[w]), kInputOutput);
   return finish_folder(folder, done.plan, sweep::stored_files(done.plan, folder),
-                       made_by(request, done.plan), request.format, request.quiet);
+                       made_by(request, done.plan), request.view);
 }
 
 void lengthen_runs(Loaded& loaded) {
@@ -259,13 +266,21 @@ int simulate(const RunRequest& request) {
   using Taken = results::ResultsFolder::Taken;
   Loaded loaded =
       load(study::as_begun(request.scenario, request.out), request.simulation.overrides);
+  if (request.until_decided && loaded.scenario.down_to) {
+    if (request.simulation.overrides.down_to)
+      fail(kUsage,
+           "--until-decided counts false alarms, and --down-to estimates them; expected one of "
+           "both");
+    count_only(loaded);
+  }
   if (request.until_decided) lengthen_runs(loaded);
-  if (!request.quiet) {
+  if (!request.view.quiet) {
     print_remarks(loaded);
     if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
     const bool is_mended =
         request.until_decided && sim::fair_duration(loaded.scenario) == loaded.scenario.duration;
-    const std::string rare = is_mended ? "" : sim::too_short(loaded.scenario);
+    const std::string rare =
+        is_mended || loaded.scenario.down_to ? "" : sim::too_short(loaded.scenario);
     if (!rare.empty())
       print_remark("This run is too short to say how often false alarms come: " + rare + ".");
   }
@@ -273,14 +288,14 @@ int simulate(const RunRequest& request) {
   if (!request.dry_run && request.record.empty()) catch_signals();
   loaded.scenario.targets = study::with_given(loaded.scenario.targets, request.targets);
   if (loaded.system) study::judge_by_product(*loaded.system, loaded.scenario.targets);
-  sweep::Plan plan = study::plan_of(loaded, request.axes);
+  sweep::Plan plan = plan_to_run(loaded, request.axes, request.view.quiet);
   plan.with_detection = request.with_detection;
   if (request.dry_run) {
     print_plan(plan, engine_of(request.simulation, plan));
     return kOk;
   }
-  if (!request.record.empty()) write_recording(request.record, plan.world(0), request.quiet);
-  if (!request.levels.empty()) write_levels(request.levels, plan, request.quiet);
+  if (!request.record.empty()) write_recording(request.record, plan.world(0), request.view.quiet);
+  if (!request.levels.empty()) write_levels(request.levels, plan, request.view.quiet);
   if (request.until_decided) {
     const int code = run_until_decided(request, loaded, plan);
     print_notes(request, loaded);
@@ -290,7 +305,7 @@ int simulate(const RunRequest& request) {
       request.out, plan, digest_of(plan, request.simulation.plugins), request.shard);
   // A shard prints no rows, even if all are done.
   if (taken == Taken::complete && request.shard) {
-    if (!request.quiet) print_remark(folder.path() + " already contains the whole result");
+    if (!request.view.quiet) print_remark(folder.path() + " already contains the whole result");
     return kOk;
   }
   if (taken == Taken::delivered && !(plan.with_detection && left_out_detection(plan, folder))) {
@@ -298,7 +313,7 @@ int simulate(const RunRequest& request) {
     return report_shard(request, folder.path(), "was done before");
   }
   if (taken == Taken::complete) {
-    const int code = show_stored(folder, plan, request.format, request.quiet);
+    const int code = show_stored(folder, plan, request.view);
     print_notes(request, loaded);
     return code;
   }
@@ -310,12 +325,12 @@ int simulate(const RunRequest& request) {
                 kInputOutput);
 
   if (const std::string earlier = study::earlier_rows(folder.path());
-      !earlier.empty() && !request.quiet)
+      !earlier.empty() && !request.view.quiet)
     print_remark(
         "an earlier flatline began this, whose numbers differ: all is simulated again, "
         "and its rows stay in " +
         earlier);
-  ProgressMeter meter(request.quiet);
+  ProgressMeter meter(request.view.quiet);
   auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
   meter.finish();
   if (!executed) {
@@ -332,7 +347,7 @@ int simulate(const RunRequest& request) {
   }
   if (request.shard) return report_shard(request, folder.path(), "is done");
   const int code = finish_folder(folder, plan, sweep::executed_files(plan, folder, done),
-                                 made_by(request, plan), request.format, request.quiet);
+                                 made_by(request, plan), request.view);
   print_notes(request, loaded);
   return code;
 }
@@ -349,8 +364,7 @@ int run_or_sweep(const Command& command, const Arguments& arguments) {
 }  // namespace
 
 const Command commands::run{
-    "run", "simulate one scenario, and print a row per detector and state",
-    "run SCENARIO|SYSTEM [options]",
+    "run", "simulate one scenario, without its axes", "run SCENARIO|SYSTEM [options]",
     "  flatline run database-failover\n"
     "  flatline run scenario.json --set timeout=5s --set loss=0.01 --format json\n"
     "  flatline run scenario.json --within 30s --at-most 1/month\n"
@@ -361,8 +375,10 @@ const Command commands::run{
     run_or_sweep};
 
 const Command commands::sweep{
-    "sweep", "simulate every combination of a scenario's axes", "sweep SCENARIO|SYSTEM [options]",
-    "  flatline sweep timeout-multiples-lan --jobs 2\n"
+    "sweep", "simulate every combination of a scenario's axes, and draw the curves",
+    "sweep SCENARIO|SYSTEM [options]",
+    "  flatline sweep scenario.json --within 10s --at-most 1/month\n"
+    "  flatline sweep timeout-multiples-lan --down-to 1/year\n"
     "  flatline sweep scenario.json --axis timeout=1s:10s:500ms --axis interval=500ms,1s,2s\n"
     "  flatline sweep scenario.json --axis timeout=log:1s:1m:64 --dry-run\n",
     run_or_sweep};

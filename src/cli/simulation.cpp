@@ -17,7 +17,7 @@ namespace {
 constexpr const char* kEngines = "auto|event|stream";
 
 unsigned jobs_of(const po::variables_map& values) {
-  if (!values.contains("jobs")) return std::max(1u, std::thread::hardware_concurrency());
+  if (!values.contains("jobs")) return all_cores();
   const auto jobs = parse_count(values["jobs"].as<std::string>());
   if (!jobs.ok() || jobs.value() < 1 || jobs.value() > 1024) {
     fail(kUsage,
@@ -27,6 +27,10 @@ unsigned jobs_of(const po::variables_map& values) {
 }
 
 }  // namespace
+
+unsigned all_cores() {
+  return std::max(1u, std::thread::hardware_concurrency());
+}
 
 void add_simulation_options(po::options_description& options) {
   options.add_options()("seed", takes("N"),

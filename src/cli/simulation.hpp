@@ -24,6 +24,9 @@ struct Simulation {
   std::vector<LoadedPlugin> plugins;
 };
 
+/// How many threads there are unless --jobs says otherwise.
+unsigned all_cores();
+
 /// Adds --seed, --jobs and --engine.
 void add_simulation_options(boost::program_options::options_description& options);
 /// Adds --set.

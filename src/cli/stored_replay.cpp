@@ -11,7 +11,8 @@ namespace po = boost::program_options;
 std::optional<int> replay_again(const po::variables_map& values) {
   const auto stored = study::stored_replay(option_or(values, "scenario"));
   if (!stored) return std::nullopt;
-  if (const auto option = first_given(values, {"seed", "record", "levels", "shard", "dry-run"}))
+  if (const auto option =
+          first_given(values, {"seed", "record", "levels", "shard", "dry-run", "down-to"}))
     fail(kUsage, *option + " is for simulations; this scenario replays " + stored->front());
   Arguments arguments = *stored;
   for (const char* option : {"set", "axis", "plugin", "within", "at-most"}) {
@@ -19,10 +20,10 @@ std::optional<int> replay_again(const po::variables_map& values) {
       arguments.insert(arguments.end(), {std::string("--") + option, text});
   }
   for (const char* option : {"out", "format"}) {
-    if (values.contains(option))
+    if (values.contains(option) && !values[option].defaulted())
       arguments.insert(arguments.end(), {std::string("--") + option, option_or(values, option)});
   }
-  for (const char* option : {"quiet", kNoDetection}) {
+  for (const char* option : {"quiet", "summary", "all", kNoDetection}) {
     if (values.contains(option)) arguments.push_back(std::string("--") + option);
   }
   return commands::replay.run(commands::replay, arguments);

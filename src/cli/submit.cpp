@@ -14,6 +14,7 @@
 #include <optional>
 
 #include "cli/command.hpp"
+#include "cli/down_to.hpp"
 #include "cli/estimate.hpp"
 #include "cli/folder.hpp"
 #include "cli/plugins.hpp"
@@ -64,6 +65,7 @@ void add_submit_options(po::options_description& options) {
   add_set_option(options);
   options.add_options()("axis", takes_many("KEY=VALUES"),
                         "NAME=values, as sweep takes it; repeatable");
+  add_down_to_option(options);
   add_plugin_option(options);
   options.add_options()("shards", takes("N"),
                         "number of parts (default: ten minutes each, 1000 at most)")(
@@ -156,7 +158,10 @@ std::vector<std::string> input_of(const std::string& scenario, const po::variabl
     for (const std::string& text : texts_of(values, option))
       input.insert(input.end(), {std::string("--") + option, text});
   }
-  if (values.contains("seed")) input.insert(input.end(), {"--seed", option_or(values, "seed")});
+  for (const char* option : {"seed", kDownTo}) {
+    if (values.contains(option))
+      input.insert(input.end(), {std::string("--") + option, option_or(values, option)});
+  }
   if (values.contains(kNoDetection)) input.push_back(std::string("--") + kNoDetection);
   return input;
 }
@@ -196,8 +201,8 @@ void join_folder(Work& work, const po::variables_map& values,
 
 Work work_of(const std::string& scenario, const po::variables_map& values) {
   constexpr double kShort = 60;  // seconds
-  const Overrides overrides{texts_of(values, "set"), texts_of(values, "axis"),
-                            option_or(values, "seed")};
+  Overrides overrides{texts_of(values, "set"), texts_of(values, "axis"), option_or(values, "seed")};
+  overrides.down_to = down_to_of(values);
   Work work;
   study::Submission& what = work.what;
   what.cpus = count_from_one(values, "cpus");
@@ -206,9 +211,9 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   what.shards = values.contains("shards") ? count_from_one(values, "shards") : 0;
   const std::optional<Duration> time = time_of(values);
   const std::vector<LoadedPlugin> plugins = load_plugins(values);
-  const Loaded loaded = load(study::as_begun(scenario, option_or(values, "out")), overrides);
+  Loaded loaded = load(study::as_begun(scenario, option_or(values, "out")), overrides);
   print_remarks(loaded);
-  work.plan = study::plan_of(loaded, true);
+  work.plan = plan_to_run(loaded, true, false);
   work.plan.with_detection = !values.contains(kNoDetection);
   work.sha256 = work.plan.sha256(version_of(work.plan.base, plugins));
   if (option_or(values, "to") != "kubernetes") join_folder(work, values, plugins);

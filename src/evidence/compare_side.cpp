@@ -165,6 +165,14 @@ Side stored(const std::string& folder) {
                                        [&](const results::Table& lot) { return reader.add(lot); }),
                 kInvalid);
   const report::Rows all = reader.take();
+  if (!all.rows.empty() && !all.rows.front().estimated.empty()) {
+    fail(kInvalid,
+         folder +
+             ": its false alarms are estimated, and compare holds counted ones against each other; "
+             "expected " +
+             folder +
+             "/scenario.json, which compare simulates, or a folder made with --down-to none");
+  }
   side.settings = settings_in(all);
   if (side.duration.ns <= 0) return side;
   const Listed listed = mistakes_listed(folder);

@@ -86,7 +86,18 @@ report::PageTable other_columns() {
                  "the parameter in this row; empty in rows of other detectors"},
                 {code("evidence"), code("recorded") + ", or " + code("assumed") +
                                        " if false alarms are rarer than the record behind the "
-                                       "scenario can show; empty without a record"}};
+                                       "scenario can show; empty without a record"},
+                {code("estimated"),
+                 "only with --down-to: false alarms an hour, a month, a week and per heartbeat, "
+                 "and the time between them, are estimated. " +
+                     code("down to RATE") + " if the interval is tight, " + code("short of RATE") +
+                     " if the estimate reached its limit of work before. Columns that count, and "
+                     "all others, come from the ordinary run"},
+                {code("share_by_CAUSE"),
+                 "only with --down-to: the share of each cause in the estimated false alarms"},
+                {code("tripped_by"),
+                 "only with --down-to: the one-off faults and the restarts that made false alarms; "
+                 "they have no rate, so the estimate leaves them out"}};
   return table;
 }
 

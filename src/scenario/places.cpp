@@ -245,8 +245,10 @@ class PlaceFinder {
 
   void find_in_world() {
     walk(root_, "scenario", "");
-    // It has no default in resolved scenarios, so that those of the first release stay the same.
-    if (root_.find("detection_times") == nullptr) offer("detection_times", "/detection_times");
+    // These have no default in resolved scenarios, so that earlier ones stay the same.
+    for (const std::string key : {"detection_times", "down_to"}) {
+      if (root_.find(key) == nullptr) offer(key, "/" + key);
+    }
     const Member* watch = protocol_of(root_);
     const std::string protocol = watch != nullptr ? watch->name : "push";
     const Key* jitter = find_key(protocol, "jitter");

@@ -109,6 +109,7 @@ Scenario read_body(Context& context, Fields& fields) {
   Scenario out;
   fields.get("$schema");
   fields.read(kScenario, out);
+  if (out.down_to == kNoEstimate) out.down_to.reset();
   if (out.evidence) complete(*out.evidence);
   context.set_nodes(read_nodes(context, fields));
   out.world.cluster = context.nodes().cluster;

@@ -187,6 +187,13 @@ inline std::optional<Flaw> nameless(const Scenario& scenario) {
   return Flaw{"name", "the name is empty", "a text that names the scenario"};
 }
 
+inline std::optional<Flaw> bad_down_to(const Scenario& scenario) {
+  if (!scenario.down_to || *scenario.down_to == kNoEstimate) return std::nullopt;
+  const Result<double> rate = parse_down_to(*scenario.down_to);
+  if (rate) return std::nullopt;
+  return Flaw{"down_to", rate.problems().front().message, rate.problems().front().expected};
+}
+
 inline constexpr auto kScenario = shape<Scenario>(
     {"scenario", "The whole file", "Every object of the file has a section below."},
     row("$schema", Takes::text,
@@ -214,6 +221,11 @@ inline constexpr auto kScenario = shape<Scenario>(
           "sample, or absent: long runs take detection times from two million heartbeats and from "
           "all trouble; all: from every heartbeat, which can take ten times as long.",
           key::words({{"sample", false}, {"all", true}})),
+    field("down_to", &Scenario::down_to,
+          "A rate such as \"1/year\": run and sweep estimate the false alarms of every setting "
+          "down to that rate, however short the duration is. Absent or \"none\": they only count "
+          "the false alarms of the run."),
+    Rule<Scenario>{bad_down_to},
     field("evidence", &Scenario::evidence,
           "The record of a real network behind the scenario: anything that it cannot show is "
           "marked as assumed."),

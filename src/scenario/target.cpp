@@ -173,6 +173,17 @@ Result<Target> parse_within(std::string_view text) {
   });
 }
 
+Result<double> parse_down_to(std::string_view text) {
+  constexpr double kRarest = 0.99 * kDaysOfMonth / 365'250;
+  const auto rate = parse_rate(text);
+  if (!rate) return rate.problems();
+  if (rate.value().of_cluster.value_or(false))
+    return problem(quoted(text) + " counts a cluster", "a rate of one node, such as 1/year");
+  const double monthly = rate.value().count * kDaysOfMonth / rate.value().days;
+  if (monthly < kRarest) return problem(quoted(text) + " is too rare", "0.001/year or more");
+  return monthly;
+}
+
 Result<Target> parse_at_most(std::string_view text) {
   return with_state(text, rate_target);
 }

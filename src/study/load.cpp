@@ -152,6 +152,12 @@ Loaded loaded(scenario::Document document, const std::string& folder,
     document = with_setting(std::move(document), setting, overrides.where, system);
   if (!overrides.seed.empty())
     document = value_or_fail(document.with("/seed", overrides.seed, "--seed"), kUsage);
+  if (overrides.down_to) {
+    const auto rate = scenario::parse_down_to(*overrides.down_to);
+    if (!rate && *overrides.down_to != scenario::kNoEstimate)
+      fail(kUsage, "--down-to: " + rate.problems().front().text());
+    document = value_or_fail(document.with("/down_to", *overrides.down_to, "--down-to"), kUsage);
+  }
   require_different_axes(overrides.axes);
   for (const std::string& axis : overrides.axes)
     document = value_or_fail(scenario::with_axis(document, axis, "--axis"), kUsage);

@@ -51,15 +51,32 @@ Store store_in(const results::ResultsFolder& folder, const Plan& plan) {
   return {[&folder, &plan, keep_begun](const Portion& portion, const World& world, const Sum& sum) {
             if (sum.strands.size() < plan.worlds[portion.world].strands)
               return keep_begun(portion, sum);
-            return store_part(folder, plan, world, portion.world, sum.tally);
+            return store_part(folder, plan, world, portion.world, sum.tally, std::nullopt);
           },
-          keep_begun, [&folder](const Portion& portion) { return sum_in(folder, portion); },
+          keep_begun,
+          [&folder](const Portion& portion) { return sum_in(folder, portion); },
           [&folder, &plan](const Portion& portion) {
             return stored_part(folder, plan, portion.world).has_value();
+          },
+          false,
+          [&folder, &plan](const Portion& portion, const World& world, const Sum& sum,
+                           Estimated estimated) {
+            return store_part(folder, plan, world, portion.world, sum.tally, std::move(estimated));
           }};
 }
 
 }  // namespace
+
+std::optional<Problem> refusal_of(const Plan& plan) {
+  if (plan.not_estimable.empty()) return std::nullopt;
+  return Problem{{},
+                 0,
+                 {},
+                 "false alarms cannot be estimated down to " +
+                     plan.base.down_to.value_or("a rate") + ": " + plan.not_estimable,
+                 {},
+                 {}};
+}
 
 Engine suitable_engine(const Plan& plan) {
   const auto coupled = [](const WorldOutline& world) { return world.coupled; };
@@ -77,6 +94,7 @@ Result<std::monostate> keep_inputs(const Plan& plan, const results::ResultsFolde
 
 Result<Executed> execute(const Plan& plan, const results::ResultsFolder& folder,
                          const ExecuteOptions& options) {
+  if (auto refused = refusal_of(plan)) return *std::move(refused);
   const std::optional<results::Shard> shard = folder.shard();
   if (!shard) {
     const auto taken = folder.take();
@@ -108,14 +126,19 @@ std::vector<std::size_t> missing_worlds(const Plan& plan, const results::Results
 
 Result<std::monostate> combine(const Plan& plan, const results::ResultsFolder& folder,
                                const std::vector<std::size_t>& missing) {
+  const auto done = combine(plan, folder, missing, {});
+  if (!done) return done.problems();
+  return std::monostate{};
+}
+
+Result<Executed> combine(const Plan& plan, const results::ResultsFolder& folder,
+                         const std::vector<std::size_t>& missing, const ExecuteOptions& options) {
   std::vector<Portion> portions;
   for (const Portion& portion : all_portions(plan)) {
     if (!std::binary_search(missing.begin(), missing.end(), portion.world))
       portions.push_back(portion);
   }
-  const auto done = run_portions(std::span(&plan, 1), portions, store_in(folder, plan), {}, true);
-  if (!done) return done.problems();
-  return std::monostate{};
+  return run_portions(std::span(&plan, 1), portions, store_in(folder, plan), options, true);
 }
 
 Executed execute_in_memory(std::span<const Plan> plans, const UseTally& use,
@@ -141,7 +164,11 @@ Executed execute_in_memory(std::span<const Plan> plans, const UseTally& use,
 
 Result<std::monostate> keep_world(const Plan& plan, const results::ResultsFolder& folder,
                                   std::size_t w, const qos::Tally& tally) {
-  return store_part(folder, plan, plan.world(w), w, tally);
+  if (auto refused = refusal_of(plan)) return *std::move(refused);
+  const World world = plan.world(w);
+  const auto go_on = [](double) { return true; };
+  return store_part(folder, plan, world, w, tally,
+                    world.scenario.down_to ? Estimated::of(world, go_on) : std::nullopt);
 }
 
 }  // namespace flatline::sweep

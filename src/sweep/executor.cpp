@@ -8,6 +8,7 @@
 #include <mutex>
 #include <set>
 #include <thread>
+#include <utility>
 
 #include "flatline/sweep/timeline.hpp"
 #include "sweep/engines.hpp"
@@ -101,7 +102,13 @@ class Executor {
   }
 
   [[nodiscard]] double work_of(const Portion& portion) const {
-    return expected_ns(outline(portion)) * share(portion, portion.last - portion.first);
+    return expected_ns(outline(portion)) * share(portion, portion.last - portion.first) +
+           (is_estimated(portion) ? outline(portion).estimate_ns : 0);
+  }
+
+  [[nodiscard]] bool is_estimated(const Portion& portion) const {
+    return store_.keep_estimated && outline(portion).estimate_ns > 0 &&
+           portion.last - portion.first == outline(portion).strands;
   }
 
   void work() {
@@ -215,8 +222,31 @@ class Executor {
     report_progress();
   }
 
-  bool keep(const Running& running) {
-    const auto stored = store_.keep(running.portion, running.world, running.sum);
+  // Nothing if the run is stopped meanwhile.
+  std::optional<Estimated> estimate(Running& running) {
+    double counted = 0;
+    const auto go_on = [&](double done) {
+      const std::lock_guard lock(mutex_);
+      done_ += outline(running.portion).estimate_ns * (done - std::exchange(counted, done));
+      report_progress();
+      return !stopped();
+    };
+    std::optional<Estimated> estimated = Estimated::of(running.world, go_on);
+    if (estimated) {
+      go_on(1);
+    } else {
+      const std::lock_guard lock(mutex_);
+      keep_begun(running);
+    }
+    return estimated;
+  }
+
+  bool keep(Running& running) {
+    std::optional<Estimated> estimated;
+    if (is_estimated(running.portion) && !(estimated = estimate(running))) return false;
+    const auto stored = estimated ? store_.keep_estimated(running.portion, running.world,
+                                                          running.sum, *std::move(estimated))
+                                  : store_.keep(running.portion, running.world, running.sum);
     if (stored.ok()) return true;
     const std::lock_guard lock(mutex_);
     problems_.insert(problems_.end(), stored.problems().begin(), stored.problems().end());

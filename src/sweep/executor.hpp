@@ -10,6 +10,7 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "flatline/sweep/strands.hpp"
+#include "sweep/estimated.hpp"
 #include "sweep/portions.hpp"
 
 namespace flatline::sweep {
@@ -26,6 +27,10 @@ struct Store {
   std::function<bool(const Portion&)> is_done;
   /// Whether Executed::timeline is of use.
   bool wants_timeline = false;
+  /// Takes the place of `keep` for a whole world whose scenario says "down_to". Empty: nothing is
+  /// estimated.
+  std::function<Result<std::monostate>(const Portion&, const World&, const Sum&, Estimated)>
+      keep_estimated = {};
 };
 
 /// Runs these portions. `lists_mistakes`: whether what is kept names them one by one.

@@ -10,6 +10,7 @@
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/rare/estimate.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/sweep/strands.hpp"
 #include "sweep/sent.hpp"
@@ -79,6 +80,13 @@ double pairs_of(const Scenario& scenario) {
 double beats_per_second(const Scenario& scenario) {
   if (scenario.team) return sent_per_second(scenario) * scenario.replications;
   return pairs_of(scenario) / scenario.push.interval.seconds() * scenario.replications;
+}
+
+// Notes what the estimate of the worlds from `first` on takes, and what prevents it.
+void plan_estimate(Plan& plan, const Scenario& scenario, std::size_t first) {
+  if (plan.not_estimable.empty()) plan.not_estimable = rare::obstacle_in(scenario);
+  for (std::size_t w = first; w < plan.worlds.size(); ++w)
+    plan.worlds[w].estimate_ns = rare::expected_ns(scenario, plan.worlds[w].cells);
 }
 
 // Whether a healthy node is suspected at each heartbeat: the detector learns nothing, and waits for
@@ -353,6 +361,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
     hash_.update(identity_of(cell));
   });
   if (plan.worlds.size() == before) return;
+  if (world.scenario.down_to) plan_estimate(plan, world.scenario, before);
   plan.cells += cells;
   for (std::size_t w = before; w < plan.worlds.size(); ++w) plan.rows += plan.worlds[w].rows;
   for (std::size_t i = 0; i < world.values.size(); ++i) {

@@ -40,8 +40,11 @@ std::vector<Portion> portions_of(std::span<const Plan> plans, const results::Sha
     const std::vector<Portion> more = all_portions(plans[p], p);
     worlds.insert(worlds.end(), more.begin(), more.end());
   }
+  const auto outline = [&](const Portion& world) -> const WorldOutline& {
+    return plans[world.plan].worlds[world.world];
+  };
   const auto cost = [&](const Portion& world) {
-    return static_cast<Wide>(expected_ns(plans[world.plan].worlds[world.world]));
+    return static_cast<Wide>(expected_ns(outline(world)) + outline(world).estimate_ns);
   };
   Wide total = 0;
   for (const Portion& world : worlds) total += cost(world);
@@ -52,7 +55,9 @@ std::vector<Portion> portions_of(std::span<const Plan> plans, const results::Sha
     Portion portion = worlds[w];
     const Wide each = cost(portion), begin = at;
     at += each;
-    if (each * kWhole * shard.of < total) {
+    // The estimate of a world that is cut has to wait for the merge.
+    const bool is_mostly_estimate = outline(portion).estimate_ns > expected_ns(outline(portion));
+    if (each * kWhole * shard.of < total || is_mostly_estimate) {
       const Wide middle = begin + each / 2;
       if (middle >= from && middle < to) portions.push_back(portion);
       continue;

@@ -11,6 +11,7 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/slice.hpp"
 #include "flatline/sweep/timeline.hpp"
+#include "sweep/estimated.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -87,6 +88,9 @@ std::vector<std::string> cell_columns(const Plan& plan) {
     columns.push_back(std::string(measure.name) + "_hi");
   }
   columns.emplace_back("evidence");
+  if (plan.base.down_to) {
+    for (std::string& column : estimate_columns()) columns.push_back(std::move(column));
+  }
   return columns;
 }
 
@@ -99,14 +103,18 @@ std::string evidence_of(const World& world, const qos::Estimate& rate) {
   return assumed ? "assumed" : "recorded";
 }
 
+// Without an estimate the rates are those that were counted, and its columns stay empty.
 results::Table measured(const Plan& plan, const World& world,
-                        const std::vector<sim::JudgedRow>& judged, const qos::Measurer& measurer) {
+                        const std::vector<sim::JudgedRow>& judged, const qos::Tally& tally,
+                        const qos::Measurer& measurer, const std::optional<Estimated>& estimated) {
   results::Table table{cell_columns(plan), parameter_rows(plan, world)};
   const std::size_t rate = qos::measure_index("mistake_rate_per_hour");
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
     std::vector<results::Cell>& row = table.rows[r];
-    const auto estimates =
-        measurer.measure(judged[r].tallied, world.scenario.duration, world.scenario.replications);
+    const std::size_t tallied = judged[r].tallied;
+    auto estimates =
+        measurer.measure(tallied, world.scenario.duration, world.scenario.replications);
+    if (estimated) estimated->replace_rates(estimates, tallied, tally);
     for (std::size_t m = 0; m < estimates.size(); ++m) {
       if (qos::measures()[m].count) {
         row.emplace_back(static_cast<std::int64_t>(estimates[m].mean.value_or(0)));
@@ -117,6 +125,10 @@ results::Table measured(const Plan& plan, const World& world,
       row.push_back(results::cell_of(estimates[m].hi));
     }
     row.emplace_back(evidence_of(world, estimates[rate]));
+    if (estimated) {
+      for (results::Cell& cell : estimated->cells(tallied, tally)) row.push_back(std::move(cell));
+    }
+    row.resize(table.columns.size());
   }
   return table;
 }
@@ -190,10 +202,11 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
 }
 
 // The rows of one world in the tables.
-results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Tally& tally) {
+results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Tally& tally,
+                             const std::optional<Estimated>& estimated = std::nullopt) {
   const qos::Measurer measurer(tally, knowledge_of(world));
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
-  const results::Table table = measured(plan, world, judged, measurer);
+  const results::Table table = measured(plan, world, judged, tally, measurer, estimated);
   return {without_header(results::write_csv(table)),
           plan.with_detection ? detection_of(judged, table, measurer) : "",
           mistakes_of(plan, world.scenario.world.cluster, judged, table, tally)};
@@ -202,7 +215,8 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
 }  // namespace
 
 results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
-  return measured(plan, world, judged_rows(world), qos::Measurer(tally, knowledge_of(world)));
+  return measured(plan, world, judged_rows(world), tally, qos::Measurer(tally, knowledge_of(world)),
+                  std::nullopt);
 }
 
 results::FinishedFiles files_of(const Plan& plan, const World& world, const qos::Tally& tally,
@@ -276,9 +290,10 @@ bool lacks_detection(const Plan& plan, const results::ResultsFolder& folder) {
 }
 
 Result<std::monostate> store_part(const results::ResultsFolder& folder, const Plan& plan,
-                                  const World& world, std::size_t w, const qos::Tally& tally) {
+                                  const World& world, std::size_t w, const qos::Tally& tally,
+                                  const std::optional<Estimated>& estimated) {
   return folder.write_part(plan.with_detection ? w : kWithoutDetection + w,
-                           pack(piece_of(plan, world, tally)));
+                           pack(piece_of(plan, world, tally, estimated)));
 }
 
 void tabulate(const Plan& plan, const Slice& slice) {

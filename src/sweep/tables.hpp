@@ -7,6 +7,7 @@
 #include "flatline/qos/tally.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/sweep/plan.hpp"
+#include "sweep/estimated.hpp"
 
 namespace flatline::sweep {
 
@@ -19,6 +20,7 @@ std::optional<std::uint64_t> stored_part(const results::ResultsFolder& folder, c
 /// Measures the rows of world `w` and keeps them. REQUIRES: `world` is number `w`, or was made from
 /// it.
 Result<std::monostate> store_part(const results::ResultsFolder& folder, const Plan& plan,
-                                  const World& world, std::size_t w, const qos::Tally& tally);
+                                  const World& world, std::size_t w, const qos::Tally& tally,
+                                  const std::optional<Estimated>& estimated);
 
 }  // namespace flatline::sweep

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "flatline/rare/estimate.hpp"
 #include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
 #include "tune/lot_judge.hpp"
@@ -69,7 +70,7 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
   if (simulated) out.simulated = scenario.duration;
   out.missing = missing_crashes(scenario);
   out.replications = scenario.replications;
-  out.can_estimate = simulated && !scenario.team && !scenario.evidence;
+  out.can_estimate = simulated && rare::obstacle_in(scenario).empty();
   return out;
 }
 

@@ -5,7 +5,7 @@ foreach(name guesses init terminal
         rare flapping memory older replay query explain lease heartbeats pings pauses alarms
         alarms_tune causes record short_record page fit formats recorded trials fuzz chain members completion typed
         facts cures freezes every_product growth no_detection configs check rules watch preview levels
-        many_traces verify figure curves conclusion own_files every_format)
+        many_traces verify figure curves conclusion own_files every_format down_to summary)
   add_test(NAME cli.${name}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:flatline>)
 endforeach()
@@ -24,7 +24,7 @@ add_test(NAME long.live.loopback
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/record_long.py $<TARGET_FILE:flatline>)
 add_test(NAME long.cli.killed
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/shard_long.py $<TARGET_FILE:flatline>)
-foreach(name fuzz freezes every_product)
+foreach(name fuzz freezes every_product down_to)
   add_test(NAME long.cli.${name}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:flatline>)
   set_tests_properties(long.cli.${name} PROPERTIES ENVIRONMENT FLATLINE_LONG=1 LABELS long TIMEOUT 3600)

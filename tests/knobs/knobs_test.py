@@ -10,7 +10,7 @@ import sys
 import tempfile
 import unittest
 
-from detector_values import DETECTORS
+from detector_values import DETECTORS, EXAMPLES
 from protocol_values import protocol_cases
 
 PROGRAM = sys.argv[1]
@@ -25,39 +25,9 @@ BASE = {
     "nodes": {"w": 3, "m": {"count": 1}},
     "link": {"delay": {"lognormal": {"median": "40ms", "sigma": 1.0}}, "loss": 0.05},
     "watch": {"push": {"from": "w", "to": "m", "interval": "200ms"}},
-    "detectors": [
-        {"fixed_timeout": {"timeout": "450ms"}},
-        {"phi_normal": {"threshold": 2, "window": 50, "min_deviation": "20ms"}},
-        {"phi_exponential": {"threshold": 0.9, "window": 50}},
-        {"nfd_s": {"shift": "150ms"}},
-        {"nfd_e": {"safety_margin": "100ms", "window": 20}},
-        {"nfd_u": {"safety_margin": "100ms", "expected_delay": "50ms"}},
-        {"bertier": {"window": 20}},
-        {"two_window": {"safety_margin": "100ms", "long_window": 20}},
-        {"sfd": {"safety_margin": "100ms", "target_detection_time": "500ms", "target_mistake_rate": 3,
-                 "target_query_accuracy": 0.98, "step": "40ms", "slot": 20, "window": 20}},
-        {"phi_logistic": {"threshold": 2, "window": 50, "min_deviation": "20ms"}},
-        {"phi_weibull": {"threshold": 2, "window": 50}},
-        {"ed": {"threshold": 0.9, "window": 50}},
-        {"satzger_histogram": {"threshold": 0.9, "window": 50}},
-        {"kappa": {"threshold": 1.5, "window": 50}},
-        {"missed_beats": {"misses": 2}},
-        {"akka": {"threshold": 2, "max_sample_size": 50, "min_std_deviation": "20ms",
-                  "acceptable_heartbeat_pause": "0s", "first_heartbeat_estimate": "200ms"}},
-        {"akka_deadline": {"acceptable_heartbeat_pause": "250ms", "heartbeat_interval": "200ms"}},
-        {"cassandra": {"phi_convict_threshold": 1, "sample_size": 50, "fd_initial_value": "300ms"}},
-        {"hazelcast": {"type": "phi-accrual", "max_no_heartbeat": "100ms", "heartbeat_interval": "200ms",
-                       "threshold": 2, "sample_size": 50, "min_std_deviation": "20ms"}},
-        {"chitchat": {"phi_threshold": 2, "sampling_window_size": 50, "max_interval": "1s",
-                      "initial_interval": "200ms"}},
-        {"session": {"timeout": "400ms", "tick": "100ms"}},
-        {"election_timer": {"election_timeout": "400ms"}},
-        {"health_check": {"product": "haproxy", "interval": "200ms", "timeout": "100ms"}},
-    ],
+    # A key that is no detector's must show with these three.
+    "detectors": [EXAMPLES[name] for name in ("fixed_timeout", "phi_normal", "nfd_e")],
 }
-# One of each detector, for the keys that are theirs. What is no detector's must show with three of them.
-EXAMPLES = {name: each for each in BASE["detectors"] for name in each}
-BASE["detectors"] = [EXAMPLES[name] for name in ("fixed_timeout", "phi_normal", "nfd_e")]
 GILBERT_ELLIOTT = {"good_mean": "20s", "bad_mean": "1s", "loss_good": 0.01, "loss_bad": 0.9}
 CRASH = {"nodes": "w", "mean_time_between": "2m", "down": "20s"}
 STALL = {"nodes": "w", "mean_time_between": "20s", "length": {"exponential": {"mean": "1s"}}}
@@ -125,6 +95,7 @@ CASES = {
     "replications": (scenario(replications=1), scenario(replications=2)),
     "detection_times": [scenario(duration="4d", link={"delay": {"exponential": {"mean": "5ms"}}}, detection_times=word,
                                  detectors=[{"fixed_timeout": {"timeout": "1s"}}]) for word in ("sample", "all")],
+    "down_to": [one("fixed_timeout", {"timeout": "1.5s"}) | {"down_to": rate} for rate in ("1/day", "1/year")],
     "nodes": (scenario(nodes={"w": 3, "m": 1}), scenario(nodes={"w": 4, "m": 1})),
     "link": (scenario(link={"loss": 0.05}), BASE),
     "links": (BASE, rule(loss=0.2)),

@@ -95,6 +95,9 @@ struct Scenario {
   Sweep sweep;
   /// Whether detection times come from all heartbeats, however many. Empty: they do not.
   std::optional<bool> times_all = {};
+  /// The rate down to which false alarms are estimated, as parse_down_to() takes it. Empty: they
+  /// are only counted.
+  std::optional<std::string> down_to = {};
 };
 
 /// How many nodes it is a mistake to suspect, at any moment.

@@ -38,4 +38,9 @@ QuantileText split_quantile(std::string_view text);
 /// As --at-most takes it: "1/month", "3 per 90 days", "20 a week per cluster"; the same may follow.
 Result<Target> parse_at_most(std::string_view text);
 
+/// What "down_to" says to switch the estimate off.
+inline constexpr std::string_view kNoEstimate = "none";
+/// As --down-to takes it: "1/year", "once in 10 years". Gives false alarms of one node in a month.
+Result<double> parse_down_to(std::string_view text);
+
 }  // namespace flatline::scenario

@@ -30,6 +30,8 @@ struct Overrides {
   std::vector<std::string> also_named = {};  ///< KEY=VALUE of other options, such as --now.
   bool is_searched = false;  ///< tune tries the values of the axes, each with all that it changes.
 
+  std::optional<std::string> down_to = {};  ///< Empty: as the file says.
+
   /// All KEY=VALUE that the user has written.
   [[nodiscard]] std::vector<std::string> named() const;
 };

@@ -65,6 +65,9 @@ struct Executed {
   std::optional<std::string> timeline = {};
 };
 
+/// Why execute() refuses the plan; nothing if it does not.
+std::optional<Problem> refusal_of(const Plan& plan);
+
 /// Puts the scenario and the files that it names into a folder that is ours, or joined.
 Result<std::monostate> keep_inputs(const Plan& plan, const results::ResultsFolder& folder);
 
@@ -81,6 +84,9 @@ std::vector<std::size_t> missing_worlds(const Plan& plan, const results::Results
 /// Makes whole parts of the worlds that several have done together, all but the `missing` ones.
 Result<std::monostate> combine(const Plan& plan, const results::ResultsFolder& folder,
                                const std::vector<std::size_t>& missing);
+/// The same with threads, progress and a way to stop: such worlds may still have to be estimated.
+Result<Executed> combine(const Plan& plan, const results::ResultsFolder& folder,
+                         const std::vector<std::size_t>& missing, const ExecuteOptions& options);
 
 /// Takes what world `world` of plan number `plan` added up to.
 using UseTally = std::function<void(std::size_t plan, const World& world, const qos::Tally& tally)>;

@@ -45,6 +45,7 @@ struct WorldOutline {
   bool coupled = false;       ///< Only the event engine takes it (sim::needs_events).
   std::uint64_t strands = 0;  ///< Into which it can be cut (strands.hpp).
   double heartbeats = 0;      ///< To be simulated, warm-up included.
+  double estimate_ns = 0;     ///< About what its estimate takes, if the scenario says "down_to".
 };
 
 /// Cells of one world at most: rows take memory while they are judged (docs/PERFORMANCE.md). A
@@ -73,6 +74,9 @@ struct Plan {
   std::string worlds_sha256;     ///< Of all worlds and cells, and of what was read in files.
   std::function<World(const Plan&, const WorldOutline&)> how;  ///< Makes the worlds.
   bool with_detection = true;  ///< Whether its results have detection.csv; sha256() is the same.
+
+  /// Why some world cannot be estimated as its "down_to" asks; empty if all can.
+  std::string not_estimable = {};
 
   /// World number `w`. REQUIRES: w < worlds.size(). May be called from several threads.
   [[nodiscard]] World world(std::size_t w) const;

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "flatline/qos/tally.hpp"
@@ -13,6 +14,10 @@
 #include "flatline/sweep/plan.hpp"
 
 namespace flatline::sweep {
+
+/// How the column "estimated" begins in a row whose interval is as tight as "down_to" promises, and
+/// in one whose interval is not. The rate follows.
+inline constexpr std::string_view kTight = "down to ", kNotTight = "short of ";
 
 /// Every column of cells.csv: parameter_columns, then each measure with its bounds.
 std::vector<std::string> cell_columns(const Plan& plan);

@@ -1,0 +1,105 @@
+#include "cli/down_to.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "cli/command.hpp"
+#include "cli/terminal.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "flatline/report/text.hpp"
+#include "flatline/results/store.hpp"
+#include "flatline/results/table.hpp"
+#include "flatline/sweep/execute.hpp"
+#include "flatline/sweep/rows.hpp"
+
+namespace flatline::cli {
+
+namespace po = boost::program_options;
+
+namespace {
+
+// Heartbeats of one world. More than the first are only ever simulated for rare false alarms, and
+// the second give detection times to the third digit.
+constexpr double kFarTooMany = 1e9, kEnoughHeartbeats = 2.5e7;
+
+// Rounded up to whole days, hours or minutes.
+Duration rounded_up(Duration time) {
+  const Duration unit = time > days(2) ? days(1) : time > hours(2) ? hours(1) : minutes(1);
+  return unit * ((time.ns + unit.ns - 1) / unit.ns);
+}
+
+std::optional<Duration> shorter_duration(const sweep::Plan& plan) {
+  const scenario::Scenario& scenario = plan.base;
+  // Who says how detection times are taken has thought about the length of the run.
+  if (!scenario.down_to || scenario.times_all) return std::nullopt;
+  const auto is_length = [](const std::string& axis) { return axis.ends_with("duration"); };
+  if (std::any_of(plan.world_axes.begin(), plan.world_axes.end(), is_length)) return std::nullopt;
+  double most = 0;
+  for (const sweep::WorldOutline& world : plan.worlds) most = std::max(most, world.heartbeats);
+  if (most <= kFarTooMany) return std::nullopt;
+  const auto enough = static_cast<std::int64_t>(static_cast<double>(scenario.duration.ns) *
+                                                kEnoughHeartbeats / most);
+  // Faults at set times stay in the run.
+  const Duration last = rare::last_set_time(scenario.world.faults).value_or(Duration{});
+  const Duration shorter =
+      rounded_up(std::max(Duration{enough}, last + last / 10 + nanoseconds(1)));
+  // A run that was shortened once stays as it is.
+  if (shorter * 2 > scenario.duration) return std::nullopt;
+  return shorter;
+}
+
+}  // namespace
+
+void add_down_to_option(po::options_description& options) {
+  options.add_options()(kDownTo, takes("RATE"),
+                        "estimate false alarms down to this rate of one node, however short the "
+                        "run is: 1/year; none: only count them (default: as the scenario says)");
+}
+
+std::optional<std::string> down_to_of(const po::variables_map& values) {
+  if (!values.contains(kDownTo)) return std::nullopt;
+  return option_or(values, kDownTo);
+}
+
+sweep::Plan plan_to_run(study::Loaded& loaded, bool axes, bool quiet) {
+  sweep::Plan plan = study::plan_of(loaded, axes);
+  if (const auto refusal = sweep::refusal_of(plan)) {
+    fail(kInvalid, refusal->text() + ". To count false alarms in an ordinary run, use --down-to " +
+                       std::string(scenario::kNoEstimate) + " and a long duration");
+  }
+  const std::optional<Duration> shorter = shorter_duration(plan);
+  if (!shorter) return plan;
+  if (!quiet) {
+    print_remark("The run lasts " + format_duration(*shorter) + ", not " +
+                 format_duration(plan.base.duration) +
+                 ": false alarms are estimated, and detection times need no more. To simulate all "
+                 "of it, add --set detection_times=sample");
+  }
+  loaded.document = value_or_fail(
+      loaded.document.with("/duration", format_duration(*shorter), "--down-to"), kFailed);
+  loaded.scenario.duration = *shorter;
+  return study::plan_of(loaded, axes);
+}
+
+void count_only(study::Loaded& loaded) {
+  loaded.document = loaded.document.without("/down_to");
+  loaded.scenario.down_to.reset();
+}
+
+std::string remark_on_estimates(const std::string& folder) {
+  constexpr std::size_t kLot = 1000;
+  std::uint64_t wide = 0;
+  const auto count = [&](const results::Table& lot) -> Result<std::monostate> {
+    for (std::size_t r = 0; r < lot.rows.size(); ++r)
+      wide += results::cell_text(lot.at(r, "estimated")).starts_with(sweep::kNotTight) ? 1U : 0U;
+    return std::monostate{};
+  };
+  value_or_fail(results::read_csv_lots(folder + "/cells.csv", kLot, count), kInputOutput);
+  if (wide == 0) return {};
+  return "The estimate reached its limit of work: in " + report::plural(wide, "row") +
+         " the interval of false alarms is wider than from 1 to 2, or is missing. The column "
+         "\"estimated\" marks them.";
+}
+
+}  // namespace flatline::cli

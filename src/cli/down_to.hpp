@@ -1,0 +1,28 @@
+#pragma once
+// --down-to: false alarms are estimated down to a rate, and not only counted.
+
+#include <boost/program_options.hpp>
+#include <optional>
+#include <string>
+
+#include "flatline/study/load.hpp"
+#include "flatline/sweep/plan.hpp"
+
+namespace flatline::cli {
+
+inline constexpr const char* kDownTo = "down-to";
+
+void add_down_to_option(boost::program_options::options_description& options);
+std::optional<std::string> down_to_of(const boost::program_options::variables_map& values);
+
+/// The plan of a run or sweep. With "down_to" it refuses what cannot be estimated, and shortens a
+/// run that is far longer than detection times need. Throws Failure(kInvalid).
+sweep::Plan plan_to_run(study::Loaded& loaded, bool axes, bool quiet);
+
+/// Takes "down_to" out of the scenario.
+void count_only(study::Loaded& loaded);
+
+/// A sentence if some estimates in a finished folder are less tight than promised; else empty.
+std::string remark_on_estimates(const std::string& folder);
+
+}  // namespace flatline::cli

@@ -1,0 +1,71 @@
+#include "cli/view.hpp"
+
+#include "cli/command.hpp"
+#include "cli/file_options.hpp"
+#include "cli/output.hpp"
+#include "cli/pictures.hpp"
+#include "cli/terminal.hpp"
+#include "flatline/report/text.hpp"
+#include "flatline/results/own_files.hpp"
+#include "flatline/shards/submit.hpp"
+#include "flatline/tune/conclusion.hpp"
+
+namespace flatline::cli {
+
+namespace po = boost::program_options;
+
+void add_view_options(po::options_description& options) {
+  options.add_options()("summary",
+                        "print the conclusion on one screen, and write report.html into the "
+                        "results folder (default on a terminal)")(
+      "all", "print every row, and write no page (default in a pipe, and with --format)");
+  add_format(options);
+}
+
+View view_of(const po::variables_map& values) {
+  if (values.contains("summary") && values.contains("all"))
+    fail(kUsage, "--summary and --all contradict each other; expected one of them");
+  const bool is_for_reader =
+      !values.contains("all") && values["format"].defaulted() && is_terminal(Stream::out);
+  return {format_of(values), values.contains("quiet"), values.contains("summary") || is_for_reader};
+}
+
+void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,
+                      const View& view) {
+  if (!view.prints_rows()) {
+    print_as("table", report::summary_text(conclusion, terminal_width(Stream::out)));
+    print_text(last_lines);
+  } else if (!view.quiet) {
+    print_remark(report::summary_text(conclusion, terminal_width(Stream::err)) + last_lines);
+  }
+}
+
+int exit_code_of(const report::Conclusion& conclusion, const study::Judging& judging) {
+  return judging.targets.empty() || conclusion.meeting > 0 ? kOk : kTargetsNotMet;
+}
+
+std::string offer_page(const std::string& folder, const report::Conclusion& conclusion,
+                       const View& view) {
+  // The page of so many rows takes some seconds.
+  constexpr std::uint64_t kMostRows = 20'000;
+  const std::string command = "flatline report " + study::for_shell(folder);
+  if (conclusion.grid.rows > kMostRows) {
+    return "The page of " + report::plural(conclusion.grid.rows, "row") +
+           " takes a while. To make it: " + command;
+  }
+  const std::string page = folder + "/report.html";
+  if (!results::check_replaceable(page))
+    return "No page: " + page + " is yours, or was changed. Move it away, then: " + command;
+  try {
+    const report::WrittenPage written = study::write_report(folder, conclusion);
+    tell_of(written.files, view.quiet);
+    write_pngs(folder, written.files, view.quiet);
+    return "Curves: " + written.html;
+  } catch (const Failure&) {
+    // The results are safe, so their conclusion should not be lost with the page.
+    print_conclusion(conclusion, "", view);
+    throw;
+  }
+}
+
+}  // namespace flatline::cli

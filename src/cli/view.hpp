@@ -1,0 +1,39 @@
+#pragma once
+// How the results of run, sweep, replay and merge are shown: as a conclusion and a page, or row by
+// row.
+
+#include <boost/program_options.hpp>
+#include <string>
+
+#include "flatline/report/conclusion.hpp"
+#include "flatline/tune/judging.hpp"
+
+namespace flatline::cli {
+
+struct View {
+  std::string format;  ///< Of the rows.
+  bool quiet = false;
+  bool summary = false;
+
+  /// Rows in another format than a table are data, which a conclusion does not replace.
+  [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }
+};
+
+/// Adds --summary, --all and --format.
+void add_view_options(boost::program_options::options_description& options);
+/// Throws Failure(kUsage).
+View view_of(const boost::program_options::variables_map& values);
+
+/// Prints the conclusion and `last_lines`: on stdout, or on stderr if stdout has the rows.
+void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,
+                      const View& view);
+
+/// 10 if there are targets and no setting meets them.
+int exit_code_of(const report::Conclusion& conclusion, const study::Judging& judging);
+
+/// Writes the page of a results folder, unless it is too large or would replace a user's file.
+/// Returns a line that names the page, or says how to get it.
+std::string offer_page(const std::string& folder, const report::Conclusion& conclusion,
+                       const View& view);
+
+}  // namespace flatline::cli

@@ -1,0 +1,125 @@
+#include "rare/cast.hpp"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+namespace flatline::rare {
+namespace {
+
+// Steers nothing, and notes what a run asks for.
+struct Roll final : world::Steering {
+  std::vector<world::Interval> intervals(const std::string& stream,
+                                         const world::Recurring& trouble) override {
+    troubles.emplace(stream, trouble);
+    return {};
+  }
+  world::LinkSteering* link(NodeId from, NodeId to) override {
+    links.emplace(from, to);
+    return nullptr;
+  }
+
+  std::map<std::string, world::Recurring> troubles;
+  std::set<std::pair<NodeId, NodeId>> links;
+};
+
+// Long enough for every link to be used: a node that is asked only answers what arrives.
+scenario::Scenario probe_of(scenario::Scenario scenario) {
+  scenario.duration = time_of(scenario.push.interval.seconds() * (scenario.push.asks ? 100 : 1));
+  scenario.replications = qos::BatchPlan::kBatches;
+  return scenario;
+}
+
+bool is_steered_alike(const world::LinkLaw& a, const world::LinkLaw& b) {
+  const auto bursts = [](const world::LinkLaw& law) {
+    const world::GilbertElliott of = law.bursts ? law.bursts->law : world::GilbertElliott{};
+    return std::tuple(law.bursts ? &law.bursts->good.table() : nullptr,
+                      law.bursts ? &law.bursts->bad.table() : nullptr, of.loss_good, of.loss_bad,
+                      of.laws.has_value(), of.shared.empty());
+  };
+  return &a.delay.table() == &b.delay.table() && a.loss == b.loss && bursts(a) == bursts(b) &&
+         a.correlation_time == b.correlation_time && a.transport == b.transport;
+}
+
+world::Recurring bursts_of(const world::BurstLaw& law, const void* entry) {
+  const auto source = [law](const random::StreamFactory& streams, SimInstant begin) {
+    return world::IntervalSource(begin, law.good, law.bad, streams.stream("gap"),
+                                 streams.stream("length"), world::OnWake::send);
+  };
+  return {entry, law.bad, law.good.mean_seconds() + law.bad.mean_seconds(), source};
+}
+
+// An entry of the scenario is not forced more often because it strikes many of the cast.
+void share_out(std::vector<Cast::Trouble>& troubles) {
+  for (Cast::Trouble& trouble : troubles) {
+    const auto alike = std::count_if(troubles.begin(), troubles.end(), [&](const auto& other) {
+      return other.forced == trouble.forced;
+    });
+    trouble.share = 1 / static_cast<double>(alike);
+  }
+}
+
+}  // namespace
+
+Casting::Casting(const scenario::Scenario& steady, const scenario::JudgedSetting& setting,
+                 const Episodes& episodes, double rarest)
+    : probe_(probe_of(steady)),
+      world_(probe_, {}, 0, false),
+      setting_(setting),
+      episodes_(episodes),
+      rarest_(rarest),
+      mixes_(sim::has_several_monitors(steady.push)) {}
+
+const Cast& Casting::of(std::size_t sender) {
+  const auto [at, is_new] = casts_.try_emplace(sender);
+  Cast& cast = at->second;
+  if (!is_new) return cast;
+  Roll roll;
+  sim::run_steered(world_, {setting_}, {0, sender, sender + 1}, &roll);
+  cast.sender = sender;
+  cast.monitors = probe_.push.monitors_of(sender).size();
+  for (const auto& [stream, trouble] : roll.troubles)
+    add_trouble(cast, stream, trouble, Aim::window);
+  for (const auto& [from, to] : roll.links) add_link(cast, from, to, roll.links.size());
+  share_out(cast.troubles);
+  return cast;
+}
+
+void Casting::add_trouble(Cast& cast, const std::string& stream, const world::Recurring& trouble,
+                          Aim aim) {
+  const std::pair key(trouble.entry, aim);
+  auto known = std::find_if(troubles_.begin(), troubles_.end(),
+                            [&](const auto& one) { return one.first == key; });
+  if (known == troubles_.end()) {
+    known = troubles_.emplace(
+        known, key,
+        std::make_unique<ForcedTrouble>(trouble, aim, episodes_, rarest_, mixes_.troubles));
+  }
+  cast.troubles.push_back({stream, trouble, known->second.get(), 1});
+}
+
+void Casting::add_link(Cast& cast, NodeId from, NodeId to, std::size_t links) {
+  const world::LinkLaw law = world_.links().law(from, to);
+  auto known = std::find_if(links_.begin(), links_.end(), [&](const auto& one) {
+    return is_steered_alike(one.first, law) && one.second->links == static_cast<double>(links);
+  });
+  if (known == links_.end()) {
+    known = links_.emplace(
+        known, law,
+        std::make_unique<ForcedLink>(law, links, probe_.push.interval, episodes_, rarest_));
+  }
+  Cast::Link& link = cast.links.emplace_back(Cast::Link{from, to, known->second.get(), {}});
+  if (!law.bursts) return;
+  const std::string& shared = law.bursts->law.shared;
+  const world::Cluster& cluster = probe_.world.cluster;
+  const std::string stream =
+      shared.empty() ? "bursts/" + cluster.name(from) + "/" + cluster.name(to) : "shared/" + shared;
+  const auto same = std::find_if(cast.troubles.begin(), cast.troubles.end(),
+                                 [&](const Cast::Trouble& one) { return one.stream == stream; });
+  link.bursts = static_cast<std::size_t>(same - cast.troubles.begin());
+  if (same != cast.troubles.end()) return;
+  add_trouble(cast, stream, bursts_of(*law.bursts, link.forced),
+              link.forced->chain ? Aim::window_begin : Aim::window);
+}
+
+}  // namespace flatline::rare

@@ -1,0 +1,66 @@
+#pragma once
+// Everything that can make the monitors of one watched node err: its troubles and its links.
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "flatline/sim/run.hpp"
+#include "rare/link_script.hpp"
+#include "rare/trouble_script.hpp"
+
+namespace flatline::rare {
+
+struct Cast {
+  struct Trouble {
+    std::string stream;
+    world::Recurring recurring;
+    const ForcedTrouble* forced = nullptr;
+    double share = 1;  ///< Of the weight of `forced`, which may strike several of the cast.
+  };
+  struct Link {
+    NodeId from{}, to{};
+    const ForcedLink* forced = nullptr;
+    std::optional<std::size_t> bursts;  ///< Their place among the troubles.
+  };
+  std::size_t sender = 0;  ///< In push.from.
+  std::size_t monitors = 0;
+  std::vector<Trouble> troubles;
+  std::vector<Link> links;
+};
+
+/// Finds the casts of a scenario's senders, and keeps what they share.
+class Casting {
+ public:
+  /// `rarest`: false alarms a month that do not matter. `setting` is any of the scenario's.
+  Casting(const scenario::Scenario& steady, const scenario::JudgedSetting& setting,
+          const Episodes& episodes, double rarest);
+  Casting(const Casting&) = delete;
+  Casting& operator=(const Casting&) = delete;
+
+  /// The result lives as long as this object.
+  const Cast& of(std::size_t sender);
+  /// How often the troubles of all casts are forced.
+  Mixes& mixes() { return mixes_; }
+
+ private:
+  void add_link(Cast& cast, NodeId from, NodeId to, std::size_t links);
+  void add_trouble(Cast& cast, const std::string& stream, const world::Recurring& trouble, Aim aim);
+
+  scenario::Scenario probe_;
+  sim::PreparedWorld world_;
+  scenario::JudgedSetting setting_;
+  Episodes episodes_;
+  double rarest_;
+  Mixes mixes_;
+  std::map<std::size_t, Cast> casts_;
+  // Both lists are short, and are searched by what their entries were made from.
+  std::vector<std::pair<std::pair<const void*, Aim>, std::unique_ptr<ForcedTrouble>>> troubles_;
+  std::vector<std::pair<world::LinkLaw, std::unique_ptr<ForcedLink>>> links_;
+};
+
+}  // namespace flatline::rare

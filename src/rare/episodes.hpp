@@ -1,0 +1,50 @@
+#pragma once
+// How a steered run is cut into episodes. Each has four parts in a row:
+//
+//   | rest | past | lead | slot |
+//                 |-- window --|
+//
+// In the rest nothing strikes, so that the last episode wears off. In the past troubles come as
+// they do by themselves, and detectors fill their memory. In the window troubles are forced. Only
+// false alarms that begin in the slot count; the lead is as long as a silence needs to make one.
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+
+#include "flatline/base/time.hpp"
+
+namespace flatline::rare {
+
+inline constexpr double kMonthSeconds = 30 * 86400.0;
+
+/// So many seconds, but far less than the longest time, so that sums of some stay times.
+inline Duration time_of(double seconds) {
+  return {static_cast<std::int64_t>(std::min(seconds, (kLongestTime / 64).seconds()) * 1e9)};
+}
+
+struct Episodes {
+  Duration rest{}, past{}, lead{}, slot{};
+  std::size_t count = 0;  ///< Of one run.
+
+  [[nodiscard]] Duration window() const { return lead + slot; }
+  [[nodiscard]] Duration length() const { return rest + past + window(); }
+  [[nodiscard]] Duration whole_run() const { return length() * static_cast<std::int64_t>(count); }
+
+  /// REQUIRES: t >= 0.
+  [[nodiscard]] std::size_t at(SimInstant t) const {
+    return static_cast<std::size_t>(t.ns / length().ns);
+  }
+  [[nodiscard]] SimInstant end(std::size_t episode) const {
+    return {length().ns * static_cast<std::int64_t>(episode + 1)};
+  }
+  [[nodiscard]] SimInstant slot_begin(std::size_t episode) const { return end(episode) - slot; }
+  [[nodiscard]] SimInstant window_begin(std::size_t episode) const {
+    return end(episode) - window();
+  }
+  [[nodiscard]] SimInstant past_begin(std::size_t episode) const {
+    return window_begin(episode) - past;
+  }
+};
+
+}  // namespace flatline::rare

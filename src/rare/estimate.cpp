@@ -1,0 +1,205 @@
+#include "flatline/rare/estimate.hpp"
+
+#include <algorithm>
+
+#include "flatline/random/kept_laws.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "flatline/sim/run.hpp"
+#include "rare/evidence.hpp"
+#include "rare/groups.hpp"
+#include "rare/steered_run.hpp"
+
+namespace flatline::rare {
+namespace {
+
+using scenario::JudgedSetting;
+using scenario::Scenario;
+
+// In parts of the wanted rate: steering reaches troubles that are kRarest, so rates are given down
+// to kLowest. Of a row below that, the estimate says only that it lies below.
+constexpr double kRarest = 1e-3, kLowest = 0.1;
+
+// Work is counted in heartbeats, so that it is the same on every machine. A heartbeat in a window
+// and a false alarm cost as much as several heartbeats.
+constexpr double kWorkInWindow = 10, kWorkOfAlarm = 4, kWorkOfRun = 2000;
+// A group goes on for a smooth curve while that is cheap, and for its promise for about a minute.
+constexpr double kWorkForSmooth = 8e6, kMostWork = 2e9;
+// So many independent false alarms give an interval from 1 to 1.25, and from 1 to 1.8.
+constexpr double kSmooth = 400, kPromised = 60;
+// Fewer cannot show whether a rate lies below the wanted one.
+constexpr double kTelling = 12;
+// No interval is trusted before each kind of trouble has been forced in many ways.
+constexpr double kFewestEpisodes = 4000, kFewestRuns = 24;
+
+Scenario scenario_for(Scenario steady, const Group& group) {
+  steady.duration = group.episodes.whole_run();
+  steady.replications = qos::BatchPlan::kBatches;  // Each run then has one batch.
+  // Neither the ordinary run nor another group has these draws.
+  steady.seed = random::rehash(steady.seed + static_cast<std::uint64_t>(steady.duration.ns));
+  return steady;
+}
+
+// Runs the episodes of one group until its rows are known.
+class GroupEstimate {
+ public:
+  GroupEstimate(const Scenario& steady, const std::vector<SenderClass>& classes, const Group& group,
+                std::vector<JudgedSetting> settings, double down_to)
+      : scenario_(scenario_for(steady, group)),
+        world_(scenario_, {}, kAllMistakes, false),
+        classes_(classes),
+        episodes_(group.episodes),
+        settings_(std::move(settings)),
+        casting_(steady, settings_.front(), episodes_, kRarest * down_to),
+        down_to_(down_to),
+        dice_(random::StreamFactory(scenario_.seed, 0).stream("senders")),
+        runs_of_class_(classes.size()) {}
+
+  // False if it was stopped.
+  bool run(const GoOn& go_on) {
+    constexpr double kGrowth = 0.2;  // of the runs, from one look to the next
+    while (work_ < kMostWork) {
+      const std::optional<std::size_t> wanted = class_wanted();
+      if (!wanted) break;
+      const double more = 1 + kGrowth * runs_of_class_[*wanted];
+      for (double i = 0; i < more && work_ < kMostWork; ++i) {
+        // Nobody knows how long a group takes, so its share only nears the whole.
+        if (!go_on(work_ / (work_ + kWorkForSmooth))) return false;
+        add_run(*wanted);
+      }
+      learn();
+    }
+    return true;
+  }
+
+  [[nodiscard]] Rate rate(std::size_t row) const {
+    const Rate found = rows_[row].rate();
+    if (untried_class()) return {};
+    if (found.monthly.hi.value_or(0) >= kLowest * down_to_) return found;
+    return {{{}, {}, kLowest * down_to_}, {}};
+  }
+
+ private:
+  void add_run(std::size_t of_class) {
+    const SenderClass& senders = classes_[of_class];
+    const Cast& cast = casting_.of(senders.senders[dice_.below(senders.senders.size())]);
+    Weighed found =
+        run_episodes(world_, settings_, cast, episodes_, runs_++, casting_.mixes(), urgency_);
+    rows_.resize(found.monthly.size(), Evidence(classes_.size()));
+    for (std::size_t row = 0; row < rows_.size(); ++row) {
+      const double pairs = static_cast<double>(cast.monitors) / senders.pairs_of_each;
+      const double share = senders.share_of_nodes * (row < found.pair_rows ? pairs : 1);
+      for (double& monthly : found.monthly[row]) monthly *= share;
+      rows_[row].add(of_class, found.monthly[row]);
+    }
+    runs_of_class_[of_class] += 1;
+    const double seconds =
+        episodes_.length().seconds() + kWorkInWindow * episodes_.window().seconds();
+    work_ += seconds / scenario_.push.interval.seconds() *
+                 static_cast<double>(episodes_.count * cast.links.size()) +
+             kWorkOfAlarm * static_cast<double>(found.alarms) + kWorkOfRun;
+  }
+
+  // Rows that are known least steer the next runs most.
+  void learn() {
+    constexpr double kFirstEpisodes = 1000, kLater = 1.7;
+    urgency_.clear();
+    for (const Evidence& row : rows_) {
+      const double monthly = row.rate().monthly.mean.value_or(0),
+                   worth = std::max(kTelling, row.worth());
+      const bool matters = monthly > 0 && row.rate().monthly.hi >= kLowest * down_to_;
+      urgency_.push_back(matters ? 1 / (monthly * monthly * worth) : 0);
+    }
+    const double episodes = static_cast<double>(runs_) * static_cast<double>(episodes_.count);
+    if (episodes < std::max(kFirstEpisodes, kLater * learnt_at_)) return;
+    learnt_at_ = episodes;
+    casting_.mixes().troubles.learn();
+    casting_.mixes().weather.learn();
+  }
+
+  // A class that has too few runs for any interval.
+  [[nodiscard]] std::optional<std::size_t> untried_class() const {
+    const auto fewest = std::min_element(runs_of_class_.begin(), runs_of_class_.end());
+    const double wanted =
+        std::max(kFewestRuns, kFewestEpisodes / static_cast<double>(episodes_.count));
+    if (*fewest >= wanted) return std::nullopt;
+    return static_cast<std::size_t>(fewest - runs_of_class_.begin());
+  }
+
+  // The class that does most for the row that is known least; nothing if all rows are known.
+  [[nodiscard]] std::optional<std::size_t> class_wanted() const {
+    if (const auto untried = untried_class()) return untried;
+    const Evidence* worst = nullptr;
+    for (const Evidence& row : rows_) {
+      if (!is_known(row) && (worst == nullptr || row.worth() < worst->worth())) worst = &row;
+    }
+    return worst != nullptr ? std::optional(worst->least_known()) : std::nullopt;
+  }
+
+  [[nodiscard]] bool is_known(const Evidence& row) const {
+    const double most = row.rate().monthly.hi.value_or(0), worth = row.worth();
+    if (most < kLowest * down_to_) return true;
+    if (work_ < kWorkForSmooth) return worth >= kSmooth;
+    return worth >= kPromised || (worth >= kTelling && most < down_to_);
+  }
+
+  Scenario scenario_;
+  sim::PreparedWorld world_;
+  const std::vector<SenderClass>& classes_;
+  Episodes episodes_;
+  std::vector<JudgedSetting> settings_;
+  Casting casting_;
+  double down_to_;
+  Dice dice_;
+  std::vector<Evidence> rows_;  // of the group's tally
+  std::vector<double> runs_of_class_;
+  std::vector<double> urgency_;  // by row
+  std::uint32_t runs_ = 0;
+  double learnt_at_ = 0;  // episodes
+  double work_ = 0;
+};
+
+}  // namespace
+
+bool is_tight(const qos::Estimate& monthly, double down_to) {
+  return monthly.hi && (*monthly.hi < down_to || *monthly.hi <= 2 * monthly.lo.value_or(0));
+}
+
+std::optional<std::vector<Rate>> estimate(const Scenario& scenario,
+                                          const std::vector<JudgedSetting>& settings,
+                                          double down_to, const GoOn& go_on) {
+  const random::KeptLaws kept;
+  const Scenario steady = steady_part(scenario);
+  const bool several = sim::has_several_monitors(steady.push);
+  const std::vector<sim::JudgedRow> all_rows = sim::rows_of(settings, several);
+  std::vector<Rate> rates(all_rows.size());
+  const std::vector<SenderClass> classes = classes_of(steady);
+  if (classes.empty()) return rates;
+  const std::vector<Group> groups = groups_of(steady, classes, settings);
+  for (const Group& group : groups) {
+    std::vector<JudgedSetting> own;
+    for (const std::size_t s : group.settings) own.push_back(settings[s]);
+    const std::vector<sim::JudgedRow> own_rows = sim::rows_of(own, several);
+    GroupEstimate found(steady, classes, group, std::move(own), down_to);
+    const auto of_all = [&](double done) {
+      return go_on((static_cast<double>(&group - groups.data()) + done) /
+                   static_cast<double>(groups.size()));
+    };
+    if (!found.run(of_all)) return std::nullopt;
+    // Both lists are in the order of their settings, and then of the states.
+    auto among_all = all_rows.begin();
+    for (const sim::JudgedRow& row : own_rows) {
+      while (among_all->setting != group.settings[row.setting]) ++among_all;
+      rates[(among_all++)->tallied] = found.rate(row.tallied);
+    }
+  }
+  return rates;
+}
+
+double expected_ns(const Scenario& scenario, std::size_t settings) {
+  constexpr double kOfGroup = 2e8, kOfSetting = 1e6, kMostGroups = 6;
+  const auto count = static_cast<double>(settings);
+  return (kOfGroup * std::min(count, kMostGroups) + kOfSetting * count) *
+         static_cast<double>(scenario.push.most_monitors());
+}
+
+}  // namespace flatline::rare

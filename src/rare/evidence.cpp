@@ -1,0 +1,74 @@
+#include "rare/evidence.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+namespace flatline::rare {
+namespace {
+
+// More than the 1.96 of a normal law: the variance is itself estimated, from skewed weights.
+constexpr double kDeviations = 2.2;
+// An episode is not quite a piece of an endless run, so no interval is narrower than about 2 %.
+constexpr double kMostWorth = 10'000;
+
+// A quantile of the gamma law with this shape, over the shape (Wilson and Hilferty, 1931).
+double gamma_factor(double shape, double deviations) {
+  const double root = 1 - 1 / (9 * shape) + deviations / (3 * std::sqrt(shape));
+  return std::max(0.0, root * root * root);
+}
+
+}  // namespace
+
+void Evidence::add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly) {
+  Sums& sums = classes_[of_class];
+  double all = 0;
+  for (std::size_t c = 0; c < qos::kCauses; ++c) {
+    sums.by_cause[c] += monthly[c];
+    all += monthly[c];
+  }
+  sums.runs += 1;
+  sums.monthly += all;
+  sums.squares += all * all;
+}
+
+double Evidence::Sums::variance_of_mean() const {
+  if (runs < 2) return squares;
+  return std::max(0.0, squares - monthly * monthly / runs) / (runs * (runs - 1));
+}
+
+double Evidence::mean() const {
+  double sum = 0;
+  for (const Sums& sums : classes_) sum += sums.runs > 0 ? sums.monthly / sums.runs : 0;
+  return sum;
+}
+
+double Evidence::worth() const {
+  double variance = 0;
+  for (const Sums& sums : classes_) variance += sums.variance_of_mean();
+  const double square = mean() * mean();
+  return square > 0 ? square / (variance + square / kMostWorth) : 0;
+}
+
+std::size_t Evidence::least_known() const {
+  const auto gain = [](const Sums& sums) { return sums.variance_of_mean() / (sums.runs + 1); };
+  const auto most =
+      std::max_element(classes_.begin(), classes_.end(),
+                       [&](const Sums& a, const Sums& b) { return gain(a) < gain(b); });
+  return static_cast<std::size_t>(most - classes_.begin());
+}
+
+// The interval is that of a Poisson count with the same mean and variance (Fay and Feuer, 1997).
+Rate Evidence::rate() const {
+  Rate out;
+  const double monthly = mean(), count = worth();
+  if (count <= 0) return out;
+  out.monthly = {monthly, monthly * gamma_factor(count, -kDeviations),
+                 monthly * (count + 1) / count * gamma_factor(count + 1, kDeviations)};
+  for (const Sums& sums : classes_) {
+    for (std::size_t c = 0; c < qos::kCauses && sums.runs > 0; ++c)
+      out.shares[c] += sums.by_cause[c] / sums.runs / monthly;
+  }
+  return out;
+}
+
+}  // namespace flatline::rare

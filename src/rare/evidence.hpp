@@ -1,0 +1,38 @@
+#pragma once
+// What the runs of a group say of one row.
+
+#include <array>
+#include <cstddef>
+#include <vector>
+
+#include "flatline/rare/estimate.hpp"
+
+namespace flatline::rare {
+
+class Evidence {
+ public:
+  explicit Evidence(std::size_t classes) : classes_(classes) {}
+
+  /// Adds a run of a class. `monthly`: its false alarms by cause, times the share of the class.
+  void add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly);
+
+  /// How many independent false alarms would tell as much; 0 if none was seen.
+  [[nodiscard]] double worth() const;
+  /// The class whose runs leave the most doubt.
+  [[nodiscard]] std::size_t least_known() const;
+  /// With its 95 % interval; empty if no false alarm was seen.
+  [[nodiscard]] Rate rate() const;
+
+ private:
+  struct Sums {
+    double runs = 0, monthly = 0, squares = 0;
+    std::array<double, qos::kCauses> by_cause{};
+
+    [[nodiscard]] double variance_of_mean() const;
+  };
+  [[nodiscard]] double mean() const;
+
+  std::vector<Sums> classes_;
+};
+
+}  // namespace flatline::rare

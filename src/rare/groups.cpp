@@ -1,0 +1,199 @@
+#include "rare/groups.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "flatline/sim/run.hpp"
+#include "rare/tails.hpp"
+
+namespace flatline::rare {
+namespace {
+
+using scenario::JudgedSetting;
+using scenario::Scenario;
+
+constexpr std::uint32_t kSilences = 4;  // that each class is tried with
+// A silence is made longer until every setting has noticed it. In intervals.
+constexpr double kFirstSilence = 256, kLongestSilence = 1 << 20, kLongerSilence = 16;
+constexpr double kSpread = 3;  // of the leads in a group, and of the pasts
+constexpr double kHeartbeatsOfRun = 50'000, kMostAlarmsOfRun = 4e6;
+constexpr double kShortestRun = 4, kLongestRun = 200;  // in episodes
+
+template <typename Use>
+void for_each_rule(const world::Model& model, const Use& use) {
+  use(model.default_link);
+  for (const world::LinkRule& rule : model.links) use(rule);
+}
+
+// Hardly any sample is longer.
+double longest_s(const random::Distribution& law) {
+  constexpr double kHardlyEver = 1e-4;
+  return Tails(random::compile(law).value()).with_share(kHardlyEver).above.seconds();
+}
+
+double correlation_s(const world::Model& model) {
+  Duration longest{};
+  for_each_rule(model, [&](const world::LinkRule& rule) {
+    longest = std::max(longest, rule.correlation_time.value_or(Duration{}));
+  });
+  return longest.seconds();
+}
+
+// How long a setting remembers heartbeats and troubles.
+double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
+  // Moving averages forget more slowly than their windows.
+  constexpr std::int64_t kLeastSamples = 100;
+  double loss = 0;
+  for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
+    if (!rule.loss) return;
+    loss =
+        std::max(loss, rule.loss->bursts ? rule.loss->bursts->loss_good : rule.loss->probability);
+  });
+  const double arrive = 1 - std::min(loss, 0.9);
+  const std::int64_t samples = detect::samples_wanted(*judged.info, judged.setting);
+  const std::int64_t beats =
+      (samples > 0 ? std::max(samples, kLeastSamples) : 0) + 3 * judged.trust_after;
+  const double hold_s = judged.guard ? (judged.guard->pause + judged.guard->hold).seconds() : 0;
+  return 1.03 * static_cast<double>(beats) * scenario.push.interval.seconds() / arrive + hold_s;
+}
+
+// How long a trouble that is cut off at the end of an episode can still have an effect.
+double rest_s(const world::Model& model, double active_s) {
+  constexpr double kCorrelationTimes = 6;
+  double rest = kCorrelationTimes * correlation_s(model);
+  Duration backoff = world::Tcp{}.longest_timeout;
+  bool has_tcp = false;
+  for_each_rule(model, [&](const world::LinkRule& rule) {
+    has_tcp = has_tcp || rule.transport == world::Transport::tcp;
+    if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
+  });
+  if (has_tcp) rest += std::min(backoff.seconds(), active_s);
+  for (const world::Overload& overload : model.faults.overloads)
+    rest += active_s * overload.growth / overload.drain;
+  if (model.reconnect) rest += longest_s(model.reconnect->takes);
+  return rest;
+}
+
+Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
+                      std::size_t settings) {
+  constexpr double kSlotInLeads = 1.5;
+  // Episodes do not last whole intervals, so they meet the heartbeats in all phases.
+  constexpr double kGoldenPart = 0.6180339887;
+  const Duration interval = scenario.push.interval;
+  const double past_s = memory + lead_s;
+  Episodes out;
+  out.lead = time_of(lead_s);
+  out.slot = time_of(kSlotInLeads * lead_s);
+  out.past = time_of(past_s);
+  out.rest = time_of(rest_s(scenario.world, past_s + out.window().seconds()));
+  out.past += interval - Duration{out.length().ns % interval.ns} +
+              time_of(kGoldenPart * interval.seconds());
+  const double beats = out.length().seconds() / interval.seconds() *
+                       static_cast<double>(scenario.push.most_monitors());
+  const double count =
+      std::min(kHeartbeatsOfRun, kMostAlarmsOfRun / static_cast<double>(settings)) / beats;
+  const double fit = (kLongestTime / 2).seconds() / out.length().seconds();
+  out.count = static_cast<std::size_t>(
+      std::max(1.0, std::min(fit, std::clamp(count, kShortestRun, kLongestRun))));
+  return out;
+}
+
+// The number of the first step, each kSpread times the one before, that is at least `ratio`.
+int step_of(double ratio) {
+  int step = 0;
+  for (double size = 2 * kSpread; size < ratio; size *= kSpread) ++step;
+  return step;
+}
+
+// Stalls a sender for good, and raises the patience of each setting to what it shows. Returns
+// whether all rows have noticed.
+bool try_silence(const Scenario& steady, std::size_t sender, std::uint32_t number, Duration length,
+                 const std::vector<JudgedSetting>& settings, std::vector<Duration>& patience) {
+  double memory = 0;
+  for (const JudgedSetting& judged : settings) memory = std::max(memory, memory_s(steady, judged));
+  Scenario silent = steady;
+  const Duration at = steady.push.interval * number / kSilences;
+  silent.world.faults.scheduled_stalls.push_back(
+      {{steady.push.from[sender]}, at, length * 2, world::OnWake::send, {}, false});
+  silent.duration = length;
+  silent.replications = qos::BatchPlan::kBatches;
+  const sim::PreparedWorld world(silent, time_of(memory), kAllMistakes, false);
+  const qos::Tally tally = sim::run_steered(world, settings, {number, sender, sender + 1}, nullptr);
+  bool all_noticed = true;
+  for (const sim::JudgedRow& row : sim::rows_of(settings, sim::has_several_monitors(steady.push))) {
+    const std::vector<qos::Mistake> alarms = tally.first_mistakes.of(row.tallied);
+    all_noticed = all_noticed && tally.rows[row.tallied].batches.front().suspected_ns > 0;
+    if (!alarms.empty())
+      patience[row.setting] =
+          std::max(patience[row.setting], alarms.back().start - SimInstant{at.ns});
+  }
+  return all_noticed;
+}
+
+}  // namespace
+
+double lingering_s(const Scenario& scenario) {
+  const world::Model& model = scenario.world;
+  double longest = correlation_s(model);
+  // The heartbeats of an overload arrive long after it.
+  for (const world::Overload& overload : model.faults.overloads)
+    longest = std::max(longest, (1 + overload.growth) * longest_s(overload.strikes.length));
+  if (model.reconnect && scenario.push.timers_first)
+    longest = std::max(longest, longest_s(model.reconnect->takes));
+  return longest;
+}
+
+std::vector<Duration> patience_of(const Scenario& steady, const std::vector<SenderClass>& classes,
+                                  const std::vector<JudgedSetting>& settings) {
+  std::vector<Duration> patience(settings.size());
+  for (const SenderClass& one : classes) {
+    double intervals = kFirstSilence;
+    for (std::uint32_t number = 0; number < kSilences;) {
+      const Duration length = time_of(intervals * steady.push.interval.seconds());
+      const std::size_t sender = one.senders[number % one.senders.size()];
+      if (try_silence(steady, sender, number, length, settings, patience) ||
+          intervals >= kLongestSilence) {
+        ++number;
+      } else {
+        intervals *= kLongerSilence;
+      }
+    }
+  }
+  return patience;
+}
+
+std::vector<Group> groups_of(const Scenario& steady, const std::vector<SenderClass>& classes,
+                             const std::vector<JudgedSetting>& settings) {
+  // The tried silences do not show the longest wait that can be.
+  constexpr double kMargin = 1.25, kMarginInIntervals = 2;
+  struct Needs {
+    std::vector<std::size_t> settings;
+    double lead_s = 0, memory_s = 0;
+  };
+  const double interval_s = steady.push.interval.seconds();
+  const double lingering = lingering_s(steady);
+  const std::vector<Duration> patience = patience_of(steady, classes, settings);
+  std::map<std::pair<int, int>, Needs> by_steps;
+  for (std::size_t s = 0; s < settings.size(); ++s) {
+    const JudgedSetting& judged = settings[s];
+    const Duration later =
+        judged.check_every.value_or(Duration{}) + (judged.guard ? judged.guard->hold : Duration{});
+    const double lead_s = kMargin * patience[s].seconds() + kMarginInIntervals * interval_s +
+                          later.seconds() + lingering;
+    const double memory = memory_s(steady, judged);
+    Needs& needs = by_steps[{step_of(memory / interval_s), step_of(lead_s / interval_s)}];
+    needs.settings.push_back(s);
+    needs.lead_s = std::max(needs.lead_s, lead_s);
+    needs.memory_s = std::max(needs.memory_s, memory);
+  }
+  std::vector<Group> groups;
+  for (auto& [steps, needs] : by_steps) {
+    const Episodes episodes =
+        episodes_for(steady, needs.lead_s, needs.memory_s, needs.settings.size());
+    groups.push_back({std::move(needs.settings), episodes});
+  }
+  return groups;
+}
+
+}  // namespace flatline::rare

@@ -1,0 +1,99 @@
+// What the estimate cannot serve. Each of these has a source of rare false alarms that cannot be
+// steered, so its interval could miss the truth.
+
+#include <algorithm>
+
+#include "flatline/rare/estimate.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "rare/groups.hpp"
+
+namespace flatline::rare {
+namespace {
+
+// All monitors of a node are simulated in every episode.
+constexpr std::size_t kMostMonitors = 200;
+constexpr std::int64_t kMostCorrelated = 10, kMostLingering = 1000;  // intervals
+
+std::string of_watch(const scenario::Scenario& scenario) {
+  if (scenario.team) {
+    return "the members of this protocol act on what they detect, so one node cannot be simulated "
+           "apart from the others";
+  }
+  if (scenario.push.gossips)
+    return "gossip takes random ways through all members, and a slow one cannot be forced";
+  if (scenario.push.most_monitors() > kMostMonitors) {
+    return "a node has more than " + std::to_string(kMostMonitors) +
+           " monitors, and each would be simulated in every trial";
+  }
+  return {};
+}
+
+std::string of_link(const world::LinkRule& rule, Duration interval) {
+  if (rule.correlation_time.value_or(Duration{}) / kMostCorrelated > interval) {
+    return "the delays of a link are correlated over more than " + std::to_string(kMostCorrelated) +
+           " intervals, and so slow a rise cannot be forced";
+  }
+  if (rule.queue && rule.queue->bytes_per_second > 0 &&
+      (rule.queue->load > 0 || !rule.queue->shared.empty()))
+    return "a link has a queue with other traffic, whose rare backlogs cannot be forced";
+  if (rule.stretches)
+    return "a link replays recorded stretches, which hold nothing rarer than the record";
+  return {};
+}
+
+bool has_upper_end(const random::Distribution& law) {
+  using random::Family;
+  if (law.family != Family::mixture)
+    return law.family == Family::constant || law.family == Family::uniform ||
+           law.family == Family::empirical;
+  return std::all_of(law.mixture.begin(), law.mixture.end(),
+                     [](const auto& part) { return has_upper_end(part.of); });
+}
+
+bool has_wrong_clock(const world::Model& model) {
+  return std::any_of(model.clocks.begin(), model.clocks.end(), [](const world::ClockRule& rule) {
+    return rule.drift_ppm.value_or(0) != 0 || rule.drift_spread_ppm.value_or(0) != 0 ||
+           rule.wander_ppm.value_or(0) != 0;
+  });
+}
+
+std::string of_detector(const scenario::Scenario& scenario, const scenario::DetectorEntry& entry) {
+  const std::string& name = entry.info->name;
+  if (name == "sfd")
+    return "the detector sfd tunes itself by its own false alarms, which forced trouble would "
+           "mislead";
+  const bool trusts_clocks = name == "nfd_s" || name == "nfd_u";
+  if (trusts_clocks && (has_wrong_clock(scenario.world) ||
+                        (entry.wall_clock && !scenario.world.faults.clock_steps.empty())))
+    return "the detector " + name +
+           " errs ever more often as clocks drift apart, so it has no rate";
+  if (trusts_clocks && scenario.push.jitter_of == protocol::JitterOf::interval)
+    return "the detector " + name + " errs ever more often as heartbeats wander, so it has no rate";
+  return {};
+}
+
+}  // namespace
+
+std::string obstacle_in(const scenario::Scenario& scenario) {
+  std::vector<std::string> found{of_watch(scenario)};
+  if (scenario.evidence)
+    found.emplace_back("the scenario was made from a record, which cannot tell of rarer troubles");
+  found.push_back(of_link(scenario.world.default_link, scenario.push.interval));
+  for (const world::LinkRule& rule : scenario.world.links)
+    found.push_back(of_link(rule, scenario.push.interval));
+  for (const world::RouteChange& change : scenario.world.faults.route_changes) {
+    if (!change.strikes.at && !has_upper_end(change.extra))
+      found.emplace_back(
+          "the extra delay of a route change has no upper end, and cannot be forced");
+  }
+  if (lingering_s(steady_part(scenario)) > kMostLingering * scenario.push.interval.seconds()) {
+    found.push_back("an overload or a reconnection can delay heartbeats by more than " +
+                    std::to_string(kMostLingering) + " intervals, which is too long for a trial");
+  }
+  for (const scenario::DetectorEntry& entry : scenario.detectors)
+    found.push_back(of_detector(scenario, entry));
+  std::erase(found, "");
+  return found.empty() ? "" : found.front();
+}
+
+}  // namespace flatline::rare

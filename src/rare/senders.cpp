@@ -1,0 +1,91 @@
+#include "rare/senders.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+
+#include "flatline/world/fault_list.hpp"
+
+namespace flatline::rare {
+namespace {
+
+constexpr std::size_t kMostClasses = 12;
+
+using Marks = std::vector<std::int64_t>;
+
+// For each node the lists that name it. With `in_detail`, also the zone in which it stands.
+std::vector<Marks> marks_of(const world::Model& model, bool in_detail) {
+  std::vector<Marks> marks(model.cluster.size());
+  std::int64_t list = 0;
+  const auto add = [&](const std::vector<NodeId>& nodes) {
+    for (const NodeId node : nodes) marks[node.value].push_back(list);
+  };
+  const auto add_each = [&](std::initializer_list<const std::vector<NodeId>*> lists) {
+    for (const std::vector<NodeId>* nodes : lists) {
+      add(*nodes);
+      ++list;
+    }
+  };
+  for (const auto& fault : list_of(model.faults)) {
+    if (fault.together != nullptr) add_each({fault.together});
+    if (fault.sides != nullptr) add_each({&fault.sides->a, &fault.sides->b});
+    if (fault.target == nullptr) continue;
+    for (const world::Place& place : fault.target->places) add(place.nodes);
+    ++list;
+    add_each({&fault.target->nodes});
+  }
+  for (const world::LinkRule& rule : model.links) add_each({&rule.from, &rule.to});
+  for (const world::ClockRule& rule : model.clocks) add_each({&rule.nodes});
+  for (std::size_t i = 0; in_detail && model.zones && i < marks.size(); ++i)
+    marks[i].push_back(-2 - model.zones->zone_of[i]);
+  return marks;
+}
+
+// The senders by what names them and, `with_monitors`, their monitors.
+std::vector<std::vector<std::size_t>> sorted_out(const scenario::Scenario& scenario, bool in_detail,
+                                                 bool with_monitors) {
+  std::map<Marks, std::size_t> kinds;
+  std::vector<std::size_t> kind_of;
+  for (Marks& marks : marks_of(scenario.world, in_detail))
+    kind_of.push_back(kinds.emplace(std::move(marks), kinds.size()).first->second);
+  const protocol::PushSettings& push = scenario.push;
+  std::map<std::vector<std::size_t>, std::vector<std::size_t>> classes;
+  for (std::size_t s = 0; s < push.from.size(); ++s) {
+    const std::vector<NodeId> monitors = push.monitors_of(s);
+    if (monitors.empty()) continue;
+    std::vector<std::size_t> key;
+    for (const NodeId monitor : monitors) key.push_back(kind_of[monitor.value]);
+    std::sort(key.begin(), key.end());
+    if (!with_monitors) key.clear();
+    key.push_back(kind_of[push.from[s].value]);
+    classes[key].push_back(s);
+  }
+  std::vector<std::vector<std::size_t>> out;
+  out.reserve(classes.size());
+  for (auto& [key, senders] : classes) out.push_back(std::move(senders));
+  return out;
+}
+
+}  // namespace
+
+std::vector<SenderClass> classes_of(const scenario::Scenario& scenario) {
+  auto sorted = sorted_out(scenario, true, true);
+  if (sorted.size() > kMostClasses) sorted = sorted_out(scenario, false, true);
+  if (sorted.size() > kMostClasses) sorted = sorted_out(scenario, false, false);
+  std::vector<SenderClass> classes(std::min(sorted.size(), kMostClasses));
+  double nodes = 0, pairs = 0;
+  for (std::size_t i = 0; i < sorted.size(); ++i) {
+    for (const std::size_t sender : sorted[i]) {
+      classes[i % classes.size()].senders.push_back(sender);
+      nodes += 1;
+      pairs += static_cast<double>(scenario.push.monitors_of(sender).size());
+    }
+  }
+  for (SenderClass& one : classes) {
+    one.share_of_nodes = static_cast<double>(one.senders.size()) / nodes;
+    one.pairs_of_each = pairs / nodes;
+  }
+  return classes;
+}
+
+}  // namespace flatline::rare

@@ -1,0 +1,30 @@
+#pragma once
+// One steered run of one watched node, and what its false alarms count for.
+
+#include <array>
+#include <cstdint>
+#include <vector>
+
+#include "flatline/qos/cause.hpp"
+#include "flatline/sim/run.hpp"
+#include "rare/cast.hpp"
+
+namespace flatline::rare {
+
+/// What a run found.
+struct Weighed {
+  /// By row of the tally and cause: false alarms a month of one pair or node, without bias.
+  std::vector<std::array<double, qos::kCauses>> monthly;
+  std::size_t pair_rows = 0;  ///< The other rows are of the node.
+  std::size_t alarms = 0;     ///< That were simulated.
+};
+
+/// Blames the ways that it took: for a row, each false alarm adds its rate squared, times
+/// `urgency[row]` if there is one. REQUIRES: `world` lasts episodes.whole_run() without a warm-up,
+/// and keeps all its mistakes.
+Weighed run_episodes(const sim::PreparedWorld& world,
+                     const std::vector<scenario::JudgedSetting>& settings, const Cast& cast,
+                     const Episodes& episodes, std::uint32_t replication, Mixes& mixes,
+                     const std::vector<double>& urgency);
+
+}  // namespace flatline::rare

@@ -1,0 +1,73 @@
+#include "rare/tails.hpp"
+
+#include <algorithm>
+
+#include "flatline/random/part.hpp"
+
+namespace flatline::rare {
+namespace {
+
+constexpr double kDraws = 0x1p64;
+
+}  // namespace
+
+Tails::Tails(const random::Sampler& law) : law_(law) {
+  add_parts(law, 1);
+}
+
+void Tails::add_parts(const random::Sampler& law, double weight) {
+  const random::Sampler::Table& table = law.table();
+  if (table.kind != random::Sampler::Table::Kind::mixture) return parts_.push_back({weight, law});
+  std::uint64_t from = 0;
+  for (std::size_t i = 0; i < table.components.size(); ++i) {
+    const std::uint64_t to = i + 1 < table.components.size() ? table.thresholds[i] : UINT64_MAX;
+    add_parts(table.components[i], weight * static_cast<double>(to - from) / kDraws);
+    from = to;
+  }
+}
+
+Tails::Tail Tails::above(Duration length) const {
+  Tail tail{length, 0, {}, {}};
+  for (const Part& part : parts_) {
+    tail.of_part.push_back(random::share_above(part.law, length));
+    tail.chances.push_back(part.weight * tail.of_part.back());
+    tail.share += tail.chances.back();
+  }
+  for (double& chance : tail.chances) chance = tail.share > 0 ? chance / tail.share : 0;
+  return tail;
+}
+
+Tails::Tail Tails::with_share(double share) const {
+  std::int64_t low = 0, high = std::max<std::int64_t>(0, law_.max_ns() - 1);
+  while (low < high) {
+    const std::int64_t middle = low + (high - low) / 2;
+    if (above({middle}).share <= share) {
+      high = middle;
+    } else {
+      low = middle + 1;
+    }
+  }
+  return above({low});
+}
+
+world::Transmission::Delay Tails::draw(std::size_t tail, Dice& dice) const {
+  const std::size_t part = dice.pick(tails_[tail].chances);
+  const double higher = dice.uniform() * std::min(1.0, tails_[tail].of_part[part]) * kDraws;
+  const std::uint64_t bits = UINT64_MAX - static_cast<std::uint64_t>(higher);
+  // Rounding must not take the sample out of its tail.
+  return {std::max(Duration{parts_[part].law(bits)}, tails_[tail].above + nanoseconds(1)), bits};
+}
+
+world::Transmission::Delay Tails::draw(Dice& dice) const {
+  const std::uint64_t bits = dice.bits();
+  return {{law_(bits)}, bits};
+}
+
+double Tails::favour(Duration length, std::span<const double> weights) const {
+  double sum = 0;
+  for (std::size_t i = 0; i < tails_.size() && length > tails_[i].above; ++i)
+    sum += weights[i] / tails_[i].share;
+  return sum;
+}
+
+}  // namespace flatline::rare

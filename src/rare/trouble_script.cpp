@@ -1,0 +1,144 @@
+#include "rare/trouble_script.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace flatline::rare {
+namespace {
+
+// A forced occurrence begins in the window, ends in it, or meets it anywhere.
+constexpr std::array kPlaces{0.65, 0.1, 0.25};
+
+// Each tail is so many times as rare as the one before. Beyond the lead, length matters less.
+constexpr double kStep = 2, kStepBeyondLead = 8;
+// Whether a trouble is going on at one instant hardly depends on its rarest lengths.
+constexpr double kRarestAtBegin = 0.1, kWeightAtBegin = 0.4;
+// A source with regular gaps has forgotten when it began after so many cycles.
+constexpr double kCyclesToSettle = 8;
+
+}  // namespace
+
+ForcedTrouble::ForcedTrouble(const world::Recurring& trouble, Aim aimed, const Episodes& episodes,
+                             double rarest, Mix& mix)
+    : aim(aimed), cycle_s(trouble.cycle_s), lengths(trouble.length) {
+  const double lead_s = episodes.lead.seconds();
+  for (Tails::Tail tail = lengths.above({}); tail.share > 0;) {
+    const double step = tail.above > episodes.lead ? kStepBeyondLead : kStep;
+    Tails::Tail next = lengths.with_share(tail.share / step);
+    // A long trouble can make a false alarm again and again.
+    const double alarms = std::max(1.0, next.above.seconds() / lead_s);
+    const bool is_last = next.share >= tail.share ||
+                         tail.share * kMonthSeconds / cycle_s * alarms < rarest ||
+                         (aim == Aim::window_begin && next.share < kRarestAtBegin);
+    // What comes in every window by itself need not be forced.
+    const bool is_usual = next.share * episodes.window().seconds() > cycle_s;
+    if (is_last || !is_usual) lengths.add(std::move(tail));
+    if (is_last) break;
+    tail = std::move(next);
+  }
+  first_way = mix.add(lengths.size(), aim == Aim::window ? 1 : kWeightAtBegin);
+}
+
+TroubleScript::TroubleScript(const world::Recurring& trouble, const ForcedTrouble& forced,
+                             std::span<const double> weights, const Episodes& episodes,
+                             const random::Stream& draws)
+    : trouble_(&trouble),
+      forced_(&forced),
+      weights_(weights),
+      episodes_(&episodes),
+      dice_(draws),
+      natural_(fresh_source()),
+      next_natural_(natural_.next()),
+      neighbours_(fresh_source()),
+      last_neighbour_(neighbours_.next()) {
+  if (!next_natural_) return;
+  on_wake_ = next_natural_->on_wake;
+  // The run meets the trouble at a random moment, long after it first struck.
+  const double cycles = kCyclesToSettle * (1 + dice_.uniform());
+  const double settled_s = std::min(cycles * trouble.cycle_s, kLongestTime.seconds());
+  ahead_ = Duration{next_natural_->start.ns + static_cast<std::int64_t>(settled_s * 1e9)};
+}
+
+// It begins at a random hour, for rates that follow the hour.
+world::IntervalSource TroubleScript::fresh_source() {
+  const random::StreamFactory streams(dice_.bits(), 0);
+  return trouble_->source(streams, SimInstant{} - dice_.within(kLongestTime / 4));
+}
+
+TroubleScript::Cycle TroubleScript::next_cycle() {
+  std::optional<world::Interval> next = last_neighbour_ ? neighbours_.next() : std::nullopt;
+  if (!next) {
+    // A source ends with the longest time.
+    neighbours_ = fresh_source();
+    last_neighbour_ = neighbours_.next();
+    next = neighbours_.next();
+  }
+  Cycle cycle;
+  if (next) cycle = {next->start - last_neighbour_->end, next->end - next->start};
+  last_neighbour_ = next;
+  return cycle;
+}
+
+double TroubleScript::add_episode(std::optional<std::size_t> tail) {
+  const double favour = tail ? add_forced(*tail) : add_natural();
+  ++episode_;
+  return favour;
+}
+
+double TroubleScript::add_natural() {
+  const SimInstant end = episodes_->end(episode_);
+  double favour = 0;
+  while (next_natural_ && next_natural_->start - ahead_ < end) {
+    favour += add(next_natural_->start - ahead_, next_natural_->end - next_natural_->start);
+    if (next_natural_->end - ahead_ > end) break;  // The next episode sees it, too.
+    next_natural_ = natural_.next();
+  }
+  return favour;
+}
+
+// One occurrence, with neighbours on both sides as any occurrence has them (a Palm sample).
+double TroubleScript::add_forced(std::size_t tail) {
+  const Duration length = forced_->lengths.draw(tail, dice_).time;
+  const SimInstant start = forced_start(length);
+  double favour = add(start, length);
+  for (SimInstant later = start; later > episodes_->past_begin(episode_);) {
+    const Cycle cycle = next_cycle();
+    later = later - cycle.gap - cycle.length;
+    favour += add(later, cycle.length);
+  }
+  for (SimInstant earlier = start + length; earlier < episodes_->end(episode_);) {
+    const Cycle cycle = next_cycle();
+    favour += add(earlier + cycle.gap, cycle.length);
+    earlier += cycle.gap + cycle.length;
+  }
+  return favour;
+}
+
+SimInstant TroubleScript::forced_start(Duration length) {
+  const SimInstant begin = episodes_->window_begin(episode_);
+  const Duration window = episodes_->window();
+  if (forced_->aim == Aim::window_begin) return begin - dice_.within(length);
+  const std::size_t place = dice_.pick(kPlaces);
+  if (place == 0) return begin + dice_.within(window);
+  return begin - length + dice_.within(place == 1 ? window : window + length);
+}
+
+// Adds what lies within the episode. Returns the density with which this occurrence is forced, over
+// the density with which it comes by itself.
+double TroubleScript::add(SimInstant start, Duration length) {
+  const SimInstant begin = episodes_->window_begin(episode_), end = episodes_->end(episode_);
+  const SimInstant over = start + length;
+  const SimInstant from = std::max(start, episodes_->past_begin(episode_));
+  const SimInstant to = std::min(over, end);
+  if (from < to) intervals_.push_back({from, to, on_wake_, intervals_.size(), {}});
+  if (over < begin || start >= end || length.ns == 0) return 0;
+  const double window_s = episodes_->window().seconds();
+  double density = start <= begin && over > begin ? 1 / length.seconds() : 0;
+  if (forced_->aim == Aim::window) {
+    density = (start >= begin ? kPlaces[0] / window_s : 0) +
+              (over < end ? kPlaces[1] / window_s : 0) + kPlaces[2] / (window_s + length.seconds());
+  }
+  return density * forced_->lengths.favour(length, weights_) * forced_->cycle_s;
+}
+
+}  // namespace flatline::rare

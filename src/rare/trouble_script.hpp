@@ -1,0 +1,81 @@
+#pragma once
+// The intervals of one recurring trouble in a steered run. In most episodes it comes as it does by
+// itself. In some, one occurrence is forced into the window, often a very long one.
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "flatline/world/steering.hpp"
+#include "rare/dice.hpp"
+#include "rare/episodes.hpp"
+#include "rare/mix.hpp"
+#include "rare/tails.hpp"
+
+namespace flatline::rare {
+
+/// Where a forced occurrence is put.
+enum class Aim : std::uint8_t {
+  window,       ///< It begins in the window, ends in it, or covers it.
+  window_begin  ///< It is going on when the window begins.
+};
+
+/// A trouble, and the lengths that are forced.
+struct ForcedTrouble {
+  /// `rarest`: occurrences a month below which a length does not matter.
+  ForcedTrouble(const world::Recurring& trouble, Aim aim, const Episodes& episodes, double rarest,
+                Mix& mix);
+
+  Aim aim;
+  double cycle_s;
+  Tails lengths;              ///< Empty if the trouble never lasts.
+  std::size_t first_way = 0;  ///< That of its first tail in the mix.
+};
+
+class TroubleScript {
+ public:
+  /// `weights`: of its tails. REQUIRES: all arguments outlive this.
+  TroubleScript(const world::Recurring& trouble, const ForcedTrouble& forced,
+                std::span<const double> weights, const Episodes& episodes,
+                const random::Stream& draws);
+
+  /// Adds the next episode, with an occurrence from `tail` if there is one. Returns how many times
+  /// as likely its intervals are with a forced occurrence as without, times the sum of the weights.
+  double add_episode(std::optional<std::size_t> tail);
+
+  [[nodiscard]] const std::vector<world::Interval>& intervals() const { return intervals_; }
+
+ private:
+  // The time from the end of an occurrence to the next one, and that one.
+  struct Cycle {
+    Duration gap = kLongestTime;
+    Duration length{};
+  };
+  [[nodiscard]] world::IntervalSource fresh_source();
+  Cycle next_cycle();
+  double add_natural();
+  double add_forced(std::size_t tail);
+  [[nodiscard]] SimInstant forced_start(Duration length);
+  double add(SimInstant start, Duration length);
+
+  const world::Recurring* trouble_;
+  const ForcedTrouble* forced_;
+  std::span<const double> weights_;
+  const Episodes* episodes_;
+  Dice dice_;
+  std::size_t episode_ = 0;
+  world::OnWake on_wake_ = world::OnWake::send;
+
+  // The trouble as it comes by itself. Its time is ahead of the run's by `ahead_`.
+  world::IntervalSource natural_;
+  std::optional<world::Interval> next_natural_;
+  Duration ahead_{};
+  // A second source gives the neighbours of forced occurrences.
+  world::IntervalSource neighbours_;
+  std::optional<world::Interval> last_neighbour_;
+
+  std::vector<world::Interval> intervals_;
+};
+
+}  // namespace flatline::rare

@@ -1,0 +1,172 @@
+#!/usr/bin/env python3
+"""--down-to: estimates hold what formulas and long runs give, are tight, and leave the rest of a run alone."""
+
+import csv
+import io
+import json
+import os
+import signal
+import subprocess
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import counted_worlds
+import formula_worlds
+import program
+from program import ProgramTest, digest, flowing, main, small
+
+LONG = bool(os.environ.get("FLATLINE_LONG"))
+RATE = "false_alarms_per_node_month"
+YEARLY = 30 / 365
+ESTIMATED = (RATE, "mistake_rate_per_hour", "false_alarms_per_cluster_week", "mistakes_per_heartbeat",
+             "mistake_recurrence_mean_s")
+STALLS = {"stall": {"nodes": "worker", "mean_time_between": "2h",
+                    "length": {"lognormal": {"median": "200ms", "sigma": 1}}}}
+GRID = small(faults=[STALLS], sweep={"interval": ["500ms", "1s"], "timeout": ["1.5s", "3.2s", "6.2s"]})
+
+
+def interval(row):
+    return row[RATE + "_lo"] or 0, row[RATE + "_hi"]
+
+
+class DownTo(ProgramTest):
+    def rows(self, scenario, *options, name="s"):
+        self.write(name + ".json", scenario)
+        return json.loads(self.succeed("sweep", name + ".json", "--format", "json", "-q", *options).out)
+
+    def assert_tight(self, row):
+        low, high = interval(row)
+        self.assertTrue(high <= 2 * low or high < YEARLY, row)
+        self.assertEqual(row["estimated"], "down to 1/year")
+
+    def test_intervals_hold_the_formulas(self):
+        """They are 95 % intervals. Nine in ten must hold, and no estimate may be off by half."""
+        def check(job):
+            (name, (keys, monthly), timeouts), seed = job
+            scenario = small(name=name, seed=seed, duration="1m", link={},
+                             sweep={"timeout": [formula_worlds.time(one) for one in timeouts]}) | keys
+            rows = self.rows(scenario, "--down-to", "1/year", "-j1", name=f"{name} {seed}")
+            return [(row, monthly(timeout)) for row, timeout in zip(rows, timeouts)]
+        jobs = [(world, seed) for world in formula_worlds.WORLDS for seed in range(1, 21 if LONG else 2)]
+        with ThreadPoolExecutor(2) as pool:
+            found = [one for some in pool.map(check, jobs) for one in some]
+        for row, truth in found:
+            self.assert_tight(row)
+            if truth >= YEARLY:
+                self.assertTrue(truth / 1.5 < row[RATE] < truth * 1.5, (truth, row))
+        hold = sum(interval(row)[0] <= truth <= interval(row)[1] for row, truth in found)
+        print(f"{hold} of {len(found)} intervals hold the truth")
+        self.assertGreaterEqual(hold, 0.9 * len(found))
+
+    def test_estimates_agree_with_long_runs(self):
+        """Two 95 % intervals of one rate hardly ever lie apart: 3 in 100 may, and then by less than a fifth."""
+        def check(name):
+            estimated = counted_worlds.scenario_of(name, duration="10m", down_to="1/year")
+            counted = counted_worlds.scenario_of(name, duration="1d", replications=400 if LONG else 8)
+            return [(name, interval(one), interval(other)) for one, other in
+                    zip(self.rows(estimated, "-j1", "--out", name, name=name),
+                        self.rows(counted, "-j1", "--out", name + " counted", name=name + " counted"))]
+        with ThreadPoolExecutor(2) as pool:
+            found = [one for some in pool.map(check, counted_worlds.WORLDS) for one in some]
+        gaps = [(max(one[0], other[0]) / min(one[1], other[1]), name) for name, one, other in found]
+        apart = [(gap, name) for gap, name in gaps if gap > 1]
+        self.assertLessEqual(len(apart), 0.03 * len(found), apart)
+        self.assertLess(max(gaps)[0], 1.2, apart)
+
+    def test_all_else_is_that_of_an_ordinary_run(self):
+        counted = self.rows(GRID, "--out", "counted")
+        estimated = self.rows(GRID, "--out", "estimated", "--down-to", "once a year")
+        for before, after in zip(counted, estimated):
+            self.assert_tight(after)
+            for column, value in before.items():
+                if not column.startswith(ESTIMATED) and column != "none_seen":
+                    self.assertEqual(after[column], value, column)
+            if after[RATE]:
+                self.assertAlmostEqual(sum(after[column] for column in after if column.startswith("share_by")), 1)
+                self.assertAlmostEqual(after["mistake_rate_per_hour"] * 720 / after[RATE], 1)
+                self.assertAlmostEqual(after["false_alarms_per_cluster_week"] / after[RATE], 2 * 7 / 30)
+                self.assertAlmostEqual(after["mistake_recurrence_mean_s"] * after[RATE] / (30 * 86400), 1)
+        for name in ("detection.csv", "mistakes.csv", "timeline.csv"):
+            self.assertEqual(*((self.folder / folder / name).read_bytes() for folder in ("counted", "estimated")))
+        self.assertGreater(estimated[0]["share_by_loss"], 0.5)
+        self.assertGreater(estimated[2]["share_by_sender_stall"], 0.8)
+        self.refuse(3, ["compare", "counted", "estimated"], "are estimated", "estimated/scenario.json")
+        self.rows({**GRID, "down_to": "1/year"}, "--out", "off", "--down-to", "none")
+        self.assertEqual(digest(self.folder / "off"), digest(self.folder / "counted"))
+
+    def test_one_off_faults_and_restarts_have_no_rate(self):
+        once = {"partition": {"a": "worker", "b": "monitor", "at": "20m", "length": "4s"}}
+        restarts = {"crash": {"nodes": "worker", "mean_time_between": "1m", "down": "1.5s"}}
+        scenario = small(link={"delay": "500ms"}, down_to="1/year", sweep={"timeout": ["2.2s", "10s"]})
+        plain = self.rows({**scenario, "faults": [STALLS]}, "--out", "plain")
+        struck = self.rows({**scenario, "faults": [STALLS, once, restarts]}, "--out", "struck")
+        self.assertEqual([row[RATE] for row in struck], [row[RATE] for row in plain])
+        self.assertEqual([row["tripped_by"] or "" for row in struck], ["partition at 20m; restart", ""])
+        self.assertEqual([row["mistakes_by_partition"] > 0 for row in struck], [True, False])
+
+    def test_threads_shards_and_verify_give_the_same_bytes(self):
+        self.write("s.json", {**GRID, "down_to": "1/year"})
+        self.succeed("sweep", "s.json", "--out", "one", "-j1")
+        self.succeed("sweep", "s.json", "--out", "events", "-j2", "--engine", "event")
+        for shard in (1, 2, 3):
+            self.succeed("sweep", "s.json", "--out", "shared", "--shard", f"{shard}/3")
+        self.succeed("merge", "shared")
+        self.assertEqual(len({digest(self.folder / name) for name in ("one", "events", "shared")}), 1)
+        self.assertIn("Verified", self.succeed("verify", "shared").out)
+
+    def test_a_world_that_shards_share_is_estimated_by_the_merge(self):
+        self.write("s.json", small(nodes={"worker": 40, "monitor": 1}, duration="20d", down_to="1/year",
+                                   detectors=[{"fixed_timeout": {"timeout": "4.5s"}}]))
+        self.succeed("sweep", "s.json", "--out", "one")
+        for shard in (1, 2):
+            self.succeed("sweep", "s.json", "--out", "shared", "--shard", f"{shard}/2")
+        self.succeed("merge", "shared")
+        self.assertEqual(digest(self.folder / "one"), digest(self.folder / "shared"))
+
+    def test_an_interrupted_estimate_goes_on(self):
+        self.write("s.json", counted_worlds.scenario_of("all watch all", duration="1m", down_to="1/year"))
+        with subprocess.Popen([program.FLATLINE, "sweep", "s.json", "--out", "cut", "-q"], cwd=self.folder,
+                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as running:
+            while not (self.folder / "cut" / "scenario.json").exists() and running.poll() is None:
+                time.sleep(0.005)
+            time.sleep(0.05)
+            running.send_signal(signal.SIGINT)
+        self.assertEqual(running.returncode, 130)
+        for folder in ("cut", "whole"):
+            self.succeed("sweep", "s.json", "--out", folder)
+        self.assertEqual(digest(self.folder / "cut"), digest(self.folder / "whole"))
+
+    def test_a_run_of_years_is_shortened_and_says_so(self):
+        self.write("s.json", small(nodes={"worker": 100, "monitor": 1}, duration="400d",
+                                   detectors=[{"fixed_timeout": {"timeout": "4.5s"}}]))
+        done = self.succeed("run", "s.json", "--down-to", "1/year", "--out", "short", "--format", "csv")
+        self.assertIn("The run lasts 3d, not 400d", flowing(done.err))
+        self.assertEqual(next(csv.DictReader(io.StringIO(done.out)))["heartbeats"], str(100 * 3 * 86400))
+        self.assertIn("Verified", self.succeed("verify", "short").out)
+        whole = self.succeed("sweep", "s.json", "--down-to", "1/year", "--set", "detection_times=sample", "--dry-run")
+        self.assertIn("3,456,000,300 heartbeats", whole.out)
+
+    def test_refusals_name_the_reason(self):
+        members = {"nodes": {"node": 5}}
+        for reason, changes in {
+            "act on what they detect": {**members, "watch": {"swim": {"members": "node", "period": "1s"}},
+                                        "detectors": None},
+            "gossip takes random ways": {**members, "watch": {"gossip": {"members": "node", "style": "cassandra"}}},
+            "queue": {"link": {"queue": {"bytes_per_second": 100000, "load": 0.5}}},
+            "correlated": {"link": {"delay": {"exponential": {"mean": "20ms"}}, "correlation_time": "1m"}},
+            "made from a record": {"evidence": {"record": "30m"}},
+            "clocks drift apart": {"clocks": [{"nodes": "worker", "drift_ppm": 50}],
+                                   "detectors": [{"nfd_s": {"shift": "1s"}}]},
+        }.items():
+            self.write("s.json", {key: value for key, value in small(**changes).items() if value is not None})
+            self.refuse(3, ["sweep", "s.json", "--down-to", "1/year"], reason, "--down-to none")
+        self.write("s.json", small())
+        for rate, words in (("often", "is no rate"), ("0/year", "too rare"), ("1/year per cluster", "one node")):
+            self.refuse(2, ["run", "s.json", "--down-to", rate], "--down-to", words)
+        self.refuse(2, ["run", "s.json", "--down-to", "1/year", "--until-decided", "--within", "5s"], "one of both")
+        self.write("s.json", small(down_to="1/yaer"))
+        self.refuse(3, ["run", "s.json"], "s.json:", "/down_to", "yaer")
+
+
+if __name__ == "__main__":
+    main()

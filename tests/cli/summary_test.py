@@ -1,0 +1,97 @@
+#!/usr/bin/env python3
+"""run, sweep, replay and merge conclude on a terminal, and print every row elsewhere."""
+
+import fcntl
+import json
+import os
+import pty
+import struct
+import subprocess
+import termios
+
+import program
+from program import ProgramTest, flowing, main, small
+
+GRID = small(down_to="1/year", sweep={"interval": ["500ms", "1s"], "timeout": ["2s", "3s", "5s", "8s"]})
+TARGETS = ("--within", "4s", "--at-most", "1/month")
+
+
+class Summary(ProgramTest):
+    def on_terminal(self, *arguments):
+        """The exit code, and the lines that stay on a terminal of 80 x 24."""
+        outer, inner = pty.openpty()
+        fcntl.ioctl(inner, termios.TIOCSWINSZ, struct.pack("HHHH", 24, 80, 0, 0))
+        shown = b""
+        with subprocess.Popen([program.FLATLINE, *arguments], cwd=self.folder, env=self.environment,
+                              stdin=subprocess.DEVNULL, stdout=inner, stderr=inner) as running:
+            os.close(inner)
+            try:
+                while piece := os.read(outer, 4096):
+                    shown += piece
+            except OSError:  # The program has closed the terminal.
+                pass
+        os.close(outer)
+        return running.returncode, [line.rpartition("\r\033[K")[2] for line in shown.decode().split("\r\n")[:-1]]
+
+    def test_a_terminal_gets_one_screen_and_the_page(self):
+        self.write("s.json", GRID)
+        for command in ("sweep", "run"):
+            code, lines = self.on_terminal(command, "s.json", "--out", command, "--set", "timeout=3s")
+            self.assertEqual(code, 0, lines)
+            self.assertLessEqual(len(lines), 22, lines)
+            self.assertLessEqual(max(map(len, lines)), 80, lines)
+            self.assertIn(f"Curves: {command}/report.html", lines)
+            self.assertTrue((self.folder / command / "report.html").exists())
+
+    def test_a_pipe_gets_every_row_and_no_page(self):
+        self.write("s.json", GRID)
+        piped = self.succeed("sweep", "s.json", "--out", "r").out
+        self.assertEqual(sum(line.startswith("fixed_timeout") for line in piped.splitlines()), 8)
+        self.assertEqual(self.on_terminal("sweep", "s.json", "--out", "r", "--all", "-q"), (0, piped.splitlines()))
+        self.assertEqual(len(json.loads("".join(self.on_terminal("sweep", "s.json", "--out", "r", "-q", "--format",
+                                                                 "json")[1]))), 8)
+        self.assertFalse((self.folder / "r" / "report.html").exists())
+        self.refuse(2, ["sweep", "s.json", "--all", "--summary"], "--summary and --all")
+
+    def test_the_exit_code_does_not_depend_on_the_view(self):
+        self.write("s.json", GRID)
+        for targets, code in ((TARGETS, 0), (("--within", "1s"), 10)):
+            for view in ("--all", "--summary"):
+                self.assertEqual(self.flatline("sweep", "s.json", *targets, view).code, code, (targets, view))
+
+    def test_data_stays_alone_on_stdout(self):
+        self.write("s.json", GRID)
+        done = self.succeed("sweep", "s.json", *TARGETS, "--summary", "--format", "json", "--out", "r")
+        self.assertEqual(len(json.loads(done.out)), 8)
+        self.assertIn("Curves: r/report.html", done.err)
+
+    def test_a_page_of_the_user_stays(self):
+        self.write("s.json", GRID)
+        self.succeed("sweep", "s.json", "--summary", "--out", "r")
+        self.write("r/report.html", "my notes")
+        done = self.succeed("sweep", "s.json", "--summary", "--out", "r")
+        self.assertIn("No page: r/report.html is yours", flowing(done.out))
+        self.assertEqual((self.folder / "r" / "report.html").read_text(), "my notes")
+
+    def test_a_large_sweep_names_the_command_for_its_page(self):
+        self.write("s.json", small(duration="10s", nodes={"worker": 1, "monitor": 2}))
+        done = self.succeed("sweep", "s.json", "--axis", "timeout=2s:7s:1ms", "--summary", "--out", "r",
+                            "--no-detection-csv")
+        self.assertIn("flatline report r", done.out)
+        self.assertFalse((self.folder / "r" / "report.html").exists())
+
+    def test_replay_and_merge_conclude_too(self):
+        self.write("beats.csv", "arrival_ms\n" + "".join(f"{1000 * i}\n" for i in range(3000) if i % 100 != 7))
+        replay = ("replay", "beats.csv", "--detector", "fixed_timeout", "--axis", "timeout=1.5s,3s")
+        code, lines = self.on_terminal(*replay)
+        self.assertEqual(code, 0)
+        self.assertIn("Curves: add --out FOLDER", lines)
+        self.assertIn("Curves: kept/report.html", self.on_terminal(*replay, "--out", "kept")[1])
+        self.assertIn("Curves: kept/report.html", self.on_terminal("sweep", "kept/scenario.json", "--out", "kept")[1])
+        self.write("s.json", GRID)
+        self.succeed("sweep", "s.json", "--out", "r", "--shard", "1/1")
+        self.assertIn("Curves: r/report.html", self.on_terminal("merge", "r")[1])
+
+
+if __name__ == "__main__":
+    main()
