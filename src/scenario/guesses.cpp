@@ -51,6 +51,8 @@ constexpr std::array kGuesses{Guess{"latency", "delay"},
                               Guess{"mtbf", "mean_time_between"},
                               Guess{"start", "at"},
                               Guess{"nodes", "members"},
+                              Guess{"from", "members"},
+                              Guess{"to", "members"},
                               Guess{"distribution", "law"},
                               Guess{"distributions", "law"}};
 
@@ -65,13 +67,6 @@ std::string varying_delay(const Node* delay, const Node* jitter) {
          time_or(jitter, "5ms") + "}}";
 }
 
-std::string example_of(std::string_view name) {
-  for (const Object& object : objects()) {
-    if (object.heading.name == name) return std::string(object.heading.example);
-  }
-  return {};
-}
-
 bool is_protocol(std::string_view shape) {
   const std::span<const Key> protocols = keys_of("watch");
   return std::any_of(protocols.begin(), protocols.end(),
@@ -83,14 +78,22 @@ std::string home_of(std::string_view key) {
   if (find_key("fault", key) != nullptr)
     return R"(it in the list "faults": "faults": [{)" + example_of(key) + "}]";
   if (find_key("link", key) != nullptr) return R"(it in "link": )" + example_of("link");
-  if (key == "interval" || key == "jitter")
-    return R"(it in "watch": "watch": {)" + example_of("push") + "}";
+  if (key == "interval" || key == "jitter") return R"(it in "watch": )" + example_of("watch");
   if (key == "timeout" || key == "threshold")
     return R"(it in "detectors": )" + example_of("detector");
   return {};
 }
 
 }  // namespace
+
+std::string example_of(std::string_view shape) {
+  if (shape == "watch") return R"("watch": {)" + example_of("push") + "}";
+  if (shape == "fault") return R"("faults": [{)" + example_of("stall") + "}]";
+  for (const Object& object : objects()) {
+    if (object.heading.name == shape) return std::string(object.heading.example);
+  }
+  return {};
+}
 
 std::string_view key_meant_by(std::string_view word) {
   const auto* const found = std::find_if(kGuesses.begin(), kGuesses.end(),
@@ -116,6 +119,14 @@ std::string instead_of_key(std::string_view shape, const Node& object, const Mem
     return R"(it inside the protocol: "watch": {"push": {..., )" + in_quotes(word) + ": ...}}";
   if (shape == "partition" && (word == "between" || word == "nodes" || word == "from"))
     return R"(the two sides as "a" and "b": )" + example_of("partition");
+  if (shape == "link_rule" && (word == "between" || word == "a" || word == "b"))
+    return R"("from" and "to": )" + example_of(shape);
+  if ((word == "type" || word == "kind") &&
+      (shape == "fault" || shape == "watch" || shape == "detector"))
+    return "the kind as a key: " + example_of(shape);
+  if (shape == "zones" && member.value.kind != Kind::text && object.find("round_trips") == nullptr)
+    return R"(the nodes of each zone as a group in "nodes" or in "places", and then )" +
+           example_of(shape);
   for (const Guess& guess : kGuesses) {
     if (guess.word == word && find_key(shape, guess.key) != nullptr) return in_quotes(guess.key);
   }

@@ -206,11 +206,16 @@ class PlaceFinder {
       all += (i > 0 ? ", " : "") + found_[i];
     }
     if (found_.size() > kMostShown) all += " ...";
+    const auto path = split_pointer(found_.front());
+    const std::string by_label =
+        path->front() == "detectors"
+            ? ", such as " + labels_[*index_of((*path)[1])] + "." + std::string(name_)
+            : "";
     return {{},
             0,
             {},
             in_quotes(name_) + " means several things here: " + all,
-            "the full name of one of them",
+            "the full name of one of them" + by_label,
             {}};
   }
 

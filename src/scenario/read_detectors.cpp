@@ -246,7 +246,12 @@ void read_detectors(Fields& scenario, Scenario& out) {
     scenario.missing("detectors", "a list");
   } else if (list && out.team) {
     if (!is_one_of_many(context))
-      context.refuse(list, "the protocol judges by itself", "no \"detectors\" beside it");
+      context.refuse(
+          list, "the protocol judges by itself",
+          std::string("no \"detectors\" beside it") +
+              (std::holds_alternative<protocol::GossipSettings>(out.watch)
+                   ? R"(, or "style": "cassandra" without "fail_after", so that they judge)"
+                   : ""));
     if (context.session().options.sweep) out.idle_detectors = idle_at(context, list);
   } else if (list && is_list(context, list, 1)) {
     read_list(context, list, out);

@@ -24,7 +24,10 @@ const Member* protocol_of(const Node& root) {
 }
 
 bool read_into(Context& context, const Spot& spot, const KeyInfo&, std::vector<Target>& out) {
-  if (!is_list(context, spot, 0)) return false;
+  if (spot.node->kind != Kind::list)
+    return context.refuse(
+        spot, describe(*spot.node) + " is not a list",
+        R"(a list in brackets, such as ["detection_time p99 <= 30s", "false_alarms <= 1 per node-month"])");
   for (std::size_t i = 0; i < spot.node->members.size(); ++i) {
     const auto text = value_at<std::string>(context, spot.at(i));
     if (!text) continue;

@@ -105,7 +105,9 @@ Fields::Fields(Context& context, const Spot& spot, std::string_view shape,
     : context_(context), spot_(spot), shape_(shape), keys_(keys), detector_(detector) {
   if (!spot.node) return;
   if (spot.node->kind != Kind::object) {
-    context.refuse(spot, describe(*spot.node) + " is not an object", "an object in braces");
+    const std::string example = example_of(shape);
+    context.refuse(spot, describe(*spot.node) + " is not an object",
+                   "an object in braces" + (example.empty() ? "" : ", as in " + example));
     return;
   }
   valid_ = true;

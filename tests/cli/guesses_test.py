@@ -84,6 +84,16 @@ class Keys(ScenarioTest):
                            ("timeout", '"detectors": [{'), ("grid", 'expected "sweep"')):
             self.refuse(3, ["validate", self.write("s.json", small(**{key: 1}))], f'unknown key "{key}"', place)
 
+    def test_a_part_of_the_wrong_form_gets_an_example(self):
+        pull = {"pull": {"from": "monitor", "to": "worker", "interval": "1s"}}
+        for changes, line in (({"zones": ["eu"]}, '"round_trips": [['), ({"zones": {"eu": ["worker"]}}, '"names": ['),
+                              ({"watch": "gossip"}, '"watch": {"push"'), ({"targets": {}}, '["detection_time'),
+                              ({"faults": [{"type": "crash"}]}, '"faults": [{"stall"'),
+                              ({"links": [{"between": []}]}, '"both_ways": true'),
+                              ({"watch": {"gossip": {"members": "worker"}}}, '"style": "cassandra"'),
+                              ({"watch": pull, "sweep": {"timeout": ["2s"]}}, "such as fixed_timeout.timeout")):
+            self.refuse(3, ["validate", self.write("s.json", small(**changes))], line)
+
     def test_round_trips_in_the_scenario_give_the_rows_of_a_file(self):
         def zoned(trips):
             return small(link={"loss": 0.02, "delay": "3ms"},
