@@ -66,7 +66,8 @@ constexpr std::string_view kStarterText =
 
   // One run of this length measures detection times. False alarms are
   // estimated beyond it, down to this rate.
-  "duration": <duration>
+  "duration": <duration>,
+  "down_to": "1/year"
 }
 )";
 

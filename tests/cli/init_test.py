@@ -26,6 +26,7 @@ class Init(ProgramTest):
         self.assertEqual([next(iter(fault)) for fault in scenario["faults"]], ["stall", "partition", "crash"])
         self.assertEqual([next(iter(one)) for one in scenario["detectors"]], ["fixed_timeout", "phi_exponential"])
         self.assertEqual(list(scenario["sweep"]), ["interval", "timeout", "threshold", "where"])
+        self.assertEqual(scenario["down_to"], "1/year")
 
     def test_the_grid_lies_around_any_values(self):
         for interval, timeout, nodes in (("1ms", "2ms", 1), ("10ms", "30ms", 5000), ("333ms", "1.234s", 7),
