@@ -78,16 +78,22 @@ const Cast& Casting::of(std::size_t sender) {
   sim::run_steered(world_, {setting_}, {0, sender, sender + 1}, &roll);
   cast.sender = sender;
   cast.monitors = probe_.push.monitors_of(sender).size();
+  // What strikes the sender itself matters far more than the same at a monitor.
+  Roll own;
+  world::Truth truth = world_.truth({0, 0});
+  truth.steer(&own);
+  static_cast<void>(truth.stalls(probe_.push.from[sender]));
+  static_cast<void>(truth.overloads(probe_.push.from[sender]));
   for (const auto& [stream, trouble] : roll.troubles)
-    add_trouble(cast, stream, trouble, Aim::window);
+    add_trouble(cast, stream, trouble, Aim::window, own.troubles.contains(stream));
   for (const auto& [from, to] : roll.links) add_link(cast, from, to, roll.links.size());
   share_out(cast.troubles);
   return cast;
 }
 
 void Casting::add_trouble(Cast& cast, const std::string& stream, const world::Recurring& trouble,
-                          Aim aim) {
-  const std::pair key(trouble.entry, aim);
+                          Aim aim, bool is_own) {
+  const std::tuple key(trouble.entry, aim, is_own);
   auto known = std::find_if(troubles_.begin(), troubles_.end(),
                             [&](const auto& one) { return one.first == key; });
   if (known == troubles_.end()) {
@@ -119,7 +125,7 @@ void Casting::add_link(Cast& cast, NodeId from, NodeId to, std::size_t links) {
   link.bursts = static_cast<std::size_t>(same - cast.troubles.begin());
   if (same != cast.troubles.end()) return;
   add_trouble(cast, stream, bursts_of(*law.bursts, link.forced),
-              link.forced->chain ? Aim::window_begin : Aim::window);
+              link.forced->chain ? Aim::window_begin : Aim::window, false);
 }
 
 }  // namespace flatline::rare

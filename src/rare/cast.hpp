@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -49,7 +50,8 @@ class Casting {
 
  private:
   void add_link(Cast& cast, NodeId from, NodeId to, std::size_t links);
-  void add_trouble(Cast& cast, const std::string& stream, const world::Recurring& trouble, Aim aim);
+  void add_trouble(Cast& cast, const std::string& stream, const world::Recurring& trouble, Aim aim,
+                   bool is_own);
 
   scenario::Scenario probe_;
   sim::PreparedWorld world_;
@@ -59,7 +61,8 @@ class Casting {
   Mixes mixes_;
   std::map<std::size_t, Cast> casts_;
   // Both lists are short, and are searched by what their entries were made from.
-  std::vector<std::pair<std::pair<const void*, Aim>, std::unique_ptr<ForcedTrouble>>> troubles_;
+  std::vector<std::pair<std::tuple<const void*, Aim, bool>, std::unique_ptr<ForcedTrouble>>>
+      troubles_;
   std::vector<std::pair<world::LinkLaw, std::unique_ptr<ForcedLink>>> links_;
 };
 

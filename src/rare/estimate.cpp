@@ -30,6 +30,7 @@ constexpr double kSmooth = 400, kPromised = 60;
 constexpr double kTelling = 12;
 // No interval is trusted before each kind of trouble has been forced in many ways.
 constexpr double kFewestEpisodes = 4000, kFewestRuns = 24;
+constexpr double kLeastShare = 0.4;  // of these, for each of several classes of senders
 
 Scenario scenario_for(Scenario steady, const Group& group) {
   steady.duration = group.episodes.whole_run();
@@ -119,8 +120,9 @@ class GroupEstimate {
   // A class that has too few runs for any interval.
   [[nodiscard]] std::optional<std::size_t> untried_class() const {
     const auto fewest = std::min_element(runs_of_class_.begin(), runs_of_class_.end());
+    const double share = std::max(kLeastShare, 1 / static_cast<double>(classes_.size()));
     const double wanted =
-        std::max(kFewestRuns, kFewestEpisodes / static_cast<double>(episodes_.count));
+        share * std::max(kFewestRuns, kFewestEpisodes / static_cast<double>(episodes_.count));
     if (*fewest >= wanted) return std::nullopt;
     return static_cast<std::size_t>(fewest - runs_of_class_.begin());
   }

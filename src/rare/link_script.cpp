@@ -55,13 +55,16 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration ever
       delays(ranked(law)),
       interval(every),
       links(static_cast<double>(all)) {
+  const double of_window = interval.seconds() / episodes.window().seconds();
+  start_in_quiet = std::min(kMostStart, kRunsInQuiet / links * of_window);
+  start_in_storm = std::min(kMostStart, kRunsInStorm * of_window);
   if (law.bursts) {
     const world::GilbertElliott& bursts = law.bursts->law;
     loss = bursts.loss_good;
     loss_in_burst = bursts.loss_bad;
+    shares_bursts = !bursts.shared.empty() && all > 1;
     // Retransmissions ask for the state out of order.
-    if (!bursts.laws && (bursts.shared.empty() || all == 1) &&
-        law.transport != world::Transport::tcp) {
+    if (!bursts.laws && !shares_bursts && law.transport != world::Transport::tcp) {
       const double good_s = bursts.good_mean.seconds(), bad_s = bursts.bad_mean.seconds();
       chain = Chain{bad_s / (good_s + bad_s), 1 / good_s + 1 / bad_s};
     }
@@ -100,7 +103,7 @@ void LinkScript::begin(std::size_t episode) {
   episode_ = episode;
   last_ = run_->episodes->window_begin(episode);
   state_ = kAsEver;
-  quiet_ = stormy_ = {1};
+  quiet_ = stormy_ = {};
   was_in_burst_ =
       changes_ &&
       (std::upper_bound(changes_->begin(), changes_->end(), last_) - changes_->begin()) % 2 == 1;
@@ -116,12 +119,18 @@ double LinkScript::loss_at(SimInstant sent, bool in_burst) {
 }
 
 // Losses do most harm right after a silence, and before a burst is over.
-double LinkScript::start_by_trouble(SimInstant sent, bool in_burst) const {
+LinkScript::Moment LinkScript::moment_at(SimInstant sent, bool in_burst) {
   const double interval_s = link_->interval.seconds();
-  if ((sent - last_).seconds() > kSilence * interval_s) return kStartAfterTrouble;
-  if (!link_->chain) return in_burst && !was_in_burst_ ? kStartAfterTrouble : 0;
-  if (chance_of_burst_ < kLikelyBurst + link_->chain->share_bad) return 0;
-  return std::min(kStartAfterTrouble, 2 * interval_s * link_->chain->forgets_per_s);
+  Moment moment{loss_at(sent, in_burst)};
+  if ((sent - last_).seconds() > kSilence * interval_s) moment.start_of_all = kStartAfterTrouble;
+  if (!link_->chain && in_burst && !was_in_burst_)
+    (link_->shares_bursts ? moment.start_of_all : moment.start_of_own) = kStartAfterTrouble;
+  if (link_->chain && chance_of_burst_ >= kLikelyBurst + link_->chain->share_bad)
+    moment.start_of_own =
+        std::min(kStartAfterTrouble, 2 * interval_s * link_->chain->forgets_per_s);
+  last_ = sent;
+  was_in_burst_ = in_burst;
+  return moment;
 }
 
 void LinkScript::learn(double loss, bool is_lost) {
@@ -131,57 +140,73 @@ void LinkScript::learn(double loss, bool is_lost) {
   chance_of_burst_ = std::min(1.0, chance_of_burst_ * factor);
 }
 
-LinkScript::Chances LinkScript::next_from(std::size_t state, Weather weather,
-                                          const Moment& moment) const {
-  const std::size_t tails = link_->delays.size();
+LinkScript::Next LinkScript::next_from(std::size_t state, Weather weather,
+                                       const Moment& moment) const {
   const bool can_lose = moment.loss > 0;
-  double losing = 0, few = 0, late = 0, same = 0;
-  std::size_t reach = tails;  // the tails among which `late` is shared out
+  Next next;
+  next.reach = link_->delays.size();
   if (state == kAsEver) {
-    const double runs = weather == Weather::stormy ? kRunsInStorm : kRunsInQuiet / link_->links;
-    double start =
-        std::min(kMostStart, runs * link_->interval.seconds() / run_->episodes->window().seconds());
-    start = std::max(start, moment.start * runs / kRunsInStorm);
-    late = tails == 0 ? 0 : can_lose ? start * kLateShare : start;
-    losing = can_lose ? start - late : 0;
-    if (link_->chain && moment.start == 0) few = kFewShare * losing;
-    losing -= few;
+    const bool is_storm = weather == Weather::stormy;
+    const double by_trouble =
+        std::max(moment.start_of_own, moment.start_of_all / (is_storm ? 1 : link_->links));
+    const double start =
+        std::max(by_trouble, is_storm ? link_->start_in_storm : link_->start_in_quiet);
+    next.late = next.reach == 0 ? 0 : can_lose ? start * kLateShare : start;
+    next.losing = can_lose ? start - next.late : 0;
+    if (link_->chain && by_trouble == 0) next.few = kFewShare * next.losing;
+    next.losing -= next.few;
   } else if (state == kLosingFew) {
-    few = can_lose ? 1 - kFewEnd : 0;
+    next.few = can_lose ? 1 - kFewEnd : 0;
   } else if (state == kLosing) {
-    losing = can_lose ? 1 - moment.stop : 0;
-    late = tails == 0 ? 0 : (1 - losing) / 2;
+    if (can_lose)
+      next.losing = 1 - std::clamp(rough_log(moment.loss) / -kLogOfRun, kLeastStop, kMostStop);
+    next.late = next.reach == 0 ? 0 : (1 - next.losing) / 2;
   } else {
     // A silence needs less and less delay as it goes on.
-    losing = can_lose ? kLateToLosing : 0;
-    late = same = (1 - kLateEnds - losing) / 2;
-    reach = state - kLate + 1;
+    next.losing = can_lose ? kLateToLosing : 0;
+    next.late = next.same = (1 - kLateEnds - next.losing) / 2;
+    next.reach = state - kLate + 1;
   }
-  Chances next{1 - losing - few - late - same, losing, few};
-  for (std::size_t i = 0; i < reach; ++i) next[kLate + i] = late / static_cast<double>(reach);
-  next[state] += same;
+  next.as_ever = 1 - next.losing - next.few - next.late - next.same;
   return next;
 }
 
+void LinkScript::change_state(const Next& next) {
+  // In the order of the states; the last keeps the state as it is.
+  const std::size_t way =
+      dice_.pick(std::array{next.as_ever, next.losing, next.few, next.late, next.same});
+  if (way <= kLate) state_ = way + (way == kLate ? dice_.below(next.reach) : 0);
+}
+
 // Returns how many times as likely the transmission was in this weather as by itself.
-double LinkScript::filter(Chances& belief, Weather weather, const Moment& moment,
+double LinkScript::filter(Belief& belief, Weather weather, const Moment& moment,
                           const world::Transmission& seen) const {
-  const std::size_t states = kLate + link_->delays.size();
-  Chances next{};
-  for (std::size_t from = 0; from < states; ++from) {
-    if (belief[from] == 0) continue;
-    const Chances to = next_from(from, weather, moment);
-    for (std::size_t i = 0; i < states; ++i) next[i] += belief[from] * to[i];
+  // Only the tails that hold the delay can have made it. Most delays lie in none.
+  const Tails& delays = link_->delays;
+  std::size_t tails = seen.delay ? 0 : delays.size();
+  while (tails < delays.size() && seen.delay->time > delays[tails].above) ++tails;
+  const std::size_t used = seen.is_lost || tails > 0 ? kLate + tails : 1;
+  if (used == 1 && belief.used == 1) return next_from(kAsEver, weather, moment).as_ever;
+  Belief now{{}, used};
+  for (std::size_t from = 0; from < belief.used; ++from) {
+    const double chance = belief.of[from];
+    if (chance == 0) continue;
+    const Next next = next_from(from, weather, moment);
+    now.of[kAsEver] += chance * next.as_ever;
+    if (seen.is_lost) {
+      now.of[kLosing] += chance * next.losing / moment.loss;
+      now.of[kLosingFew] += chance * next.few / moment.loss;
+    }
+    const double each =
+        chance * next.late / static_cast<double>(std::max<std::size_t>(1, next.reach));
+    for (std::size_t i = 0; i < std::min(tails, next.reach); ++i) now.of[kLate + i] += each;
+    if (from < used) now.of[from] += chance * next.same;
   }
-  for (const std::size_t state : {kLosing, kLosingFew})
-    next[state] = seen.is_lost ? next[state] / moment.loss : 0;
-  for (std::size_t i = 0; i < link_->delays.size() && seen.delay; ++i) {
-    const Tails::Tail& tail = link_->delays[i];
-    next[kLate + i] = seen.delay->time > tail.above ? next[kLate + i] / tail.share : 0;
-  }
+  for (std::size_t i = 0; i < tails && seen.delay; ++i) now.of[kLate + i] /= delays[i].share;
   double sum = 0;
-  for (std::size_t i = 0; i < states; ++i) sum += next[i];
-  for (std::size_t i = 0; i < states; ++i) belief[i] = next[i] / sum;
+  for (std::size_t i = 0; i < used; ++i) sum += now.of[i];
+  for (std::size_t i = 0; i < used; ++i) now.of[i] /= sum;
+  belief = now;
   return sum;
 }
 
@@ -192,16 +217,9 @@ std::optional<world::Transmission> LinkScript::transmit(SimInstant sent, SimInst
   if (at >= run_->episodes->end(episode)) return world::Transmission{};
   if (sent < run_->episodes->window_begin(episode)) return std::nullopt;
   if (episode != episode_) begin(episode);
-  Moment moment;
-  moment.loss = loss_at(sent, in_burst);
-  moment.start = start_by_trouble(sent, in_burst);
-  if (moment.loss > 0)
-    moment.stop = std::clamp(rough_log(moment.loss) / -kLogOfRun, kLeastStop, kMostStop);
-  last_ = sent;
-  was_in_burst_ = in_burst;
-
+  const Moment moment = moment_at(sent, in_burst);
   const Weather weather = run_->weather[episode];
-  if (weather != Weather::natural) state_ = dice_.pick(next_from(state_, weather, moment));
+  if (weather != Weather::natural) change_state(next_from(state_, weather, moment));
   world::Transmission out;
   out.is_lost = state_ == kLosing || state_ == kLosingFew || dice_.uniform() < moment.loss;
   if (!out.is_lost)

@@ -46,6 +46,8 @@ struct ForcedLink {
   Tails delays;
   Duration interval{};
   double links = 1;
+  double start_in_quiet = 0, start_in_storm = 0;  ///< The chance that a forced run begins.
+  bool shares_bursts = false;
 };
 
 class LinkScript final : public world::LinkSteering {
@@ -75,20 +77,30 @@ class LinkScript final : public world::LinkSteering {
   // The hidden states: as ever, losing, losing a few, and one for each tail of the delays. A few
   // losses begin a burst, and many silences begin in the middle of one.
   static constexpr std::size_t kAsEver = 0, kLosing = 1, kLosingFew = 2, kLate = 3;
-  using Chances = std::array<double, kLate + kMostTails>;
+  // The chance of each state, given the transmissions so far. It is 0 from state `used` on.
+  struct Belief {
+    std::array<double, kLate + kMostTails> of{1};
+    std::size_t used = 1;
+  };
   // What decides how the state changes before a transmission.
   struct Moment {
     double loss = 0;
-    double stop = 0;   // the chance that a run of losses ends
-    double start = 0;  // the least chance that a forced run begins, because of a trouble
+    // The least chance that a forced run begins: after a trouble of all links, or of this one.
+    double start_of_all = 0, start_of_own = 0;
+  };
+  // The chances of the next state. `late` is shared out among the first `reach` tails.
+  struct Next {
+    double as_ever = 1, losing = 0, few = 0, late = 0, same = 0;
+    std::size_t reach = 0;
   };
 
   void begin(std::size_t episode);
   double loss_at(SimInstant sent, bool in_burst);
-  [[nodiscard]] double start_by_trouble(SimInstant sent, bool in_burst) const;
+  Moment moment_at(SimInstant sent, bool in_burst);
   void learn(double loss, bool is_lost);
-  [[nodiscard]] Chances next_from(std::size_t state, Weather weather, const Moment& moment) const;
-  double filter(Chances& belief, Weather weather, const Moment& moment,
+  [[nodiscard]] Next next_from(std::size_t state, Weather weather, const Moment& moment) const;
+  void change_state(const Next& next);
+  double filter(Belief& belief, Weather weather, const Moment& moment,
                 const world::Transmission& seen) const;
 
   const ForcedLink* link_;
@@ -100,7 +112,7 @@ class LinkScript final : public world::LinkSteering {
   bool was_in_burst_ = false;
   double chance_of_burst_ = 0;  // with a chain: given the transmissions so far
   std::size_t state_ = kAsEver;
-  Chances quiet_{}, stormy_{};  // of each state, given the transmissions so far
+  Belief quiet_, stormy_;
 };
 
 }  // namespace flatline::rare
