@@ -10,7 +10,7 @@ namespace {
 constexpr double kTailStep = 8;  // each tail of the delays is so many times as rare
 constexpr double kRunsInQuiet = 1.2, kRunsInStorm = 1.5;  // forced runs that begin in a window
 constexpr double kMostStart = 0.35;
-constexpr double kStartAfterTrouble = 0.5;
+constexpr double kStartAfterTrouble = 0.5, kFading = 1;
 constexpr double kLateShare = 0.25;  // of forced runs, where the link also loses
 constexpr double kLogOfRun = 30;     // a run of losses is e^-30 times as likely on average
 constexpr double kLeastStop = 0.002, kMostStop = 0.5;
@@ -104,6 +104,8 @@ void LinkScript::begin(std::size_t episode) {
   last_ = run_->episodes->window_begin(episode);
   state_ = kAsEver;
   quiet_ = stormy_ = {};
+  troubles_seen_ = 0;
+  was_lost_ = false;
   was_in_burst_ =
       changes_ &&
       (std::upper_bound(changes_->begin(), changes_->end(), last_) - changes_->begin()) % 2 == 1;
@@ -128,12 +130,18 @@ LinkScript::Moment LinkScript::moment_at(SimInstant sent, bool in_burst) {
   if (link_->chain && chance_of_burst_ >= kLikelyBurst + link_->chain->share_bad)
     moment.start_of_own =
         std::min(kStartAfterTrouble, 2 * interval_s * link_->chain->forgets_per_s);
+  // Where troubles are frequent, a forced run must not always follow the first of them.
+  const double rarer = 1 / (1 + kFading * troubles_seen_);
+  if (!was_lost_ && moment.start_of_all + moment.start_of_own > 0) troubles_seen_ += 1;
+  moment.start_of_all *= rarer;
+  moment.start_of_own *= rarer;
   last_ = sent;
   was_in_burst_ = in_burst;
   return moment;
 }
 
 void LinkScript::learn(double loss, bool is_lost) {
+  was_lost_ = is_lost;
   if (!link_->chain) return;
   const double factor =
       is_lost ? link_->loss_in_burst / loss : (1 - link_->loss_in_burst) / (1 - loss);

@@ -109,7 +109,8 @@ class LinkScript final : public world::LinkSteering {
   std::shared_ptr<const std::vector<SimInstant>> changes_;
   std::size_t episode_ = SIZE_MAX;
   SimInstant last_{};
-  bool was_in_burst_ = false;
+  bool was_in_burst_ = false, was_lost_ = false;
+  double troubles_seen_ = 0;    // in this window
   double chance_of_burst_ = 0;  // with a chain: given the transmissions so far
   std::size_t state_ = kAsEver;
   Belief quiet_, stormy_;
