@@ -76,7 +76,8 @@ using Times = std::vector<Duration>;
 constexpr Duration kShortestInterval = milliseconds(1), kLongestInterval = hours(1);
 constexpr Duration kLongestTimeout = hours(24);
 constexpr std::int64_t kMostWorkers = 100'000;
-constexpr std::int64_t kUsualMisses = 3, kMostMisses = 10'000;
+constexpr std::int64_t kUsualMisses = 3, kMostMisses = 1000;
+constexpr std::int64_t kMostBeatsTried = 50;
 
 // The times that people choose, in ascending order.
 const Times& round_times() {
@@ -199,13 +200,23 @@ std::string starter_scenario(const Starter& starter) {
   require_sense(starter);
   const Duration interval = interval_of(starter);
   const Duration timeout = starter.timeout.value_or(interval * kUsualMisses);
-  // A timeout below a second belongs to a fast network and calm machines, whose troubles are short.
-  const std::int64_t calmer = timeout >= seconds(1) ? 1 : timeout >= milliseconds(100) ? 10 : 100;
+  // Short intervals belong to a fast network and calm machines, whose troubles are short.
+  const std::int64_t calmer = interval >= milliseconds(300)  ? 1
+                              : interval >= milliseconds(30) ? 10
+                                                             : 100;
   // Some setting of the grid meets the targets: it outlasts most troubles, and several losses.
   const Duration within = round_above(std::max(timeout * 3, seconds(10) / calmer));
   const Times intervals{round_near(interval / 2), interval, round_near(interval * 2)};
-  const Times timeouts = axis_between(std::max(intervals.front() * 3 / 2, timeout / 5),
-                                      round_above(within * 2), {timeout});
+  // A timeout of very many heartbeats is of little use, and its false alarms take long to estimate.
+  const std::int64_t beats =
+      std::max(kMostBeatsTried, (timeout.ns + interval.ns - 1) / interval.ns);
+  const Times timeouts =
+      axis_between(std::max(intervals.front() * 3 / 2, timeout / 5),
+                   std::min(round_above(within * 2), intervals.back() * beats), {timeout});
+  std::string where =
+      timeout * 2 >= interval * 3 ? "timeout >= 1.5 * interval" : "timeout > interval";
+  if (timeouts.back() > intervals.front() * beats)
+    where += " and timeout <= " + std::to_string(beats) + " * interval";
   // Phi fills its window before the run is measured, which takes long with many nodes.
   const int window = starter.nodes <= 300 ? 1000 : starter.nodes <= 5000 ? 100 : 10;
   const std::vector<std::pair<std::string_view, std::string>> values{
@@ -220,7 +231,7 @@ std::string starter_scenario(const Starter& starter) {
       {"<window>", std::to_string(window)},
       {"<intervals>", axis_lines("interval", intervals)},
       {"<timeouts>", axis_lines("timeout", timeouts)},
-      {"<where>", timeout * 2 >= interval * 3 ? "timeout >= 1.5 * interval" : "timeout > interval"},
+      {"<where>", where},
       {"<within>", format_duration(within)},
       {"<duration>", json_time(run_length(intervals, starter.nodes, timeouts.back()))}};
   std::string text(kStarterText);

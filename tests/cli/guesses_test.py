@@ -233,6 +233,9 @@ class Commands(ProgramTest):
         self.assertEqual((self.folder / "scenario.json").read_text(), self.succeed("init", "-").out)
         self.succeed("run", self.write("s.json", small()))
         self.assertIn("results/small/report.html", self.succeed("plot").out)
+        self.assertIn("drawn/report.html", self.succeed("plot", "s.json", "--out", "drawn").out)
+        (command,) = self.proposed("report", "s.json")
+        self.succeed(*command)
 
 
 if __name__ == "__main__":

@@ -30,7 +30,7 @@ class Init(ProgramTest):
 
     def test_the_grid_lies_around_any_values(self):
         for interval, timeout, nodes in (("1ms", "2ms", 1), ("10ms", "30ms", 5000), ("333ms", "1.234s", 7),
-                                         ("1s", "1.1s", 20), ("5s", "15s", 300), ("100ms", "10m", 100_000),
+                                         ("1s", "1.1s", 20), ("5s", "15s", 300), ("100ms", "1m", 100_000),
                                          ("1m23.456789012s", "4m56.789012345s", 2), ("1h", "24h", 1)):
             with self.subTest(interval=interval, timeout=timeout):
                 text = self.succeed("init", "-", "--interval", interval, "--timeout", timeout, f"--nodes={nodes}").out
@@ -46,6 +46,12 @@ class Init(ProgramTest):
                 # The condition of the sweep keeps the given pair.
                 factor = 1.5 if "1.5" in scenario["sweep"]["where"] else 1
                 self.assertGreaterEqual(seconds(timeout), factor * seconds(interval))
+                for most in re.findall(r"timeout <= (\d+)", scenario["sweep"]["where"]):
+                    self.assertLessEqual(seconds(timeout), int(most) * seconds(interval) + 1e-9)
+
+    def test_the_next_command_finds_a_setting_that_meets_the_targets(self):
+        self.succeed("init")
+        self.assertRegex(self.succeed("sweep", "scenario.json", "--summary").out, r"\n> .* met\n")
 
     def test_one_time_follows_from_the_other(self):
         self.assertEqual(self.succeed("init", "-", "--interval", "5s").out,
@@ -55,7 +61,7 @@ class Init(ProgramTest):
         for options, cause in ((["--interval", "5"], "unit"), (["--interval", "0s"], "too short"),
                                (["--timeout", "2d"], "too long"), (["--nodes", "0"], "from 1"),
                                (["--nodes", "2000000"], "too many"),
-                               (["--interval", "1ms", "--timeout", "1h"], "10000"),
+                               (["--interval", "1ms", "--timeout", "1h"], "1000 heartbeats"),
                                (["--interval", "5s", "--timeout", "5s"], "before the next heartbeat"),
                                (["etcd"], "flatline tune etcd"), ([""], "empty")):
             self.refuse(2, ["init", *options], cause)
