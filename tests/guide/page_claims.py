@@ -70,6 +70,15 @@ def cassandra(reader):
     yield f"16 makes {usual['16'][1]}: about a quarter", 0.15 * many < usual["16"][1] < 0.38 * many
 
 
+def own_cluster(reader):
+    for name, three_is_enough in (("two-zones", True), ("two-zones-2", False)):
+        rows = reader.rows(name)
+        for interval, timeout, is_enough in ((0.5, 3, three_is_enough), (1, 5, True)):
+            (row,) = rows.all(interval_s=interval, **{"fixed_timeout.timeout_s": timeout})
+            alarms = float(row["false_alarms_per_node_month"])
+            yield f"{name}: {timeout} s makes {alarms} false alarms a month", (alarms <= 1) == is_enough
+
+
 def consul(reader):
     rows = reader.rows("consul")
     yield from of_scenarios.CLAIMS["members-without-cpu"].check(rows)
@@ -201,4 +210,5 @@ def ci(reader):
 
 CLAIMS = {"RESULTS": results_page, "RECORDING": recording, "kubernetes": kubernetes, "cassandra": cassandra,
           "consul": consul, "elections": elections, "redis-sentinel": redis_sentinel, "first-answer": first_answer,
-          "flapping": flapping, "who-watches": who_watches, "research": research, "ci": ci}
+          "flapping": flapping, "who-watches": who_watches, "research": research, "ci": ci,
+          "your-own-cluster": own_cluster}
