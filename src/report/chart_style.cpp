@@ -50,7 +50,7 @@ constexpr std::string_view kChartCss =
 .chart text.value,.chart text.chosen{stroke:#fff;stroke-opacity:.8;stroke-width:3;stroke-linejoin:round;
 paint-order:stroke}
 .chart text.wish{fill:#0a6b3d}.chart text.inside{fill:#fff}
-.chart path.spread{fill-opacity:.13;stroke:none}
+.chart path.spread{fill-opacity:.11;stroke:none}
 .chart .reach{stroke-width:6;stroke-opacity:.18}
 .chart .curve{stroke-linejoin:round}
 .chart .ring{fill:none;stroke:#1c2733;stroke-width:2;pointer-events:none}

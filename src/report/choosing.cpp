@@ -113,6 +113,16 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
   return out;
 }
 
+std::optional<GridPoint> runner_up_of(const Grid& grid, const Asked& asked, const Candidates& all,
+                                      const GridPoint& best) {
+  const Candidates others =
+      those_of(all, [&](const GridPoint& p) { return p.index != best.index; });
+  if (others.empty()) return std::nullopt;
+  return *fastest_of((asked.limits.empty() ? field_without_targets(grid, others)
+                                           : field_with_targets(grid, asked, others))
+                         .settings);
+}
+
 void add_both_ends(const Grid& grid, const Asked& asked, const Candidates& all, Choice& choice) {
   const double most = rate_limit(grid, asked), within = time_limit(grid, asked);
   if (std::isnan(most) || std::isnan(within)) return;
@@ -198,6 +208,7 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   out.cheaper =
       best_of([&](const GridPoint& p) { return p.messages < kClearlyFewer * best.messages; });
   out.second = best_of([&](const GridPoint& p) { return p.index != best.index; });
+  if (!out.second) out.runner_up = runner_up_of(grid, asked, usable, best);
   for (std::size_t d = 0; d < grid.detectors.size(); ++d) {
     const auto rival =
         best_of([&](const GridPoint& p) { return p.detector == d && d != best.detector; });

@@ -29,9 +29,9 @@ std::string tripped_by(const Conclusion& c, const std::string& fault) {
     if (is_tripped(point)) slowest = std::fmax(slowest, point.time.mean);
   }
   std::string out = std::to_string(count) + " of " + plural(grid.points.size(), "setting");
-  if (slowest > 0 && std::isfinite(slowest))
-    out += ", none slower than " + time_rounded_up(slowest);
   if (c.choice.best && is_tripped(*c.choice.best)) out += ", this one too";
+  if (slowest > 0 && std::isfinite(slowest))
+    out += ", but none slower than " + time_rounded_up(slowest);
   return out;
 }
 
@@ -83,6 +83,14 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
   if (c.choice.best && c.choice.best->is_assumed)
     out.push_back({Weight::important,
                    "The rate is assumed: the record behind the scenario is too short to know it."});
+  constexpr double kSeveral = 1.5;
+  if (const auto& best = c.choice.best;
+      best && best->rate.has_mean() && best->watched > kSeveral && !grid.is_of_cluster) {
+    const Estimate all{best->rate.mean * best->watched, best->rate.lo * best->watched,
+                       best->rate.hi * best->watched};
+    out.push_back(
+        {Weight::page_only, "In the whole cluster, this setting errs " + times_said(all) + "."});
+  }
   if (grid.gray_failures > 0) out.push_back({Weight::important, gray_caution(grid)});
   if (c.choice.best && c.choice.best->misses_crashes)
     out.push_back(

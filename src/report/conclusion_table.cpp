@@ -20,11 +20,15 @@ void add_setting_row(const Conclusion& c, const std::string& name, const GridPoi
 std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few) {
   std::vector<GridPoint> shown = c.choice.trade_offs;
   if (are_few) shown.assign(c.grid.points.begin(), c.grid.points.end());
-  if (const auto& cheaper = c.choice.cheaper) {
-    const auto is_it = [index = cheaper->index](const GridPoint& point) {
-      return point.index == index;
-    };
-    if (std::none_of(shown.begin(), shown.end(), is_it)) shown.push_back(*cheaper);
+  const auto add = [&](const GridPoint& other) {
+    const auto is_it = [&](const GridPoint& point) { return point.index == other.index; };
+    if (std::none_of(shown.begin(), shown.end(), is_it)) shown.push_back(other);
+  };
+  if (const auto& next = c.choice.cheaper ? c.choice.cheaper : c.choice.second) add(*next);
+  // Where the choice beats nearly all others, these show by how much.
+  constexpr std::size_t kShortList = 5;
+  for (const GridPoint& rival : c.choice.rivals) {
+    if (shown.size() < kShortList) add(rival);
   }
   std::stable_sort(shown.begin(), shown.end(), is_sooner);
   return shown;
@@ -32,10 +36,9 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few) {
 
 }  // namespace
 
-PageTable short_table(const Conclusion& c) {
-  constexpr std::size_t kFewSettings = 6;
+PageTable short_table(const Conclusion& c, std::size_t few) {
   const Grid& grid = c.grid;
-  const bool is_single = c.choice.settings == 1, are_few = grid.points.size() <= kFewSettings;
+  const bool is_single = c.choice.settings == 1, are_few = grid.points.size() <= few;
   PageTable table;
   table.columns = {are_few ? "setting" : "best trade-offs",
                    "noticed\n(" + std::string(time_heading(grid)) + ")",

@@ -12,6 +12,8 @@
 namespace flatline::report {
 namespace {
 
+constexpr std::size_t kFewSettings = 6;
+
 // "half the messages", "a quarter of the messages".
 std::string share_of_messages(double share) {
   constexpr double kNear = 0.04;
@@ -41,7 +43,7 @@ class ConclusionWriter {
       add_nothing();
     }
     for (Remark& caution : cautions_of(c_)) out_.grounds.push_back(std::move(caution));
-    out_.table = short_table(c_);
+    out_.table = short_table(c_, kFewSettings);
     out_.facts = facts_of(c_);
     return std::move(out_);
   }
@@ -52,6 +54,12 @@ class ConclusionWriter {
   }
   [[nodiscard]] bool has_conditions() const { return !c_.by_condition.empty(); }
   [[nodiscard]] bool is_single() const { return choice_.settings == 1; }
+
+  // Whether a sentence says how the choice was made.
+  [[nodiscard]] bool has_rule() const {
+    return !c_.asked.limits.empty() ||
+           (!is_single() && choice_.best && choice_.best->time.has_mean());
+  }
 
   // "Send every 250 ms, with a timeout of 5 s"
   [[nodiscard]] std::string order(const GridPoint& point) const {
@@ -71,7 +79,7 @@ class ConclusionWriter {
     const std::string with = joined(knobs, " and ");
     if (detector.name == "fixed_timeout" && with.starts_with("a timeout"))
       return every.empty() ? "Use " + with : every + ", with " + with;
-    return (every.empty() ? "Use " : every + ", and use ") + detector.name +
+    return (every.empty() ? "Use " : every + ", and use ") + detector_said(detector) +
            (with.empty() ? "" : " with " + with);
   }
 
@@ -103,7 +111,8 @@ class ConclusionWriter {
     }
     if (is_single() && best.time.has_mean() && std::isfinite(best.time.mean))
       return "The setting notices " + time_words(grid_) + " " + time_said(best);
-    if (is_single()) return "The run cannot tell how soon a crash is noticed";
+    if (!best.time.has_mean()) return "The run cannot tell how soon a crash is noticed";
+    if (is_single()) return "The setting never notices some crashes";
     if (choice_.ground == Ground::surely_quiet) return order(best);
     if (choice_.ground == Ground::too_noisy)
       return "No setting made fewer than one false alarm a day" + always;
@@ -144,18 +153,17 @@ class ConclusionWriter {
     std::string text;
     const Ground ground = choice_.ground;
     if (is_single()) {
-      text = "It is " + name(best) + ". ";
+      text = "Setting: " + name(best) + ". ";
     } else if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest) {
       text = "The nearest is " + name(best) + ". ";
-    } else if (ground == Ground::too_noisy) {
-      text = "The quietest is " + name(best) + ". ";
+    } else if (ground == Ground::too_noisy || (!best.time.has_mean() && c_.asked.limits.empty())) {
+      text = "Among the quietest is " + name(best) + ". ";
     }
     if (ground == Ground::tripped)
       text += "Apart from that, " + (is_single() ? "it" : name(best)) +
               (best.apart.standing == Standing::met ? " meets them. " : " may meet them. ");
     if (!best.time.has_mean()) {
-      if (!is_single() || !c_.asked.limits.empty())
-        text += "The run cannot tell how soon it notices a crash. ";
+      if (!c_.asked.limits.empty()) text += "The run cannot tell how soon it notices a crash. ";
     } else if (std::isinf(best.time.mean)) {
       text += "It never notices some crashes. ";
     } else if (!is_single() || !c_.asked.limits.empty()) {
@@ -175,7 +183,7 @@ class ConclusionWriter {
     const bool is_acceptable =
         choice_.ground != Ground::nearest && choice_.ground != Ground::too_noisy;
     if (const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
-        next && is_acceptable) {
+        next && is_acceptable && best.time.has_mean()) {
       std::vector<std::string> costs;
       if (next->time.has_mean()) costs.push_back("takes " + time_of(*next));
       if (choice_.cheaper)
@@ -183,6 +191,15 @@ class ConclusionWriter {
       out_.answer.push_back(
           {Weight::important, "Next best: " + name(*next) + "." +
                                   (costs.empty() ? "" : " That " + joined(costs, " and ") + ".")});
+    }
+    if (const auto& next = choice_.runner_up; next && is_acceptable && next->time.has_mean()) {
+      const char* verdict = c_.asked.limits.empty() ? ""
+                            : next->counted.standing == Standing::missed
+                                ? ", which misses the targets"
+                                : ", which may miss the targets";
+      out_.answer.push_back({Weight::important, "Next best: " + name(*next) + verdict +
+                                                    ". That takes " + time_of(*next) +
+                                                    " and errs " + times_said(next->rate) + "."});
     }
     if (is_acceptable && grid_.detectors.size() > 1) add_rivals(best);
     if (best.cause_share > 0) {
@@ -200,13 +217,16 @@ class ConclusionWriter {
     std::stable_sort(rivals.begin(), rivals.end(), is_sooner);
     std::vector<std::string> parts, others;
     for (std::size_t i = 0; i < std::min(kMostRivals, rivals.size()); ++i)
-      parts.push_back(grid_.detectors[rivals[i].detector].name + " takes " + time_of(rivals[i]));
+      parts.push_back(detector_said(grid_.detectors[rivals[i].detector]) + " takes " +
+                      time_of(rivals[i]));
     for (std::size_t d = 0; d < grid_.detectors.size(); ++d) {
       const auto is_it = [&](const GridPoint& point) { return point.detector == d; };
       if (d != best.detector && std::none_of(rivals.begin(), rivals.end(), is_it))
-        others.push_back(grid_.detectors[d].name);
+        others.push_back(detector_said(grid_.detectors[d]));
     }
     std::string text;
+    const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
+    if (rivals.size() == 1 && next && next->index == rivals[0].index) rivals.clear();
     if (rivals.size() == 1 && rivals[0].time.has_mean()) {
       const bool is_alike = rivals[0].time.mean < kAlike * best.time.mean &&
                             best.time.mean < kAlike * rivals[0].time.mean;
@@ -234,13 +254,14 @@ class ConclusionWriter {
 
   void add_rule() {
     const std::string simpler =
-        choice_.is_simpler ? " A fixed timeout wins if it is at most 10 % slower." : "";
+        choice_.is_simpler ? " No other detector is more than 10 % faster." : "";
+    const std::string fastest = choice_.is_simpler ? "fastest fixed timeout" : "fastest";
     if (!c_.asked.limits.empty()) {
       std::string text = asked_words();
       if (choice_.ground == Ground::met && choice_.meeting > 1) {
         text += " " + std::to_string(choice_.meeting) + " of " +
-                plural(choice_.settings, "setting") + " meet that; this is the " +
-                (std::isnan(rate_limit(grid_, c_.asked)) ? "fastest of the quietest." : "fastest.");
+                plural(choice_.settings, "setting") + " meet that; this is the " + fastest +
+                (std::isnan(rate_limit(grid_, c_.asked)) ? " of the quietest." : ".");
       } else if (choice_.ground == Ground::met && !is_single()) {
         text += " Only this one of " + plural(choice_.settings, "setting") + " surely meets that.";
       } else if (choice_.ground != Ground::met && c_.meeting > 0) {
@@ -249,15 +270,15 @@ class ConclusionWriter {
       out_.grounds.insert(out_.grounds.begin(), {Weight::essential, text + simpler});
       return;
     }
-    if (is_single()) return;
+    if (!has_rule()) return;
     const std::string how = " Set your own targets with --within and --at-most.";
-    std::string text =
-        "This is the fastest setting that surely makes at most one false alarm a node and month." +
-        simpler + how;
+    std::string text = "This is the " + (choice_.is_simpler ? fastest : "fastest setting") +
+                       " that surely makes at most one false alarm a node and month." + simpler +
+                       how;
     if (choice_.ground == Ground::seems_quiet)
-      text = "It is the fastest setting that made at most one false alarm a node and month, but " +
-             std::string(c_.input.source.replayed ? "the trace is too short to prove that."
-                                                  : "the run is too short to prove that.");
+      text =
+          std::string(c_.input.source.replayed ? "The trace" : "The run") +
+          " is too short to prove that any setting makes at most one false alarm a node and month.";
     if (choice_.ground == Ground::quietest)
       text =
           "No setting stayed below one false alarm a node and month. This is the fastest of the "
@@ -323,8 +344,7 @@ class ConclusionWriter {
       text = "Add --down-to 1/year to measure rare false alarms.";
     if (!best.time.has_mean() && !c_.asked.no_crashes.empty()) text = c_.asked.no_crashes;
     if (!text.empty())
-      out_.grounds.insert(out_.grounds.begin() + (is_single() && c_.asked.limits.empty() ? 0 : 1),
-                          {Weight::important, text});
+      out_.grounds.insert(out_.grounds.begin() + (has_rule() ? 1 : 0), {Weight::important, text});
   }
 
   void add_nothing() {

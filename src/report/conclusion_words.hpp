@@ -30,7 +30,7 @@ struct ConclusionWords {
 
 ConclusionWords words_of(const Conclusion& conclusion);
 
-/// The table of ConclusionWords.
-PageTable short_table(const Conclusion& conclusion);
+/// The table of ConclusionWords. It lists all settings if there are at most `few`.
+PageTable short_table(const Conclusion& conclusion, std::size_t few);
 
 }  // namespace flatline::report

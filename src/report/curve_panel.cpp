@@ -111,8 +111,12 @@ class PanelPainter {
   void lay_out(double top) {
     const double left = is_narrow() ? 62 : 104;
     plot_ = {left, top, width_ - 2, top + std::clamp(0.68 * width_, 280.0, 360.0)};
-    const auto rows = std::count_if(panel_.lines.begin(), panel_.lines.end(),
-                                    [&](const ShownLine& line) { return is_in_strip(line); });
+    // All panels have strips of one height, so that their axes stand side by side.
+    std::ptrdiff_t rows = 0;
+    for (const ShownPanel& panel : curves_.panels)
+      rows =
+          std::max(rows, std::count_if(panel.lines.begin(), panel.lines.end(),
+                                       [&](const ShownLine& line) { return is_in_strip(line); }));
     strip_ = {left, plot_.bottom, plot_.right, plot_.bottom};
     if (rows > 0) {
       strip_.top += kAboveStrip;
@@ -283,6 +287,9 @@ class PanelPainter {
   }
 
   void add_marks() {
+    // The choice lies on top.
+    std::stable_partition(points_.begin(), points_.end(),
+                          [&](const Placed& one) { return one.point != panel_.choice; });
     for (const bool is_marked : {false, true}) {
       for (const Placed& one : points_) {
         if (one.is_marked != is_marked) continue;

@@ -160,7 +160,9 @@ void set_ranges(Curves& curves) {
   if (std::isnan(rate_lo)) rate_lo = rate_hi = bound;
   const double floor = std::fmin(curves.grid->down_to, curves.most);
   if (curves.grid->down_to > 0 && (rate_lo < floor || bound > 0)) rate_lo = floor;
-  curves.rate_lo = rate_lo / kRoomBelow;
+  // The wanted corner needs some height to be seen.
+  curves.rate_lo =
+      std::fmin(rate_lo / kRoomBelow, curves.is_asked ? curves.most / (2 * kRoomBelow) : kAbsent);
   curves.rate_hi = std::max(rate_hi * kRoomAbove, curves.rate_lo * kNarrowestRates);
   curves.time_lo = time_lo / kTimeRoom;
   curves.time_hi = slowest_of_interest(curves) * kTimeRoom;

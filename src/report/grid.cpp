@@ -74,8 +74,10 @@ std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
   std::vector<GridPanel> out;
   out.reserve(groups.size());
   for (auto& [key, points] : groups) out.push_back(panel_with(grid, std::move(points)));
+  const std::size_t panels = (loose.size() + kMostLoosePoints - 1) / kMostLoosePoints;
+  const std::size_t each = panels == 0 ? 1 : (loose.size() + panels - 1) / panels;
   for (std::size_t i = 0; i < loose.size(); ++i) {
-    if (i % kMostLoosePoints == 0) out.push_back({is_by_condition ? "Other settings" : "", {}, {}});
+    if (i % each == 0) out.push_back({is_by_condition ? "Other settings" : "", {}, {}});
     std::string name = grid.conditions.size() == grid.points.size() && loose.size() > 1
                            ? ""
                            : setting_name(grid, *loose[i]);
@@ -92,9 +94,15 @@ bool is_same_setting(const Grid& grid, const GridPoint& a, const GridPoint& b) {
          });
 }
 
+std::string detector_said(const GridDetector& detector) {
+  const std::string way = ", " + detector.label;
+  if (!detector.name.ends_with(way)) return detector.name;
+  return detector.name.substr(0, detector.name.size() - way.size()) + " (" + detector.label + ")";
+}
+
 std::string detector_title(const GridDetector& detector) {
   if (is_phi(detector)) return "Phi (" + detector.kind.substr(detector.kind.find('_') + 1) + ")";
-  return detector.name == "fixed_timeout" ? "Fixed timeout" : detector.name;
+  return detector.name == "fixed_timeout" ? "Fixed timeout" : detector_said(detector);
 }
 
 std::string setting_name(const Grid& grid, const GridPoint& point) {
@@ -114,8 +122,8 @@ std::string setting_name(const Grid& grid, const GridPoint& point) {
       has_detector = has_detector || (detector.name == "fixed_timeout" && name == "timeout");
     }
   }
-  if (out.empty()) return detector.name;
-  return has_detector || grid.detectors.size() == 1 ? out : detector.name + ": " + out;
+  if (out.empty()) return detector_said(detector);
+  return has_detector || grid.detectors.size() == 1 ? out : detector_said(detector) + ": " + out;
 }
 
 }  // namespace flatline::report

@@ -11,6 +11,15 @@
 namespace flatline::report {
 namespace {
 
+// An object of JSON as "parts=100 at_once=2", which lines can break.
+std::string without_braces(const std::string& object) {
+  std::string out;
+  for (const char c : object) {
+    if (c != '{' && c != '}' && c != '"') out += c == ':' ? '=' : c == ',' ? ' ' : c;
+  }
+  return out;
+}
+
 // A logarithmic axis has values such as 918.9 ms. They get the fewest digits that keep them
 // within 1 % and apart. Values that someone may have typed keep all their digits.
 void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
@@ -19,7 +28,7 @@ void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
   for (GridValue& value : values) {
     const auto number = parse_number(value.text);
     if (number.ok()) value.number = number.value();
-    value.said = value.text;
+    value.said = value.text.starts_with('{') ? without_braces(value.text) : value.text;
     // The way of watching is part of the detector's name.
     if (parameter.column == "watch")
       value.said = value.text.substr(std::min(value.text.find(' '), value.text.size() - 1) + 1);

@@ -9,16 +9,14 @@ namespace {
 
 // A number stays on the line of its unit.
 std::string with_whole_units(const std::string& text) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const bool follows_number = i > 0 && text[i - 1] >= '0' && text[i - 1] <= '9';
-    const std::string_view next = std::string_view(text).substr(i + 1);
-    const std::string_view word = next.substr(0, next.find_first_of(" ?"));
-    const bool is_unit =
-        word == "s" || word == "ms" || word == "us" || word == "min" || word == "h";
-    out += text[i] == ' ' && follows_number && is_unit ? "\u00a0" : std::string(1, text[i]);
-  }
-  return escaped(out);
+  constexpr std::size_t kLongestUnit = 4;  // " min"
+  const std::size_t last = text.rfind(' ');
+  if (last == std::string::npos || last == 0 || text[last - 1] < '0' || text[last - 1] > '9' ||
+      text.size() - last > kLongestUnit)
+    return escaped(text);
+  const std::size_t number = text.rfind(' ', last - 1) + 1;
+  return escaped(text.substr(0, number)) + "<span class=\"whole\">" + escaped(text.substr(number)) +
+         "</span>";
 }
 
 std::string grid_cell_html(const GridCell& cell, const std::string& tag, const std::string& scope) {

@@ -55,7 +55,16 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
       by_value.try_emplace(grid.value_of(*point, dial).number, panel.lines.size(), nullptr)
           .first->second[l] = point;
   }
-  const std::vector<std::size_t> kept = evenly(by_value.size(), kMostDialRows);
+  // Of many values, those beyond the last false alarm tell least.
+  constexpr std::size_t kQuietRows = 3;
+  std::size_t telling = kMostDialRows, place = 0;
+  for (const auto& [value, points] : by_value) {
+    ++place;
+    if (std::any_of(points.begin(), points.end(),
+                    [](const GridPoint* p) { return p != nullptr && p->rate.has_mean(); }))
+      telling = std::max(telling, place + kQuietRows);
+  }
+  const std::vector<std::size_t> kept = evenly(std::min(telling, by_value.size()), kMostDialRows);
   is_thinned = is_thinned || kept.size() < by_value.size();
   std::size_t number = 0;
   for (const auto& [value, points] : by_value) {
@@ -94,15 +103,11 @@ Candidates keeping(const ShownPanel& panel, double most, bool surely) {
   return out;
 }
 
-Candidates keeping_under(const Curves& curves, std::size_t condition, double most) {
-  Candidates all;
-  for (const ShownPanel& panel : curves.panels) {
-    if (!panel.detector || panel.condition != condition) continue;
-    const Candidates own = keeping(panel, most, true);
-    all.insert(all.end(), own.begin(), own.end());
-  }
+// Of all its lines; null if there is none.
+const GridPoint* fastest_keeping(const ShownPanel& panel, double most) {
+  Candidates all = keeping(panel, most, true);
   std::erase(all, nullptr);
-  return all;
+  return all.empty() || !panel.detector ? nullptr : fastest_of(all);
 }
 
 // The usual limits and the one that was asked, down to the first that no setting surely keeps.
@@ -116,7 +121,7 @@ std::vector<double> limits_to_show(const Curves& curves) {
   std::sort(limits.rbegin(), limits.rend());
   const auto is_kept = [&](double most) {
     return std::any_of(curves.panels.begin(), curves.panels.end(), [&](const ShownPanel& panel) {
-      return !keeping_under(curves, panel.condition, most).empty();
+      return fastest_keeping(panel, most) != nullptr;
     });
   };
   if (is_kept(kOnceAWeek) && !is_asked(kOnceAnHour)) std::erase(limits, kOnceAnHour);
@@ -165,8 +170,7 @@ GridTables limit_tables(const Curves& curves) {
     GridTable& table = out.tables.emplace_back(table_with_heading(panel, "at most"));
     table.title += ": which " + grid.table.parameters[dial].name;
     for (const double most : limits) {
-      const Candidates all = keeping_under(curves, panel.condition, most);
-      const GridPoint* fastest = all.empty() ? nullptr : fastest_of(all);
+      const GridPoint* fastest = fastest_keeping(panel, most);
       const Candidates sure = keeping(panel, most, true), likely = keeping(panel, most, false);
       std::vector<GridCell>& row = table.rows.emplace_back(1, GridCell{limit_said(most), ""});
       for (std::size_t l = 0; l < sure.size(); ++l) {
@@ -179,7 +183,7 @@ GridTables limit_tables(const Curves& curves) {
           continue;
         }
         row.push_back({grid.value_of(*point, dial).said + (point == sure[l] ? "" : "?"),
-                       "\u2264\u00a0" + time_cell(*point),
+                       "\u2264 " + time_cell(*point),
                        point == fastest   ? "best"
                        : point == sure[l] ? "heat0"
                                           : "empty",
@@ -188,10 +192,10 @@ GridTables limit_tables(const Curves& curves) {
     }
   }
   if (!has_any) return {};
-  out.caption = "Find the row of the false alarms that you can bear for " + rate_unit(grid) +
-                ". Each cell has the fastest setting that surely keeps that limit, and below it "
-                "the time to notice " +
-                std::string(crashes_words(grid)) + ". Blue is the fastest of the row.";
+  out.caption =
+      "Pick the row of the false alarms that you accept for " + rate_unit(grid) +
+      ". Each cell has the fastest setting that surely keeps that limit, and how soon it notices " +
+      std::string(crashes_words(grid)) + ". Blue is the fastest of its row.";
   if (has_doubt) out.caption += " ?: it kept the limit here, but its interval does not prove that.";
   if (has_none) out.caption += " none: no value that was tried kept the limit.";
   if (std::any_of(curves.panels.begin(), curves.panels.end(),

@@ -13,6 +13,7 @@ namespace {
 
 constexpr double kPanelWidth = 518, kLonePanelWidth = 720, kBetweenPanels = 36;
 constexpr std::size_t kOpenPanels = 6;  // further ones wait behind a click
+constexpr std::size_t kListedSettings = 24;
 constexpr const char* kCurvesHeading = "False alarms against the time to notice a crash";
 
 double width_of_panels(const Curves& curves) {
@@ -217,7 +218,8 @@ ReportPage page_of(const Report& report) {
   std::string body =
       report_header(source, words, frame.title) + curves_html(curves, page.charts.back());
   if (settings.tables.empty() || !conclusion.by_condition.empty())
-    body += short_table_html(words.table, !conclusion.by_condition.empty());
+    body += short_table_html(short_table(conclusion, kListedSettings),
+                             !conclusion.by_condition.empty());
   body += tables_html(grid, limit_tables(curves), "limits", "Which setting for your target");
   const std::string heading = "Every setting, and what its messages cost";
   body += tables_html(grid, settings, "heat_map", heading);

@@ -93,7 +93,8 @@ table.grid th,table.grid td{position:static;border:0;border-radius:4px;padding:5
 vertical-align:middle;overflow-wrap:anywhere;-webkit-print-color-adjust:exact;print-color-adjust:exact}
 table.grid th{font-weight:600;color:var(--ink)}table.grid th:first-child{text-align:left}
 .grid small{display:block;font-size:.85em;font-weight:400;opacity:.78}
-.grid:has(th:nth-child(6)){font-size:.75rem}#limits td{font-weight:600}#limits td.empty{font-weight:400}
+.grid:has(th:nth-child(6)){font-size:.75rem}.grid:has(th:nth-child(6)) th:first-child{width:5.9em}
+#limits td small{white-space:nowrap}#limits td{font-weight:600}#limits td.empty{font-weight:400}
 td.heat0{background:var(--panel)}td.heat1{background:var(--heat1)}td.heat2{background:var(--heat2)}
 td.heat3{background:var(--heat3)}td.heat4{background:var(--heat4)}td.met{background:var(--met)}
 td.best{background:var(--best)}td.empty{color:var(--soft)}
@@ -116,7 +117,9 @@ h2{break-after:avoid;margin-top:20px}
 .charts,.tiles{grid-template-columns:1fr 1fr;gap:0 6mm}.tiles>*{break-inside:avoid;margin-bottom:3mm}
 .tiles:not(.lone) .desk,.charts .desk{display:none}.tiles:not(.lone) .phone,.charts .phone{display:block}
 main:has(.first .tiles:not(.lone)){max-width:none}.more table{font-size:.7rem;overflow-wrap:anywhere}
-.middle{max-width:150mm}figcaption:first-child{break-after:avoid}section:has(>.more):not(:has([open])){display:none}
+.middle{max-width:150mm}figcaption{break-inside:avoid}
+figcaption:first-child{break-after:avoid}section:has(>figure>.tiles:last-child){break-inside:avoid}
+section:has(>.more):not(:has([open])){display:none}
 th,td{padding-right:8px}td.n{white-space:normal}td:not(.n){min-width:0}.whole{white-space:normal}
 table:not(:has(tr:nth-child(12))){break-inside:avoid}footer{margin-top:16px;break-before:avoid}
 thead{display:table-header-group;break-inside:avoid}thead th{position:static}

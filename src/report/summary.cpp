@@ -14,6 +14,20 @@ namespace {
 constexpr std::size_t kSummaryLines = 20, kSummaryWidth = 80;
 constexpr std::size_t kUsualRows = 5, kNarrowestName = 20;
 
+// A word of a user's that is longer than a line goes on in the next.
+std::vector<std::string> lines_within(const std::string& text, std::size_t width) {
+  std::vector<std::string> out;
+  for (const std::string& line : layout::lines_of(text, width)) {
+    out.emplace_back();
+    for (const char c : line) {
+      const bool begins_character = (static_cast<unsigned char>(c) & 0xc0) != 0x80;
+      if (begins_character && width_of(out.back()) >= width) out.emplace_back();
+      out.back() += c;
+    }
+  }
+  return out;
+}
+
 // Names that are too long for their column go on in the next line. Where even that does not fit,
 // the columns after the rates are left out.
 std::string summary_table(const PageTable& table, std::size_t width) {
@@ -34,12 +48,12 @@ std::string summary_table(const PageTable& table, std::size_t width) {
   const std::size_t room =
       std::max<std::size_t>(width - std::min(width, taken), kNarrowestName / 2);
   std::string heading;
-  for (const std::string& line : layout::lines_of(columns[0].heading, room))
+  for (const std::string& line : lines_within(columns[0].heading, room))
     heading += (heading.empty() ? "  " : "\n  ") + line;
   columns[0].heading = heading;
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
     const bool is_marked = std::count(table.marked.begin(), table.marked.end(), r) > 0;
-    const std::vector<std::string> lines = layout::lines_of(printable(table.rows[r][0]), room);
+    const std::vector<std::string> lines = lines_within(printable(table.rows[r][0]), room);
     for (std::size_t l = 0; l < lines.size(); ++l) {
       columns[0].values.push_back((is_marked && l == 0 ? "> " : "  ") + lines[l]);
       for (std::size_t i = 1; i < columns.size(); ++i)
@@ -55,7 +69,7 @@ std::string summary_table(const PageTable& table, std::size_t width) {
 
 std::string summary_lines(const std::string& text, std::size_t width) {
   std::string out;
-  for (const std::string& line : layout::lines_of(printable(text), width)) out += line + "\n";
+  for (const std::string& line : lines_within(printable(text), width)) out += line + "\n";
   return out;
 }
 

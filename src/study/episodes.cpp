@@ -14,7 +14,7 @@ namespace {
 
 using report::Episode;
 
-constexpr double kMostEpisodeBeats = 1e6;  // of nodes that have to run together
+constexpr double kMostEpisodeNs = 5e8;  // for nodes that have to run together
 constexpr std::size_t kMostEpisodeEvents = 20'000;
 
 Duration duration_of_seconds(double seconds) {
@@ -45,7 +45,7 @@ std::optional<sweep::World> world_with(const sweep::Plan& plan, const report::Gr
   const double part =
       (world.warm_up.seconds() + 30 * settings.front().time.mean) /
       ((world.warm_up + world.scenario.duration).seconds() * world.scenario.replications);
-  if (outline->coupled && outline->heartbeats * part > kMostEpisodeBeats) return std::nullopt;
+  if (outline->coupled && sweep::expected_ns(*outline) * part > kMostEpisodeNs) return std::nullopt;
   std::vector<sweep::Cell> cells;
   std::vector<scenario::DetectorEntry> detectors;
   for (const report::GridPoint& point : settings) {

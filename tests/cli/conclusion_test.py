@@ -71,10 +71,28 @@ class GivenTables(Concluding):
                                   (("--within", "6s"), "Send every 250 ms, with a timeout of 5 s.")):
             self.assertIn(headline, self.summary("r", *targets))
 
+    def test_the_page_alone_gives_the_setting_for_each_usual_limit(self):
+        self.usual()
+        self.succeed("report", "r")
+        page = (self.folder / "r/report.html").read_text(encoding="utf-8")
+        page = re.sub("</?span[^>]*>", "", page)
+        table = page[page.index('id="limits"'):page.index('id="heat_map"')]
+        rows = {limit: re.findall(r'<td class="(\w+)"[^>]*>(.*?)(?: <small|</td)', cells)
+                for limit, cells in re.findall(r'<th scope="row">(.*?)</th>(.*)', table)}
+        self.assertEqual(rows, {"once a day": [("heat0", "4 s"), ("best", "4 s")],
+                                "once a week": [("best", "4 s"), ("heat0", "7 s")],
+                                "once a month": [("best", "5 s"), ("heat0", "7 s")],
+                                "once a year": [("empty", "none"), ("empty", "20 s?")]})
+
     def test_an_interval_that_holds_the_limit_proves_nothing(self):
         self.usual()
         text = self.summary("r", "--within", "4s", "--at-most", "1/month")
         self.assertIn("No setting is proved to meet the targets. The nearest is timeout 4 s, every 250 ms.", text)
+
+    def test_the_next_best_is_named_even_if_it_does_not_meet_the_targets(self):
+        self.usual()
+        self.assertIn("Next best: timeout 4 s, every 250 ms, which may miss the targets. That takes 4 s and errs about "
+                      "11 times a year (8 to 15).", self.summary("r", "--within", "6s", "--at-most", "1/month"))
 
     def test_where_all_miss_it_names_both_ends(self):
         self.usual()
@@ -92,9 +110,9 @@ class GivenTables(Concluding):
     def test_a_fixed_timeout_wins_against_a_slightly_faster_detector_only(self):
         quiet = (0.5, 0.4, 0.7)
         self.table((1, 5, 5, quiet), (1, "8", 4.7, quiet))
-        self.assertRegex(self.summary("r"), r"^Use a timeout of 5 s\..* About as fast .*: phi 8 \(4\.7 s\)\.")
+        self.assertRegex(self.summary("r"), r"^Use a timeout of 5 s\..* Next best: phi 8\..* fastest fixed timeout")
         self.table((1, 5, 5, quiet), (1, "8", 4, quiet))
-        self.assertRegex(self.summary("r"), r"^Use phi_normal with threshold 8\..*: timeout 5 s \(5 s\)\.")
+        self.assertRegex(self.summary("r"), r"^Use phi_normal with threshold 8\..* Next best: timeout 5 s\.")
 
     def test_an_estimated_rate_is_a_rate_although_none_was_counted(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), (1, 20, 20, (None, None, 0.05)), estimated="down to 1/year",

@@ -5,7 +5,7 @@ import json
 import unittest
 
 import browser
-from grids import GRIDS, grid, TIMEOUTS
+from grids import GRIDS, grid, INTERVALS, LONG_ENOUGH, TIMEOUTS
 from program import ProgramTest, main
 
 TARGETS = ("--within", "6s", "--at-most", "1/day")
@@ -84,6 +84,11 @@ class Labels(ProgramTest):
     def test_six_shapes_of_grids(self):
         for name, scenario in GRIDS.items():
             self.check(name, scenario)
+
+    def test_rates_down_to_once_a_year(self):
+        self.check("rare", grid("rare", duration="6h", down_to="1/year",
+                                sweep={"interval": INTERVALS, "timeout": TIMEOUTS, "where": LONG_ENOUGH}))
+        self.assertIn(">once a year<", (self.folder / "rare/latency_mistakes.svg").read_text(encoding="utf-8"))
 
     def test_long_names_and_many_panels(self):
         long = "the watchdog of the WWW gateways in München with its new rules"

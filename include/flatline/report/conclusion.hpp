@@ -39,6 +39,7 @@ struct Choice {
   bool is_simpler = false;
   std::optional<GridPoint> cheaper;  ///< The best on the same ground with clearly fewer messages.
   std::optional<GridPoint> second;   ///< The best of the others on the same ground.
+  std::optional<GridPoint> runner_up;  ///< Where there is no second: the nearest of all others.
   std::vector<GridPoint> rivals;     ///< The best of each other detector on the same ground.
   /// The quietest that is fast enough, and the fastest that is quiet enough, if none is both.
   std::optional<GridPoint> in_time, quiet_enough;

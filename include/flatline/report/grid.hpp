@@ -123,6 +123,9 @@ bool has_lines(const Grid& grid);
 /// Whether both are the same setting, under whichever condition.
 bool is_same_setting(const Grid& grid, const GridPoint& a, const GridPoint& b);
 
+/// Its name for a sentence: "push (fixed_timeout)" where the way of watching varies.
+std::string detector_said(const GridDetector& detector);
+
 /// "Fixed timeout", "Phi (exponential)", or the label that the scenario gives.
 std::string detector_title(const GridDetector& detector);
 
