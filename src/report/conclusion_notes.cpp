@@ -28,7 +28,8 @@ std::string tripped_by(const Conclusion& c, const std::string& fault) {
   for (const GridPoint& point : grid.points) {
     if (is_tripped(point)) slowest = std::fmax(slowest, point.time.mean);
   }
-  std::string out = std::to_string(count) + " of " + plural(grid.points.size(), "setting");
+  std::string out =
+      readable_count(static_cast<double>(count)) + " of " + plural(grid.points.size(), "setting");
   if (c.choice.best && is_tripped(*c.choice.best)) out += ", this one too";
   if (slowest > 0 && std::isfinite(slowest))
     out += ", but none slower than " + time_rounded_up(slowest);

@@ -259,7 +259,7 @@ class ConclusionWriter {
     if (!c_.asked.limits.empty()) {
       std::string text = asked_words();
       if (choice_.ground == Ground::met && choice_.meeting > 1) {
-        text += " " + std::to_string(choice_.meeting) + " of " +
+        text += " " + readable_count(static_cast<double>(choice_.meeting)) + " of " +
                 plural(choice_.settings, "setting") + " meet that; this is the " + fastest +
                 (std::isnan(rate_limit(grid_, c_.asked)) ? " of the quietest." : ".");
       } else if (choice_.ground == Ground::met && !is_single()) {

@@ -2,12 +2,14 @@
 
 #include <cmath>
 #include <memory>
+#include <sstream>
 
 #include "flatline/report/report.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/episodes.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
+#include "flatline/study/product.hpp"
 #include "tune/lot_judge.hpp"
 
 namespace flatline::study {
@@ -35,6 +37,21 @@ report::Asked asked_by(const Judging& given) {
   return out;
 }
 
+// The product that the folder's command named. Its scenario does not say which state it is judged
+// by.
+std::optional<systems::System> product_of(const report::Source& source) {
+  std::istringstream words(source.command);
+  for (std::string word; words >> word;) {
+    try {
+      if (word.starts_with('-') || !is_system(word)) continue;
+      if (systems::System system = system_named(word); system.name() == source.name) return system;
+    } catch (const Failure&) {
+      continue;  // The word names something else.
+    }
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Judging judging_in(const std::string& folder, const std::vector<scenario::Target>& given) {
@@ -50,6 +67,7 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
   for (const std::string& text : source.targets)
     out.targets.push_back(value_or_fail(scenario::parse_target(text), kInvalid));
   out.targets = with_given(out.targets, given);
+  if (const auto product = product_of(source)) judge_by_product(*product, out.targets);
   return out;
 }
 
