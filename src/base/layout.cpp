@@ -259,8 +259,9 @@ std::string command(std::string_view text, std::size_t width, std::size_t indent
     if (words[i].is_quoted) words[i].tie = Tie::firm;
   }
   std::string out;
+  const std::string between = " \\\n" + margin + std::string(kFurther, ' ');
   for (const std::string& line : filled(words, room_after(indent + kFurther + kBackslash, width)))
-    out += (out.empty() ? margin : " \\\n" + margin + std::string(kFurther, ' ')) + line;
+    out.append(out.empty() ? margin : between).append(line);
   return out + "\n";
 }
 
