@@ -109,10 +109,29 @@ build() {
   [ "$compiler" = g++ ] || build_folder+=-$(basename "$compiler")
   say "building into ${build_folder#"$root"/} ($preset, $compiler)"
   (
-    cd "$root"
+    cd "$root" || exit
     cmake --preset "$preset" -B "$build_folder" -DCMAKE_CXX_COMPILER="$compiler" \
       -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=0 \
-      -DFLATLINE_BENCH="${FLATLINE_BENCH:-OFF}"
+      -DFLATLINE_BENCH="${FLATLINE_BENCH:-OFF}" || exit
     cmake --build "$build_folder" --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-$(cores)}" --target "$target"
   )
+}
+
+# find_or_build WISH: sets flatline to the program that FLATLINE names, or to a release build. The build prints one
+# line of progress on a terminal, and all of its output only if it fails.
+find_or_build() {
+  if [ -n "${FLATLINE:-}" ]; then
+    flatline=$(command -v "$FLATLINE") || die "FLATLINE is $FLATLINE, which is no program"
+    flatline=$(realpath "$flatline")
+    return
+  fi
+  local log=$root/build/build.log line
+  flatline=$root/build/release/flatline
+  prepare g++ "$1"
+  mkdir -p "$root/build"
+  [ -t 1 ] || [ -x "$flatline" ] || say "building, which takes some minutes; ${log#"$root"/} shows how far it is"
+  build release g++ flatline 2>&1 | tee "$log" | while read -r line; do
+    if [ -t 1 ] && [[ $line == \[*/*\]* ]]; then printf '\r\033[Kbuilding: %s]' "${line%%]*}"; fi
+  done || die "$(cat "$log")"
+  if [ -t 1 ]; then printf '\r\033[K'; fi
 }
