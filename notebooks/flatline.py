@@ -2,6 +2,10 @@
 
     import flatline
 
+    results = flatline.sweep(flatline.init(interval="5s", timeout="15s"), summary=True)
+    print(results.conclusion)
+    flatline.curves(results.rows)
+
     answer = flatline.tune("kubernetes", within="65s", at_most="20/month per cluster", set={"nodes": 300})
     print(answer.setting, answer.sentences)
 
@@ -9,8 +13,9 @@
     flatline.table(flatline.replay("mine.csv.gz", detector="fixed_timeout", axis={"timeout": ["1s", "2s"]}))
 
 A row is a dict with the names of `flatline list measures`. What nobody knows is None. Where nothing was seen the value
-is None too, its 95 % bound stands in NAME_lo or NAME_hi, and the row's "none_seen" has its name.
-Only table() and frame() need pandas, and only plot() needs matplotlib.
+is None too, its 95 % bound stands in NAME_lo or NAME_hi, and the row's "none_seen" has its name. With `down_to` the
+rates are estimated, and the row has `estimated`, `share_by_CAUSE` and `tripped_by`. A rate far below that one has only
+its bound, too. Only table() and frame() need pandas, and only curves() and plot() need matplotlib.
 """
 
 import csv
@@ -27,16 +32,17 @@ from functools import cached_property
 from itertools import groupby
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Callable, Optional
+from typing import Any, Callable, Optional
 
 Detector = Callable[[float, int], Optional[float]]
+Row = dict[str, Any]
 
 ALARMS = "false_alarms_per_node_month"
 NOTICED = "detection_time_p99_s"
 EXIT_NOT_MET = 10  # an answer as well: no setting does what was asked
 
 # Columns of words, also where one looks like a number.
-TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting"}
+TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting", "estimated", "tripped_by"}
 NUMBER = re.compile(r"-?(\d+(\.\d*)?(e[-+]?\d+)?|inf)")
 
 # As in the charts of flatline's own reports.
@@ -56,6 +62,9 @@ WORDS = {
     "mistake_rate_per_hour": "false alarms per node and hour",
     "mistakes_per_heartbeat": "false alarms per heartbeat",
 }
+# As people say them, with their number a month.
+RATES = {"once in 100 years": 30 / 36500, "once in 10 years": 30 / 3650, "once a year": 30 / 365, "once a month": 1,
+         "once a day": 30, "once an hour": 720, "once a minute": 43200, "once a second": 2592000}
 
 
 class Failed(RuntimeError):
@@ -77,7 +86,7 @@ def find_program():
     return found
 
 
-def run(command, *inputs, **options):
+def run(command, *inputs, stdin=None, **options):
     """Runs `flatline COMMAND INPUTS` and gives back what it prints. Options are those of the command line:
 
         run("sweep", "s.json", at_most="1/month", axis={"interval": ["1s", "2s"]}, quiet=True)
@@ -86,7 +95,7 @@ def run(command, *inputs, **options):
     words = [find_program(), *command.split(), *map(str, inputs)]
     for name, value in options.items():
         words += _option("--" + name.replace("_", "-"), value)
-    done = subprocess.run(words, capture_output=True, text=True, encoding="utf-8", check=False)
+    done = subprocess.run(words, input=stdin, capture_output=True, text=True, encoding="utf-8", check=False)
     if done.returncode not in (0, EXIT_NOT_MET):
         raise Failed(done.stderr.strip(), done.returncode)
     return done.stdout
@@ -103,12 +112,21 @@ def _option(name, value):
     return [word for one in (value if isinstance(value, (list, tuple)) else [value]) for word in (name, str(one))]
 
 
+def init(**options: object) -> str:
+    """The text of a scenario to start from, with a grid around `interval`, `timeout` and `nodes`."""
+    return run("init", "-", **options)
+
+
 def sweep(scenario, out=None, **options):
-    """Simulates every setting of a scenario and gives back what read() does. `out`: the folder to keep it in."""
+    """Simulates every setting of a scenario and gives back what read() does. `scenario`: its file, name or text.
+    `out`: the folder to keep it in. With summary=True the folder gets a page, and the result a `conclusion`."""
+    text = scenario if isinstance(scenario, str) and re.match(r'\s*(\{\s*["/]|/[/*].*\n)', scenario) else None
     with tempfile.TemporaryDirectory(prefix="flatline-") as folder:
         kept = out or Path(folder) / "results"
-        run("sweep", scenario, **options, out=kept, quiet=True)
+        said = run("sweep", "-" if text else scenario, **options, out=kept, quiet=True, stdin=text)
         results = read(kept)
+        if options.get("summary"):
+            results.conclusion = said.partition("\nCurves:")[0].rstrip()
         if not out:
             results.detection = results.detection  # It is read now, while the folder is there.
         return results
@@ -237,14 +255,19 @@ def table(rows):
 
 def named(rows):
     """The same rows with a `setting`, which tells each from the others of its detector: "interval 1 s, timeout 2 s"."""
+    told = _varied(rows)
+    return [{**row, "setting": ", ".join(_setting(name, row[name]) for name in row if (row[_who(row)], name) in told)}
+            for row in rows]
+
+
+def _varied(rows: list[Row]) -> dict[tuple[str, str], int]:
+    """For (detector, column) the number of its values, if that column is a setting with several."""
     values = {}
     for row in rows:
         for name in list(row)[:list(row).index("detection_time_mean_s")]:
             if name not in TEXTS and name not in ("cell", "chosen"):
                 values.setdefault((row[_who(row)], name), set()).add(row[name])
-    told = {key for key, several in values.items() if len(several) > 1}
-    return [{**row, "setting": ", ".join(_setting(name, row[name]) for name in row if (row[_who(row)], name) in told)}
-            for row in rows]
+    return {key: len(several) for key, several in values.items() if len(several) > 1}
 
 
 def _who(row):
@@ -281,6 +304,95 @@ def _placed(rows, x, y):
 
 def _height(row, y):
     return row[y] or row[y + "_hi"] or 0
+
+
+def curves(rows: list[Row], within: Optional[float] = None, at_most: Optional[float] = None) -> list[Any]:
+    """The curves of a grid: a panel for each detector, a line for each interval, and values at the points.
+
+    Bands are 95 % intervals, and a hollow point is an upper bound. Every further axis, such as loss, makes panels of
+    its own. `within` seconds and `at_most` false alarms a month are shaded. Gives back matplotlib's axes."""
+    panels = _panels(main_state(rows))
+    if not panels:
+        raise ValueError(f"nothing to draw: no row has {NOTICED} and {ALARMS}, or a bound of it")
+    import matplotlib.pyplot as plt
+
+    across, down = min(2, len(panels)), (len(panels) + 1) // 2
+    with plt.rc_context(STYLE):
+        grid = plt.subplots(down, across, figsize=(1.5 + 5 * across, 4.8 * down), sharex=True, sharey=True,
+                            squeeze=False)[1]
+    for spare in grid.flat[len(panels):]:
+        spare.remove()
+    all_axes = list(grid.flat[:len(panels)])
+    names = dict.fromkeys(name for lines in panels.values() for name in lines)
+    colours = {name: COLOURS[number % len(COLOURS)] for number, name in enumerate(names)}
+    for axes, ((title, _), lines) in zip(all_axes, panels.items()):
+        for name, line in lines.items():
+            _curve(axes, line, name, colours[name])
+        axes.set_title(title, loc="left", fontweight="semibold")
+        axes.set(xlabel=WORDS[NOTICED], ylabel="false alarms per node" if axes in grid[:, 0] else "")
+        if any(lines):
+            axes.legend(frameon=False, loc="upper right")
+    heights = [_height(row, ALARMS) for row in _placed(main_state(rows), NOTICED, ALARMS)] + [at_most or 0]
+    _scale(all_axes[0].xaxis)
+    _say_rates(all_axes[0], min(filter(None, heights)) / 3, max(heights) * 3)
+    (left, right), (bottom, top) = all_axes[0].set_xlim(all_axes[0].get_xlim()), all_axes[0].get_ylim()
+    all_axes[0].figure.canvas.draw()  # The places of the values depend on the layout.
+    for axes, ((_, knob), lines) in zip(all_axes, panels.items()):
+        if (within or at_most) and (within or right) > left:
+            axes.fill_between([left, within or right], bottom, at_most or top, color="#0a7f5a", alpha=0.1, linewidth=0)
+        if knob:
+            _write_values(axes, knob, [(colours[name], row) for name, line in lines.items() for row in line])
+    return all_axes
+
+
+def _panels(rows: list[Row]) -> dict[tuple[str, Optional[str]], dict[str, list[Row]]]:
+    """For (title, the column that changes along a line): the rows of each line, by the line's name."""
+    varied, panels = _varied(rows), {}
+    for row in sorted(_placed(rows, NOTICED, ALARMS), key=lambda row: row.get("interval_s") or 0):
+        who = row[_who(row)]
+        names = [name for name in row if (who, name) in varied]
+        own = [name for name in names if name.startswith(f"{row.get('kind')}.")]
+        knob = max(own, key=lambda name: varied[who, name], default="interval_s" if "interval_s" in names else None)
+        others = [_setting(name, row[name]) for name in names if name not in (knob, "interval_s")]
+        line = f"every {row['interval_s']:g} s" if "interval_s" in names and knob != "interval_s" else ""
+        panels.setdefault((", ".join([who, *others]), knob), {}).setdefault(line, []).append(row)
+    return panels
+
+
+def _curve(axes: Any, rows: list[Row], name: str, colour: str) -> None:
+    rows = sorted(rows, key=lambda row: row[NOTICED])
+    times, heights = [row[NOTICED] for row in rows], [_height(row, ALARMS) for row in rows]
+    highs = [row[ALARMS + "_hi"] or height for row, height in zip(rows, heights)]
+    # Zero has no place on a logarithmic axis.
+    lows = [max(row[ALARMS + "_lo"] or 0, height / 1000) for row, height in zip(rows, heights)]
+    axes.fill_between(times, lows, highs, color=colour, alpha=0.15, linewidth=0)
+    _join(axes, rows, NOTICED, ALARMS, colour)
+    axes.scatter(times, heights, s=24, edgecolors=colour, zorder=3, label=name,
+                 c=[colour if row[ALARMS] else "white" for row in rows])
+
+
+def _write_values(axes: Any, knob: str, points: list[tuple[str, Row]]) -> None:
+    """Each value stands on a side of its point where it covers no other one. Without such a side it is left out."""
+    taken = [legend.get_window_extent() for legend in [axes.get_legend()] if legend]
+    for colour, row in points:
+        for offset, side in (((5, 2), "left"), ((-5, -9), "right")):
+            text = axes.annotate(_setting(knob, row[knob]).split(" ", 1)[1], (row[NOTICED], _height(row, ALARMS)),
+                                 offset, textcoords="offset points", ha=side, color=colour, size=8, in_layout=False)
+            box = text.get_window_extent()
+            if not box.count_overlaps(taken):
+                taken.append(box)
+                break
+            text.remove()
+
+
+def _say_rates(axes: Any, low: float, high: float) -> None:
+    axes.set(yscale="log", ylim=(low, high))
+    said = {words: rate for words, rate in RATES.items() if low <= rate <= high}
+    if len(said) < 2:
+        said = {f"{rate:.2g} a month": rate for rate in (float(f"{low * (high / low) ** part:.1g}")
+                                                         for part in (0.2, 0.5, 0.8))}
+    axes.set_yticks(list(said.values()), list(said))
+    axes.set_yticks([], minor=True)
 
 
 def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):

@@ -1,9 +1,9 @@
-# The ordinary tests look at the module beside the notebooks, and whether these are stored without output. Under the label
+# The ordinary tests look at the module beside the notebooks, and whether these are stored with pictures. Under the label
 # "notebooks" they are executed, where Python has what they need (tools/test --notebooks installs it).
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
-add_test(NAME notebooks.stripped
-         COMMAND Python3::Interpreter -B ${here}/stripped_test.py ${PROJECT_SOURCE_DIR}/notebooks)
+add_test(NAME notebooks.stored
+         COMMAND Python3::Interpreter -B ${here}/stored_test.py ${PROJECT_SOURCE_DIR}/notebooks)
 add_test(NAME notebooks.module
          COMMAND Python3::Interpreter -B ${here}/module_test.py $<TARGET_FILE:flatline> ${PROJECT_SOURCE_DIR})
 add_test(NAME notebooks.drawing COMMAND Python3::Interpreter -B ${here}/drawing_test.py ${PROJECT_SOURCE_DIR})

@@ -54,11 +54,41 @@ class Drawing(unittest.TestCase):
         joined = [(tuple(line.get_xdata()), line.get_linestyle()) for line in axes.lines if len(line.get_xdata()) == 2]
         self.assertEqual(joined, [((1, 2), "-"), ((2, 4), "--")])
 
+    def test_curves_keep_detectors_intervals_and_conditions_apart(self):
+        rows = [{"kind": kind, "loss": loss, "interval_s": interval, f"{kind}.margin_s": margin,
+                 **row(kind, interval + margin, *rate)}
+                for kind in "ab" for loss in (0.01, 0.1) for interval in (1, 2)
+                for margin, rate in ((9, (None, None, 0.01)), (1, (loss * 1e4, loss * 5e3, loss * 2e4)))]
+        panels = flatline.curves(rows, within=5, at_most=1)
+        self.assertEqual([axes.get_title("left") for axes in panels],
+                         ["a, loss 0.01", "a, loss 0.1", "b, loss 0.01", "b, loss 0.1"])
+        axes = panels[0]
+        self.assertEqual([text.get_text() for text in axes.get_legend().get_texts()], ["every 1 s", "every 2 s"])
+        self.assertEqual([line.get_xydata().tolist() for line in axes.lines],
+                         [[[2, 100], [10, 0.01]], [[3, 100], [11, 0.01]]])
+        self.assertEqual(sorted(text.get_text() for text in axes.texts), ["1 s", "1 s", "9 s", "9 s"])
+        boxes = [text.get_window_extent() for text in axes.texts]
+        self.assertEqual([box.count_overlaps(boxes) for box in boxes], [1] * 4, "no value covers another")
+        band, points, _, _, corner = axes.collections
+        self.assertEqual({y for x, y in band.get_paths()[0].vertices if x == 2}, {50, 200})
+        self.assertEqual(points.get_facecolors()[1].tolist(), [1, 1, 1, 1], "a bound is hollow")
+        self.assertEqual(corner.get_paths()[0].vertices.max(axis=0).tolist(), [5, 1])
+        said = dict(zip((text.get_text() for text in axes.get_yticklabels()), axes.get_yticks()))
+        self.assertEqual((said["once a month"], said["once a day"]), (1, 30))
+
+    def test_curves_of_one_axis_and_of_none(self):
+        rows = [{"interval_s": interval, **row("a", 2 * interval, 3, 2, 4)} for interval in (1, 2)]
+        (axes,) = flatline.curves(rows)
+        self.assertEqual(([text.get_text() for text in axes.texts], axes.get_legend()), (["1 s", "2 s"], None))
+        self.assertGreater(len(axes.get_yticks()), 1)
+        self.assertEqual(len(flatline.curves(rows[:1])), 1)
+
     def test_it_leaves_the_style_of_others_alone(self):
         import matplotlib
 
         before = dict(matplotlib.rcParams)
         flatline.plot(ROWS)
+        flatline.curves(ROWS)
         self.assertEqual(dict(matplotlib.rcParams), before)
         with matplotlib.rc_context(flatline.STYLE):
             self.assertEqual(matplotlib.rcParams["axes.prop_cycle"].by_key()["color"], flatline.COLOURS)

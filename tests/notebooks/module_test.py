@@ -67,6 +67,23 @@ class Module(unittest.TestCase):
         self.assertTrue(any("false_alarms_per_node_month" in row.get("none_seen", ()) for row in self.results.rows))
         self.assertEqual(self.results.manifest["rows"], len(rows))
 
+    def test_estimates(self):
+        """Their columns are those of the program too, and no part of a setting's name."""
+        text = "// a comment\n" + json.dumps({**ONE_DETECTOR, "sweep": {"timeout": ["3100ms", "60s"]}})
+        results = flatline.sweep(text, down_to="1/year", summary=True, out=self.folder / "estimates")
+        rows = said("sweep", self.folder / "estimates/scenario.json", "--out", self.folder / "estimates")
+        self.assertEqual(results.rows, sorted(flatline._from_json(rows), key=lambda row: row["cell"]))
+        often, never = flatline.named(results.rows)
+        self.assertEqual((often["setting"], often["estimated"]), ("timeout 3.1 s", "down to 1/year"))
+        self.assertGreater(often["share_by_loss"], 0.9)
+        self.assertIsNone(never[flatline.ALARMS])
+        self.assertLess(never[flatline.ALARMS + "_hi"], 1 / 12)
+        self.assertIn("timeout 3.1 s", results.conclusion)
+        self.assertNotIn("report.html", results.conclusion)
+
+    def test_init(self):
+        self.assertIn('"worker": 7,', flatline.init(nodes=7))
+
     def test_texts_stay_texts(self):
         path = self.folder / "rows.csv"
         path.write_text("cell,label,x,x_lo,x_hi,y\n7,3,,,1e-3,inf\n8,\"a, b\",-2.5,,,40s\n")

@@ -1,10 +1,13 @@
 #!/usr/bin/env python3
 """Executes the notebooks without a browser and checks what comes out. Ends with 77 if Python lacks what they need.
 
-    run_notebooks.py FLATLINE SOURCE
+    run_notebooks.py FLATLINE SOURCE            the test
+    run_notebooks.py FLATLINE SOURCE --write    stores each notebook with its outputs
 """
 
+import base64
 import csv
+import io
 import json
 import os
 import subprocess
@@ -14,6 +17,7 @@ import unittest
 from pathlib import Path
 
 import pythons
+import stored
 
 CELL_SECONDS = 900
 
@@ -43,6 +47,49 @@ def flatline(*arguments):
     return subprocess.run([FLATLINE, *map(str, arguments)], capture_output=True, text=True, check=True).stdout
 
 
+def isolate(folder):
+    """Nothing of the user's own Jupyter is read or written, and nothing is left in the source tree."""
+    for name in ("FLATLINE_RESULTS", "FLATLINE_TRACE", "MPLBACKEND", "COLUMNS"):
+        os.environ.pop(name, None)
+    for name in ("IPYTHONDIR", "JUPYTER_CONFIG_DIR", "JUPYTER_DATA_DIR", "JUPYTER_RUNTIME_DIR", "MPLCONFIGDIR",
+                 "TMPDIR"):
+        os.environ[name] = str(folder / name.lower())
+        Path(os.environ[name]).mkdir()
+    os.environ.update(FLATLINE=FLATLINE, PYTHONDONTWRITEBYTECODE="1", PYDEVD_DISABLE_FILE_VALIDATION="1")
+
+
+def run_cells(book):
+    """Executes the notebook in its folder, and gives back the outputs of all cells."""
+    import nbclient
+
+    nbclient.NotebookClient(book, timeout=CELL_SECONDS, kernel_name="python3", coalesce_streams=True,
+                            resources={"metadata": {"path": str(SOURCE / "notebooks")}}).execute()
+    return [output for cell in book.cells if cell.cell_type == "code" for output in cell.outputs]
+
+
+def with_palette(png):
+    """A chart has few colours, and takes a third of the bytes with a palette. Both are in base64."""
+    from PIL import Image  # matplotlib brings it
+
+    smaller = io.BytesIO()
+    picture = Image.open(io.BytesIO(base64.b64decode(png))).convert("RGB")
+    picture.quantize(128, Image.MAXCOVERAGE).save(smaller, "png", optimize=True)
+    return base64.b64encode(smaller.getvalue()).decode()
+
+
+def write_outputs():
+    import nbformat
+
+    with tempfile.TemporaryDirectory(prefix="flatline-notebooks-") as folder:
+        isolate(Path(folder))
+        for path in sorted((SOURCE / "notebooks").glob("*.ipynb")):
+            book = nbformat.read(path, as_version=4)
+            for output in run_cells(book):
+                if "image/png" in output.get("data", {}):
+                    output.data["image/png"] = with_palette(output.data["image/png"])
+            path.write_text(stored.written(stored.cleaned(json.loads(nbformat.writes(book)))), encoding="utf-8")
+
+
 class Notebooks(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory(prefix="flatline-notebooks-")
@@ -50,31 +97,20 @@ class Notebooks(unittest.TestCase):
         self.folder = Path(folder.name)
         before = dict(os.environ)
         self.addCleanup(lambda: (os.environ.clear(), os.environ.update(before)))
-        for name in ("FLATLINE_RESULTS", "FLATLINE_TRACE", "MPLBACKEND"):
-            os.environ.pop(name, None)
-        # Nothing of the user's own Jupyter is read or written, and nothing is left in the source tree.
-        for name in ("IPYTHONDIR", "JUPYTER_CONFIG_DIR", "JUPYTER_DATA_DIR", "JUPYTER_RUNTIME_DIR", "MPLCONFIGDIR",
-                     "TMPDIR"):
-            os.environ[name] = str(self.folder / name.lower())
-            Path(os.environ[name]).mkdir()
-        os.environ.update(FLATLINE=FLATLINE, PYTHONDONTWRITEBYTECODE="1", PYDEVD_DISABLE_FILE_VALIDATION="1")
+        isolate(self.folder)
 
     def execute(self, name, figures, asked, changes=(), **environment):
         """Runs the notebook, with other words for some, and gives back the value of the expression `asked`."""
-        import nbclient
         import nbformat
 
         os.environ.update(environment)
-        notebooks = SOURCE / "notebooks"
-        book = nbformat.read(notebooks / name, as_version=4)
+        book = nbformat.read(SOURCE / "notebooks" / name, as_version=4)
         nbformat.validate(book)
         for old, new in changes:
             cell, = (cell for cell in book.cells if old in cell.source)
             cell.source = cell.source.replace(old, new)
         book.cells.append(nbformat.v4.new_code_cell(f"import json\nprint(json.dumps({asked}))"))
-        nbclient.NotebookClient(book, timeout=CELL_SECONDS, kernel_name="python3",
-                                resources={"metadata": {"path": str(notebooks)}}).execute()
-        outputs = [output for cell in book.cells if cell.cell_type == "code" for output in cell.outputs]
+        outputs = run_cells(book)
         self.assertEqual([o for o in outputs if o.output_type == "error"], [])
         self.assertEqual([o.text for o in outputs if o.output_type == "stream" and o.name == "stderr"], [])
         self.assertEqual(sum("image/png" in o.get("data", {}) for o in outputs), figures)
@@ -86,17 +122,16 @@ class Notebooks(unittest.TestCase):
         flatline("sweep", self.folder / "s.json", "--out", results, "--quiet")
         with open(results / "cells.csv", newline="", encoding="utf-8") as file:
             cells = list(csv.DictReader(file))
-        few = [row for row in cells if float(row["detection_time_p99_s"]) <= 5
+        few = [row for row in cells if float(row["detection_time_p99_s"]) <= 10
                and float(row["false_alarms_per_node_month"] or 0) <= 1000]
-        # One figure less: with one interval there is nothing to compare.
-        asked = self.execute("tuning-curves.ipynb", 2, OF_CURVES, changes=[("AT_MOST = 30 ", "AT_MOST = 1000 ")],
+        asked = self.execute("tuning-curves.ipynb", 2, OF_CURVES, changes=[("AT_MOST = 1 ", "AT_MOST = 1000 ")],
                              FLATLINE_RESULTS=str(results))
         sure = [row for row in few if float(row["false_alarms_per_node_month_hi"]) <= 1000]
         self.assertEqual(asked, {"rows": len(cells), "will_do": len(few), "sure": len(sure)})
         self.assertEqual([row["mistakes"] for row in sure], ["0"], "a setting that made none must show its bound")
 
     def test_curves_without_results(self):
-        """The notebook sweeps for itself."""
+        """The notebook sweeps the scenario of flatline init. Its estimates add the chart of causes."""
         asked = self.execute("tuning-curves.ipynb", 3, OF_CURVES)
         self.assertGreater(asked["rows"], 50)
         self.assertGreater(asked["sure"], 0)
@@ -152,4 +187,7 @@ class Notebooks(unittest.TestCase):
 if __name__ == "__main__":
     pythons.go_on_with("nbclient", "nbformat", "ipykernel", "pandas", "matplotlib")
     FLATLINE, SOURCE = str(Path(sys.argv.pop(1)).resolve()), Path(sys.argv.pop(1)).resolve()
-    unittest.main()
+    if sys.argv[1:] == ["--write"]:
+        write_outputs()
+    else:
+        unittest.main()

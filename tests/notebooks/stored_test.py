@@ -1,38 +1,24 @@
 #!/usr/bin/env python3
-"""Notebooks are stored without outputs, so that a change in one is a change of its text. Standard library only.
+"""Notebooks are stored executed, with small pictures and no paths. tools/renew makes them so. Standard library only.
 
-    stripped_test.py FOLDER            the test
-    stripped_test.py FOLDER --strip    makes them so: after a notebook was edited or run in Jupyter
+    stored_test.py FOLDER
 """
 
+import base64
 import json
+import re
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 
+from stored import METADATA, cleaned, written
+
 FOLDER = ""
 NAMES = {"answer.ipynb", "tuning-curves.ipynb", "your-trace.ipynb"}
-METADATA = {"kernelspec": {"display_name": "Python 3", "language": "python", "name": "python3"},
-            "language_info": {"name": "python"}}
 LONGEST_LINE = 120
-
-
-def stripped(book):
-    """The notebook without outputs and without traces of where it was edited."""
-    cells = []
-    for cell in book["cells"]:
-        kept = {"cell_type": cell["cell_type"], "id": cell["id"], "metadata": {}, "source": cell["source"]}
-        if cell["cell_type"] == "code":
-            kept.update(execution_count=None, outputs=[])
-        cells.append(dict(sorted(kept.items())))
-    return {"cells": cells, "metadata": METADATA, "nbformat": book["nbformat"],
-            "nbformat_minor": book["nbformat_minor"]}
-
-
-def written(book):
-    """As Jupyter writes it."""
-    return json.dumps(book, indent=1, ensure_ascii=False) + "\n"
+MOST_BYTES = 150_000
+PATH = re.compile(r"(?<![\w./<])/(?!etc/)[\w.-]+/[\w.-]+")  # An answer names its product's files in /etc.
 
 
 def faults(path):
@@ -47,6 +33,11 @@ def faults(path):
         found.append("not of format 4.5")
     if book.get("metadata") != METADATA:
         found.append("metadata of the machine it was edited on")
+    if len(text) > MOST_BYTES:
+        found.append(f"more than {MOST_BYTES} bytes")
+    counts = [cell["execution_count"] for cell in book.get("cells", []) if cell["cell_type"] == "code"]
+    if counts != list(range(1, len(counts) + 1)):
+        found.append("not executed once from top to bottom")
     if text != written(book):
         found.append("not written as Jupyter writes it")
     names = [cell.get("id") for cell in book.get("cells", [])]
@@ -66,29 +57,39 @@ def cell_faults(cell):
     if cell["metadata"]:
         yield "metadata"
     if cell["cell_type"] == "code":
-        if cell["outputs"]:
-            yield "outputs"
-        if cell["execution_count"] is not None:
-            yield "an execution count"
+        pictures = [base64.b64decode(output["data"]["image/png"]) for output in cell["outputs"]
+                    if "image/png" in output.get("data", {})]
+        if source.endswith("plt.show()") and not any(picture.startswith(b"\x89PNG") for picture in pictures):
+            yield "no picture"
+        for output in cell["outputs"]:
+            if output["output_type"] == "error" or output.get("name") == "stderr":
+                yield "an error or a warning"
+            if PATH.search("".join(output.get("text") or output.get("data", {}).get("text/plain", ""))):
+                yield "a path of the machine"
         try:
             compile(source, cell["id"], "exec")
         except SyntaxError as problem:
             yield f"no Python: {problem}"
 
 
-class Stripped(unittest.TestCase):
-    def test_stored_notebooks_are_stripped(self):
+class Stored(unittest.TestCase):
+    def test_notebooks_are_executed_and_show_their_pictures(self):
         paths = sorted(Path(FOLDER).glob("*.ipynb"))
         self.assertEqual({path.name for path in paths}, NAMES)
         for path in paths:
-            self.assertEqual(faults(path), [], path.name)
+            self.assertEqual(faults(path), [], f"{path.name}: run tools/renew")
+            self.assertIn('"image/png"', path.read_text(encoding="utf-8"))
 
     def test_each_fault_is_found(self):
         original = json.loads((Path(FOLDER) / "your-trace.ipynb").read_text(encoding="utf-8"))
-        code = next(i for i, cell in enumerate(original["cells"]) if cell["cell_type"] == "code")
+        code = next(i for i, cell in enumerate(original["cells"]) if cell["source"][-1] == "plt.show()")
+        said = {"output_type": "stream", "name": "stdout", "text": ["Curves: /tmp/x/report.html"]}
         changes = {
-            "outputs": lambda cell: cell["outputs"].append({"output_type": "stream", "name": "stdout", "text": ["1"]}),
-            "an execution count": lambda cell: cell.update(execution_count=1),
+            "no picture": lambda cell: cell["outputs"].clear(),
+            "a path": lambda cell: cell["outputs"].append(said),
+            "a warning": lambda cell: cell["outputs"].append({**said, "name": "stderr", "text": ["1"]}),
+            "bytes": lambda cell: cell["outputs"].append({**said, "text": ["1" * MOST_BYTES]}),
+            "not executed": lambda cell: cell.update(execution_count=None),
             "metadata": lambda cell: cell["metadata"].update(collapsed=True),
             "no Python": lambda cell: cell.update(source=["if"]),
             "empty": lambda cell: cell.update(source=["\n"]),
@@ -107,23 +108,17 @@ class Stripped(unittest.TestCase):
             path.write_text(json.dumps(original)[:-1], encoding="utf-8")
             self.assertIn("not JSON", faults(path)[0])
 
-    def test_stripping_undoes_what_jupyter_adds(self):
+    def test_cleaning_undoes_what_jupyter_adds(self):
         for path in sorted(Path(FOLDER).glob("*.ipynb")):
             original = json.loads(path.read_text(encoding="utf-8"))
             book = json.loads(json.dumps(original))
             book["metadata"]["language_info"]["version"] = "3.11.2"
-            for number, cell in enumerate(book["cells"]):
+            for cell in book["cells"]:
                 cell["metadata"] = {"editable": True}
-                if cell["cell_type"] == "code":
-                    cell.update(execution_count=number, outputs=[{"output_type": "stream"}])
             self.assertNotEqual(book, original)
-            self.assertEqual(written(stripped(book)), written(original))
+            self.assertEqual(written(cleaned(book)), written(original))
 
 
 if __name__ == "__main__":
     FOLDER = sys.argv.pop(1)
-    if sys.argv[1:] == ["--strip"]:
-        for name in sorted(Path(FOLDER).glob("*.ipynb")):
-            name.write_text(written(stripped(json.loads(name.read_text(encoding="utf-8")))), encoding="utf-8")
-        sys.exit()
     unittest.main()
