@@ -14,12 +14,13 @@ set_tests_properties(cli.tune cli.fuzz cli.fit cli.systems cli.chain cli.members
 set_tests_properties(cli.estimate PROPERTIES RUN_SERIAL ON)  # It compares times.
 set_tests_properties(cli.recorded cli.page cli.rules cli.figure cli.curves
                      PROPERTIES SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
-foreach(answer kubernetes long_cassandra)
+foreach(answer curves kubernetes long_cassandra)
   string(REPLACE "_" "." name ${answer})
   add_test(NAME cli.answers.${name}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/answers_test.py $<TARGET_FILE:flatline>
                    Answers.test_${answer})
 endforeach()
+add_test(NAME cli.demo COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/demo_test.py $<TARGET_FILE:flatline>)
 add_test(NAME long.live.loopback
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/record_long.py $<TARGET_FILE:flatline>)
 add_test(NAME long.cli.killed

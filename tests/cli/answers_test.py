@@ -1,35 +1,64 @@
 #!/usr/bin/env python3
-"""The finished answers of results/: the commands of its README make them again, to the byte."""
+"""The finished answers of results/: the commands of its README make them again, to the byte.
+
+With --write, the folders of results/ get what the commands make now.
+"""
 
 import re
 import shlex
+import sys
 from pathlib import Path
 
 from program import ProgramTest, main
 
 SHIPPED = Path(__file__).resolve().parent.parent.parent / "results"
+COMMANDS = re.findall(r"^ +flatline (.*)$", (SHIPPED / "README.md").read_text(), re.MULTILINE)
+# The large tables of a sweep, and the manifest, which names the commit.
+NOT_SHIPPED = {"detection.csv", "mistakes.csv", "timeline.csv", "manifest.json"}
+# A sweep's page says which compiler made the program.
+BUILD = re.compile(rb"(GNU|Clang) [\d.]+[^<]*")
+WRITE = "--write" in sys.argv
+
+
+def files_of(folder):
+    """Whether there are PNG files is up to the machine."""
+    return {path.name: path.read_bytes() for path in folder.glob("*")
+            if path.suffix != ".png" and path.name not in NOT_SHIPPED}
 
 
 class Answers(ProgramTest):
-    def check_again(self, name):
-        commands = re.findall(r"^ +flatline (.*)$", (SHIPPED / "README.md").read_text(), re.MULTILINE)
-        command = next(c for c in commands if c.endswith(f"results/{name}"))
+    def check_again(self, name, commands, folder):
         (self.folder / "results").mkdir()
-        self.succeed(*shlex.split(command))
-        made = self.folder / "results" / name
-        # Whether there are PNG files is up to the machine.
-        files = sorted(p.name for p in made.iterdir() if p.suffix != ".png")
-        self.assertEqual(files, sorted(p.name for p in (SHIPPED / name).iterdir() if p.suffix != ".png"))
-        files.remove(".flatline-files")  # It lists the PNG files too.
-        different = [file for file in files if (made / file).read_bytes() != (SHIPPED / name / file).read_bytes()]
-        self.assertEqual(different, [], "if that is meant, run the commands of results/README.md and look at the pages")
+        for command in commands:
+            self.succeed(*shlex.split(command), PATH="")  # Without a converter there are no PNG files.
+        made = files_of(self.folder / "results" / folder)
+        self.assertIn("report.html", made)
+        if WRITE:
+            (SHIPPED / name).mkdir(exist_ok=True)
+            for file in files_of(SHIPPED / name):
+                (SHIPPED / name / file).unlink()
+            for file, content in made.items():
+                (SHIPPED / name / file).write_bytes(content)
+        shipped = files_of(SHIPPED / name)
+        self.assertEqual(sorted(made), sorted(shipped))
+        del made[".flatline-files"]  # It has the checksum of the page, and so of the compiler's name.
+        different = [file for file in made if BUILD.sub(b"", made[file]) != BUILD.sub(b"", shipped[file])]
+        self.assertEqual(different, [], "if that is meant, run tools/renew and look at the pages")
+
+    def check_product(self, name):
+        self.check_again(name, [command for command in COMMANDS if command.endswith(f"results/{name}")], name)
+
+    def test_curves(self):
+        self.check_again("curves", [command for command in COMMANDS if not command.startswith("tune")], "my-cluster")
 
     def test_kubernetes(self):
-        self.check_again("kubernetes")
+        self.check_product("kubernetes")
 
     def test_long_cassandra(self):
-        self.check_again("cassandra")
+        self.check_product("cassandra")
 
 
 if __name__ == "__main__":
+    if WRITE:
+        sys.argv.remove("--write")
     main()

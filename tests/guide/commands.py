@@ -98,6 +98,8 @@ def problem_of(command, folder, environment):
     command = command.removesuffix("&")  # what would go on behind is ended like the others
     if " record " in command:  # its file is there already, for those who read it later
         command = command.replace("--out ", "--out new-")
+    if re.match(r"flatline init *($|#|--)", command):  # its reader has no scenario yet
+        (folder / "scenario.json").unlink(missing_ok=True)
     with subprocess.Popen(["bash", "-c", f"exec {command}"], cwd=folder, env=environment, stdin=subprocess.DEVNULL,
                           stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as running:
         try:
