@@ -25,7 +25,7 @@ list(FILTER options_sources EXCLUDE REGEX winmain)
 add_library(web_zlib STATIC ${zlib_sources})
 add_library(web_options STATIC ${options_sources})
 set_target_properties(web_zlib web_options PROPERTIES UNITY_BUILD OFF COMPILE_OPTIONS "-fwasm-exceptions;-Oz;-w")
-target_compile_definitions(web_zlib PRIVATE HAVE_UNISTD_H)
+target_compile_definitions(web_zlib PUBLIC HAVE_UNISTD_H)  # It sets the size of offsets, for callers too.
 target_include_directories(web_zlib SYSTEM PUBLIC ${FLATLINE_WEB_SOURCES}/zlib)
 target_link_libraries(web_options PUBLIC Boost::headers)
 add_library(ZLIB::ZLIB ALIAS web_zlib)
@@ -64,6 +64,6 @@ function(flatline_for_the_web)
   set_property(TARGET flatline PROPERTY SOURCES ${sources})
   target_sources(flatline PRIVATE ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.cpp)
   target_link_options(flatline PRIVATE -Os -sMODULARIZE=1 -sEXPORT_NAME=newFlatline -sINVOKE_RUN=0
-    -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=FS,callMain
+    -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=ENV,FS,callMain
     -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sTOTAL_STACK=8MB -sINITIAL_MEMORY=32MB)
 endfunction()

@@ -1,8 +1,10 @@
-// The first page: a question in a few fields, and the program's own page as its answer.
+// The page of tune: a question in a few fields, and the program's own page as its answer.
 
-import { byId, copyOnClick, offer, setText } from "./elements.js";
+import { byId, copyOnClick, offer, onDrop, setList, setText, showReport } from "./elements.js";
 import { load, run } from "./program.js";
-import { FIRST_QUESTION, OUT, addressOf, argumentsOf, commandOf, contentOf, pathOf, questionIn } from "./question.js";
+import {
+  FIRST_QUESTION, OUT, PAGE, addressOf, argumentsOf, commandOf, contentOf, pathOf, questionIn,
+} from "./question.js";
 
 /** @typedef {import("./question.js").Question} Question */
 /** @typedef {import("./messages").Done} Done */
@@ -11,7 +13,6 @@ const TYPING_MS = 300;
 const MOST_MB = 500;
 const KINDS = "The page reads logs of alarms, GC logs, ping, heartbeats and scenarios. For a configuration there is " +
   "flatline check.";
-const PAGE = `${OUT}/report.html`;
 const DATA = `${OUT}/answer.json`;
 
 const product = byId("ask-product", HTMLSelectElement);
@@ -70,12 +71,7 @@ function tell(state, text) {
   if (state === "failed" || state === "waiting") result.replaceChildren();
 }
 
-/** @param {string} page */
-function show(page) {
-  document.querySelectorAll("#tip").forEach(tip => tip.remove());
-  result.innerHTML = contentOf(page);
-  enlivenReport();
-}
+const show = (/** @type {string} */ page) => showReport(result, contentOf(page));
 
 /**
  * A draft lacks one section of text. Only these are replaced, so that the slider and the focus stay where they are.
@@ -104,8 +100,7 @@ function showAnswer(done) {
   if (result.dataset.state === "simulated") complete(done.files[PAGE]);
   else show(done.files[PAGE]);
   tell("answered", inShort());
-  for (const remark of done.remarks.filter(line => !line.startsWith("page in ")))
-    remarks.appendChild(document.createElement("li")).textContent = remark;
+  setList(remarks, done.remarks.filter(line => !line.startsWith("page in ")));
   offer(byId("save-page", HTMLAnchorElement), done.files[PAGE]);
   offer(byId("save-data", HTMLAnchorElement), done.files[DATA]);
   saving.hidden = false;
@@ -247,12 +242,7 @@ function listen() {
   });
   byId("ask", HTMLFormElement).addEventListener("submit", event => event.preventDefault());
   addEventListener("hashchange", followAddress);
-  addEventListener("dragover", event => event.preventDefault());
-  addEventListener("drop", event => {
-    if (!event.dataTransfer || event.dataTransfer.files.length === 0) return;
-    event.preventDefault();
-    take(Array.from(event.dataTransfer.files));
-  });
+  onDrop(take);
   copyOnClick("copy-command", () => command.textContent || "");
   copyOnClick("copy-link", () => new URL(addressOf(question()), location.href).href);
 }

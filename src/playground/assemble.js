@@ -1,16 +1,18 @@
-// Puts the pages together, with the answer that the program itself gives to the first question.
+// Puts the pages together, with the program's own first scenario and first answers.
 //   node assemble.js FOLDER_OF_THE_PROGRAM SITE
 
+import { Blob } from "node:buffer";
 import fs from "node:fs";
 import path from "node:path";
 import url from "node:url";
 import vm from "node:vm";
-import { FIRST_QUESTION, OUT, argumentsOf, commandOf, contentOf } from "./question.js";
+import { FIRST_QUESTION, OUT, PAGE, argumentsOf, commandOf, contentOf } from "./question.js";
+import { SCENARIO, SWEEP, SWEEP_IN_PAGE, TABLE, initArguments } from "./scenario.js";
 
 const [built, site] = process.argv.slice(2);
 const here = path.dirname(url.fileURLToPath(import.meta.url));
-const AS_THEY_ARE = ["ask.js", "board.js", "elements.js", "icon.svg", "lecture.js", "lesson.js", "playground.css",
-  "program.js", "question.js", "unpack.js", "worker.js"];
+const AS_THEY_ARE = ["ask.js", "board.js", "curves.js", "editor.js", "elements.js", "icon.svg", "lecture.js",
+  "lesson.js", "playground.css", "program.js", "question.js", "scenario.js", "unpack.js", "worker.js"];
 
 const read = (/** @type {string[]} */ ...parts) => fs.readFileSync(path.join(...parts), "utf8");
 const write = (/** @type {string} */ name, /** @type {string} */ text) => fs.writeFileSync(path.join(site, name), text);
@@ -31,9 +33,10 @@ const program = unpackedProgram();
  * Runs the page's own worker.
  * @param {string[]} words
  * @param {string[]} wanted
+ * @param {import("./messages").GivenFile[]} files
  * @returns {Promise<import("./messages").Done>}
  */
-function flatline(words, wanted = []) {
+function flatline(words, wanted = [], files = []) {
   return new Promise((resolve, reject) => {
     const worker = vm.createContext({ WebAssembly, TextDecoder, console, performance, location: { href: "" } });
     worker.self = worker;
@@ -44,7 +47,7 @@ function flatline(words, wanted = []) {
       else if (done || failure) reject(new Error(`${commandOf(words)}: ${done ? done.error : failure}`));
     };
     vm.runInContext(read(here, "worker.js"), worker);
-    worker.onmessage({ data: { module: program, arguments: words, files: [], wanted } });
+    worker.onmessage({ data: { module: program, arguments: words, files, wanted } });
   });
 }
 
@@ -77,17 +80,28 @@ function inside(page, name) {
   return page.slice(page.lastIndexOf(`<${name}>`) + name.length + 2, page.lastIndexOf(`</${name}>`));
 }
 
+async function curvesView() {
+  const scenario = (await flatline(initArguments())).out;
+  const { files } = await flatline(SWEEP_IN_PAGE, [PAGE, TABLE], [{ path: SCENARIO, content: new Blob([scenario]) }]);
+  const [page, data] = ["first-report.html", "first-cells.csv"];
+  write(page, files[PAGE]);
+  write(data, files[TABLE]);
+  return filled("curves.html", {
+    scenario: escaped(scenario), command: escaped(commandOf(SWEEP)), answer: contentOf(files[PAGE]), page, data,
+  });
+}
+
 async function assemble() {
   const words = argumentsOf(FIRST_QUESTION);
-  const report = `${OUT}/report.html`;
-  const page = (await flatline([...words, "--out", OUT], [report])).files[report];
+  const page = (await flatline([...words, "--out", OUT], [PAGE])).files[PAGE];
   const version = escaped((await flatline(["version"])).out.split("\n")[0]);
   const { nodes, within, atMost } = FIRST_QUESTION;
   const content = filled("ask.html", {
     products: await productOptions(), nodes, within, atMost,
     command: escaped(commandOf(words)), answer: contentOf(page),
   });
-  write("index.html", filled("frame.html", { title: "Find your heartbeat setting", version, content }));
+  write("index.html", filled("frame.html", { title: "Your cluster's curves", version, content: await curvesView() }));
+  write("ask.html", filled("frame.html", { title: "Find your heartbeat setting", version, content }));
   write("lecture.html", filled("frame.html", { title: "See it happen", version, content: read(here, "lecture.html") }));
   write("report.css", inside(page, "style"));
   write("report.js", `function enlivenReport() {\n${inside(page, "script")}\n}\n`);

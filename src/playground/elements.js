@@ -1,4 +1,4 @@
-// What both pages do with their elements.
+// What the pages do with their elements.
 
 /**
  * @template {Element} T
@@ -19,6 +19,39 @@ export function byId(id, kind) {
  */
 export function setText(element, text) {
   if (element.textContent !== text) element.textContent = text;
+}
+
+/**
+ * @param {Element} list
+ * @param {string[]} items
+ */
+export function setList(list, items) {
+  list.replaceChildren();
+  for (const item of items) list.appendChild(document.createElement("li")).textContent = item;
+}
+
+/**
+ * Shows the content of a page of the program, with its tips and sliders.
+ * @param {Element} place
+ * @param {string} content
+ */
+export function showReport(place, content) {
+  document.querySelectorAll("#tip").forEach(tip => tip.remove());
+  place.innerHTML = content;
+  enlivenReport();
+}
+
+/**
+ * Takes the files that are dropped anywhere on the page.
+ * @param {(files: File[]) => void} take
+ */
+export function onDrop(take) {
+  addEventListener("dragover", event => event.preventDefault());
+  addEventListener("drop", event => {
+    if (!event.dataTransfer || event.dataTransfer.files.length === 0) return;
+    event.preventDefault();
+    take(Array.from(event.dataTransfer.files));
+  });
 }
 
 /**

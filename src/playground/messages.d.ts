@@ -37,6 +37,7 @@ declare global {
   /** Made by emscripten, in flatline.js. */
   function newFlatline(options: {
     instantiateWasm(imports: WebAssembly.Imports, ready: (instance: WebAssembly.Instance) => void): object;
+    preRun: ((program: { ENV: Record<string, string> }) => void)[];
     stdin(): null;
     stdout(byte: number): void;
     stderr(byte: number): void;

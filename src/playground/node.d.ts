@@ -1,4 +1,5 @@
 // What assemble.js uses of Node.js. Not every package of it brings its own types.
+declare module "node:buffer";
 declare module "node:fs";
 declare module "node:path";
 declare module "node:url";

@@ -17,6 +17,7 @@ export const FIRST_QUESTION = {
 
 /** The folder that the program writes its answer into. */
 export const OUT = "flatline-answer";
+export const PAGE = `${OUT}/report.html`;
 
 const KEYS = /** @type {const} */ ([
   ["product", "product"], ["nodes", "nodes"], ["within", "within"], ["atMost", "at-most"], ["options", "options"],

@@ -60,6 +60,8 @@ async function run(job) {
       ready(new WebAssembly.Instance(job.module, imports));
       return {};
     },
+    // A page wraps its text itself, so each message has to stay on one line.
+    preRun: [({ ENV }) => { ENV.COLUMNS = "100000"; }],
     stdin: () => null,
     stdout: byte => printed.out.push(byte),
     stderr: byte => printed.writeError(byte),

@@ -1,6 +1,6 @@
 # The page in Chromium, under the label "playground": tools/test --playground makes it and runs these.
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
-foreach(name answers files use lecture speed)
+foreach(name curves answers files use lecture speed)
   add_test(NAME playground.${name}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:flatline>)
   set_tests_properties(playground.${name} PROPERTIES LABELS playground TIMEOUT 3600 SKIP_RETURN_CODE 77

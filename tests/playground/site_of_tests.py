@@ -72,7 +72,7 @@ class PageTest(program.ProgramTest):
         self.assertEqual(self.page.complaints(), [])
         self.assertEqual([url for url in self.page.requests() if not url.startswith(self.address)], [])
 
-    def visit(self, name="", **question):
+    def visit(self, name="ask.html", **question):
         self.page.visit("about:blank")
         pairs = {key.replace("_", "-"): value for key, value in question.items()}
         self.page.visit(self.address + name + ("#" + urlencode(pairs, doseq=True) if question else ""))

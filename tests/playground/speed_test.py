@@ -12,16 +12,19 @@ FIRST_S, ESTIMATE_S, ANSWER_S = 1, 1, 10
 
 class Speed(PageTest):
     def test_the_download_and_the_first_words(self):
-        self.visit()
+        self.visit("")
         self.until("performance.getEntriesByName('first-contentful-paint').length")
         first_s = self.page.evaluate("performance.getEntriesByName('first-contentful-paint')[0].startTime") / 1000
+        self.assertIn("Send every", self.text("#result h1"))
+        self.until("document.getElementById('save-scenario').href")
+        self.visit()
         self.assertIn("node-monitor-grace-period", self.text("#result .answer"))
         self.set("ask-nodes", "50")
         self.assertEqual(self.settled(), "answered")
         self.visit("lecture.html")
         self.settled()
         sent = sum(size for _, size in self.server.sent)
-        print(f"first words after {first_s:.2f} s; {sent} bytes for both pages")
+        print(f"first words after {first_s:.2f} s; {sent} bytes for all three pages")
         self.assertLess(first_s, FIRST_S)
         self.assertLess(sent, MOST_BYTES)
 

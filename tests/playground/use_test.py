@@ -19,7 +19,7 @@ class Phone(PageTest):
     size = (360, 740)
 
     def test_nothing_is_wider_than_the_screen(self):
-        for name in ("", "lecture.html"):
+        for name in ("", "ask.html", "lecture.html"):
             self.visit(name)
             self.settled()
             self.assertLessEqual(self.page.evaluate("document.documentElement.scrollWidth"), self.size[0])
@@ -32,12 +32,14 @@ class Phone(PageTest):
     def test_text_stands_out_in_light_and_dark(self):
         for scheme in ("light", "dark"):
             self.page.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": scheme}])
-            self.visit()
-            paper = brightness(self.page.evaluate("getComputedStyle(document.body).backgroundColor"))
-            self.assertEqual(paper < 0.1, scheme == "dark")
-            for query in ("h1", "nav a", "label", "#ask-nodes", "#ask-product", "#copy-link", "#ask-status"):
-                ink = brightness(self.page.evaluate(f"getComputedStyle(document.querySelector('{query}')).color"))
-                self.assertGreater((max(ink, paper) + 0.05) / (min(ink, paper) + 0.05), 4.5, (scheme, query))
+            for name, own in (("", ("#curves-scenario", "#curves-status", "#save-scenario")),
+                              ("ask.html", ("#ask-nodes", "#ask-product", "#ask-status"))):
+                self.visit(name)
+                paper = brightness(self.page.evaluate("getComputedStyle(document.body).backgroundColor"))
+                self.assertEqual(paper < 0.1, scheme == "dark")
+                for query in ("h1", "nav a", "label", "#copy-link", *own):
+                    ink = brightness(self.page.evaluate(f"getComputedStyle(document.querySelector('{query}')).color"))
+                    self.assertGreater((max(ink, paper) + 0.05) / (min(ink, paper) + 0.05), 4.5, (scheme, query))
 
 
 class Desk(PageTest):

@@ -1,0 +1,178 @@
+// The first page: a scenario to edit, and the program's own page with its conclusion and curves.
+
+import { Editor } from "./editor.js";
+import { byId, copyOnClick, offer, onDrop, setList, setText, showReport } from "./elements.js";
+import { load, run } from "./program.js";
+import { PAGE, contentOf, questionIn } from "./question.js";
+import { SCENARIO, SWEEP_IN_PAGE, TABLE, hashOf, initArguments, linesIn, scenarioIn } from "./scenario.js";
+
+const TYPING_MS = 600;
+const MOST_KB = 200;
+
+const area = byId("curves-scenario", HTMLTextAreaElement);
+const editor = new Editor(area, byId("curves-lines", HTMLElement));
+const status = byId("curves-status", HTMLElement);
+const progress = byId("curves-progress", HTMLProgressElement);
+const problem = byId("curves-problem", HTMLElement);
+const find = byId("curves-find", HTMLButtonElement);
+const chooser = byId("curves-file", HTMLInputElement);
+const result = byId("result", HTMLElement);
+const remarks = byId("remarks", HTMLElement);
+const saving = byId("saving", HTMLElement);
+const savePage = byId("save-page", HTMLAnchorElement);
+const saveData = byId("save-data", HTMLAnchorElement);
+
+/** The page comes with the curves of the scenario that flatline init writes. */
+const first = { text: area.defaultValue, content: result.innerHTML, page: savePage.href, data: saveData.href };
+let running = new AbortController();
+let timer = 0;
+
+/**
+ * Until there is a new answer, the old curves stay, but pale.
+ * @param {"working" | "answered" | "failed"} state
+ * @param {string} text
+ */
+function tell(state, text) {
+  result.dataset.state = state;
+  result.setAttribute("aria-busy", String(state === "working"));
+  progress.hidden = state !== "working";
+  progress.removeAttribute("value");
+  const stale = result.hasChildNodes() ? "The pale curves belong to an earlier scenario." : "";
+  setText(status, state === "failed" ? stale : text);
+  showProblem(state === "failed" ? text : "");
+  saving.hidden = state !== "answered";
+  setList(remarks, []);
+}
+
+/** @param {string} message */
+function showProblem(message) {
+  const lines = linesIn(message);
+  setText(problem, message);
+  editor.mark(lines);
+  find.hidden = lines.length === 0;
+  setText(find, `Go to line ${lines[0]}`);
+  find.onclick = () => editor.goTo(lines[0]);
+}
+
+/** @param {string} content */
+function showCurves(content) {
+  showReport(result, content);
+  tell("answered", result.querySelector("h1")?.textContent || "");
+}
+
+/** Gives up what is being simulated, and returns the signal for the next work. */
+function supersede() {
+  clearTimeout(timer);
+  running.abort();
+  running = new AbortController();
+  return running.signal;
+}
+
+async function sweep() {
+  const signal = supersede();
+  offer(byId("save-scenario", HTMLAnchorElement), editor.text);
+  if (editor.text === first.text) {
+    [savePage.href, saveData.href] = [first.page, first.data];
+    showCurves(first.content);
+    return;
+  }
+  tell("working", "Simulating");
+  /** @type {string[]} */
+  const said = [];
+  const files = [{ path: SCENARIO, content: new Blob([editor.text]) }];
+  try {
+    const done = await run({ arguments: SWEEP_IN_PAGE, files, wanted: [PAGE, TABLE] }, signal, ({ step, share }) => {
+      if (step) said.push(step);
+      if (share === undefined) return;
+      progress.value = share;
+      if (share === 1) setText(status, "Drawing");
+    });
+    // A grid that is too large for a page still has a conclusion, which says so.
+    if (!done.files[PAGE]) throw new Error(done.out || done.error);
+    offer(savePage, done.files[PAGE]);
+    offer(saveData, done.files[TABLE]);
+    showCurves(contentOf(done.files[PAGE]));
+    setList(remarks, [...said, ...done.remarks]);
+  } catch (error) {
+    tell("failed", /** @type {Error} */ (error).message);
+  }
+}
+
+function address() {
+  const url = new URL(location.href);
+  url.hash = editor.text === first.text ? "" : hashOf(editor.text);
+  return url.href;
+}
+
+function sweepSoon() {
+  supersede();
+  tell("working", "Simulating");
+  offer(byId("save-scenario", HTMLAnchorElement), editor.text);
+  timer = setTimeout(() => {
+    history.replaceState(null, "", address());
+    sweep();
+  }, TYPING_MS);
+}
+
+/**
+ * Replaces the scenario. The browser's Back button brings the old one back.
+ * @param {string} text
+ */
+function replace(text) {
+  history.replaceState(null, "", address());
+  editor.text = text;
+  history.pushState(null, "", address());
+  sweep();
+}
+
+/** @param {() => Promise<string>} source Gives a scenario, or throws an Error for the user. */
+async function startFrom(source) {
+  try {
+    replace(await source());
+  } catch (error) {
+    showProblem(/** @type {Error} */ (error).message);
+  }
+}
+
+async function newScenario() {
+  const values = Object.fromEntries(["interval", "timeout", "nodes"].map(name =>
+    [name, byId(`curves-${name}`, HTMLInputElement).value.trim()]));
+  const done = await run({ arguments: initArguments(values), files: [], wanted: [] }, new AbortController().signal);
+  if (done.code !== 0) throw new Error(done.error);
+  return done.out;
+}
+
+/** @param {File[]} files */
+async function scenarioOf(files) {
+  const text = files.length === 1 && files[0].size <= MOST_KB * 1000 ? await files[0].text() : "";
+  if (/^\s*(\{|\/[/*])/.test(text)) return text;
+  throw new Error(`${files.map(file => file.name).join(", ")}: expected one scenario, in JSON, of up to ` +
+    `${MOST_KB} kB. Logs and recordings go to the page "Your setting".`);
+}
+
+function followAddress() {
+  // Links with a question for tune name this folder, and no page in it.
+  if (questionIn(location.hash)) {
+    location.replace(`ask.html${location.hash}`);
+    return;
+  }
+  editor.text = scenarioIn(location.hash) ?? first.text;
+  if (editor.text !== first.text) result.replaceChildren();
+  else load().catch(() => {}); // The first edit says what went wrong.
+  sweep();
+}
+
+area.addEventListener("input", sweepSoon);
+byId("curves-form", HTMLFormElement).addEventListener("submit", event => {
+  event.preventDefault();
+  startFrom(newScenario);
+});
+chooser.addEventListener("change", () => {
+  const files = Array.from(chooser.files || []);
+  chooser.value = "";
+  if (files.length > 0) startFrom(() => scenarioOf(files));
+});
+onDrop(files => startFrom(() => scenarioOf(files)));
+copyOnClick("copy-link", address);
+addEventListener("hashchange", followAddress);
+followAddress();
