@@ -4,6 +4,7 @@
 
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"
+#include "cli/down_to.hpp"
 #include "cli/simulation.hpp"
 
 namespace flatline::cli {
@@ -23,7 +24,8 @@ constexpr Command kCommand{
     nullptr};  // explain calls it
 
 study::Answer answer_of(const std::string& scenario, const Simulation& simulation, bool quiet) {
-  const Loaded loaded = load(scenario, simulation.overrides);
+  Loaded loaded = load(scenario, simulation.overrides);
+  count_only(loaded, "explain causes", quiet);
   ProgressMeter meter(quiet);
   return study::explain_causes(
       loaded,

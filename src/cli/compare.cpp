@@ -6,6 +6,7 @@
 
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"
+#include "cli/down_to.hpp"
 #include "cli/output.hpp"
 #include "cli/simulation.hpp"
 #include "flatline/base/text.hpp"
@@ -19,10 +20,12 @@ namespace {
 
 constexpr const char* kReasons = "worse|slower";
 
-study::Compared compared(const std::string& name, const study::Overrides& overrides) {
+study::Compared compared(const std::string& name, const study::Overrides& overrides, bool quiet) {
   std::error_code error;
   if (std::filesystem::is_directory(name, error)) return {name, std::nullopt};
-  return {name, study::plan_of(study::load(name, overrides), false)};
+  Loaded loaded = load(name, overrides);
+  count_only(loaded, name + ": compare", quiet);
+  return {name, study::plan_of(loaded, false)};
 }
 
 int compare_command(const Command& command, const Arguments& arguments) {
@@ -49,8 +52,8 @@ int compare_command(const Command& command, const Arguments& arguments) {
     request.slower_by = least.value();
   }
   const Simulation simulation = simulation_of(values);
-  request.a = compared(required(values, "A", command), simulation.overrides);
-  request.b = compared(required(values, "B", command), simulation.overrides);
+  request.a = compared(required(values, "A", command), simulation.overrides, delivery.quiet);
+  request.b = compared(required(values, "B", command), simulation.overrides, delivery.quiet);
   if (!request.a.plan && !request.b.plan &&
       !(simulation.overrides.set.empty() && simulation.overrides.seed.empty()))
     fail(kUsage, "--set and --seed are for scenarios; both sides are finished results");

@@ -19,8 +19,8 @@ namespace po = boost::program_options;
 
 namespace {
 
-// Heartbeats of one world. More than the first are only ever simulated for rare false alarms, and
-// the second give detection times to the third digit.
+// Heartbeats of one world. Only the search for rare false alarms needs more than kFarTooMany.
+// kEnoughHeartbeats give detection times to the third digit.
 constexpr double kFarTooMany = 1e9, kEnoughHeartbeats = 2.5e7;
 
 // Rounded up to whole days, hours or minutes.
@@ -82,7 +82,12 @@ sweep::Plan plan_to_run(study::Loaded& loaded, bool axes, bool quiet) {
   return study::plan_of(loaded, axes);
 }
 
-void count_only(study::Loaded& loaded) {
+void count_only(study::Loaded& loaded, const std::string& who, bool quiet) {
+  if (!loaded.scenario.down_to) return;
+  if (!quiet)
+    print_remark(who +
+                 " counts the false alarms of a run and does not use \"down_to\". Rare false "
+                 "alarms need a long run.");
   loaded.document = loaded.document.without("/down_to");
   loaded.scenario.down_to.reset();
 }

@@ -19,8 +19,8 @@ std::optional<std::string> down_to_of(const boost::program_options::variables_ma
 /// run that is far longer than detection times need. Throws Failure(kInvalid).
 sweep::Plan plan_to_run(study::Loaded& loaded, bool axes, bool quiet);
 
-/// Takes "down_to" out of the scenario.
-void count_only(study::Loaded& loaded);
+/// Takes "down_to" out of the scenario, and says that `who` does not use it.
+void count_only(study::Loaded& loaded, const std::string& who, bool quiet);
 
 /// A sentence if some estimates in a finished folder are less tight than promised; else empty.
 std::string remark_on_estimates(const std::string& folder);

@@ -271,7 +271,7 @@ int simulate(const RunRequest& request) {
       fail(kUsage,
            "--until-decided counts false alarms, and --down-to estimates them; expected one of "
            "both");
-    count_only(loaded);
+    count_only(loaded, "--until-decided", request.view.quiet);
   }
   if (request.until_decided) lengthen_runs(loaded);
   if (!request.view.quiet) {

@@ -8,6 +8,8 @@
 #include "rare/evidence.hpp"
 #include "rare/groups.hpp"
 #include "rare/steered_run.hpp"
+#include "rare/subset.hpp"
+#include "rare/unforced.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -58,13 +60,15 @@ class GroupEstimate {
   // False if it was stopped.
   bool run(const GoOn& go_on) {
     constexpr double kGrowth = 0.2;  // of the runs, from one look to the next
+    double done = 0;
     while (work_ < kMostWork) {
       const std::optional<std::size_t> wanted = class_wanted();
       if (!wanted) break;
+      const double known = share_known();
       const double more = 1 + kGrowth * runs_of_class_[*wanted];
       for (double i = 0; i < more && work_ < kMostWork; ++i) {
-        // Nobody knows how long a group takes, so its share only nears the whole.
-        if (!go_on(work_ / (work_ + kWorkForSmooth))) return false;
+        done = std::max(done, std::min(share_tried(), known));
+        if (!go_on(done)) return false;
         add_run(*wanted);
       }
       learn();
@@ -74,7 +78,7 @@ class GroupEstimate {
 
   [[nodiscard]] Rate rate(std::size_t row) const {
     const Rate found = rows_[row].rate();
-    if (untried_class()) return {};
+    if (share_tried() < 1 || rows_[row].heard() <= 0) return {};
     if (found.monthly.hi.value_or(0) >= kLowest * down_to_) return found;
     return {{{}, {}, kLowest * down_to_}, {}};
   }
@@ -90,7 +94,7 @@ class GroupEstimate {
       const double pairs = static_cast<double>(cast.monitors) / senders.pairs_of_each;
       const double share = senders.share_of_nodes * (row < found.pair_rows ? pairs : 1);
       for (double& monthly : found.monthly[row]) monthly *= share;
-      rows_[row].add(of_class, found.monthly[row]);
+      rows_[row].add(of_class, found.monthly[row], share * found.heard[row]);
     }
     runs_of_class_[of_class] += 1;
     const double seconds =
@@ -117,24 +121,39 @@ class GroupEstimate {
     casting_.mixes().weather.learn();
   }
 
-  // A class that has too few runs for any interval.
-  [[nodiscard]] std::optional<std::size_t> untried_class() const {
-    const auto fewest = std::min_element(runs_of_class_.begin(), runs_of_class_.end());
+  // Of the runs that any interval needs, in the class that has the fewest.
+  [[nodiscard]] double share_tried() const {
     const double share = std::max(kLeastShare, 1 / static_cast<double>(classes_.size()));
     const double wanted =
         share * std::max(kFewestRuns, kFewestEpisodes / static_cast<double>(episodes_.count));
-    if (*fewest >= wanted) return std::nullopt;
-    return static_cast<std::size_t>(fewest - runs_of_class_.begin());
+    return *std::min_element(runs_of_class_.begin(), runs_of_class_.end()) / wanted;
   }
 
-  // The class that does most for the row that is known least; nothing if all rows are known.
-  [[nodiscard]] std::optional<std::size_t> class_wanted() const {
-    if (const auto untried = untried_class()) return untried;
-    const Evidence* worst = nullptr;
+  // Null if all rows are known.
+  [[nodiscard]] const Evidence* least_known() const {
+    const Evidence* least = nullptr;
     for (const Evidence& row : rows_) {
-      if (!is_known(row) && (worst == nullptr || row.worth() < worst->worth())) worst = &row;
+      if (!is_known(row) && (least == nullptr || row.worth() < least->worth())) least = &row;
     }
-    return worst != nullptr ? std::optional(worst->least_known()) : std::nullopt;
+    return least;
+  }
+
+  // About which share of the work that the rows need is done.
+  [[nodiscard]] double share_known() const {
+    const Evidence* const least = least_known();
+    if (least == nullptr) return 1;
+    const double promised = std::max(least->worth() / kPromised, work_ / kMostWork);
+    return std::min({1.0, promised, std::max(least->worth() / kSmooth, work_ / kWorkForSmooth)});
+  }
+
+  // The class that needs more runs; nothing if all rows are known.
+  [[nodiscard]] std::optional<std::size_t> class_wanted() const {
+    if (share_tried() < 1) {
+      return static_cast<std::size_t>(
+          std::min_element(runs_of_class_.begin(), runs_of_class_.end()) - runs_of_class_.begin());
+    }
+    const Evidence* const least = least_known();
+    return least != nullptr ? std::optional(least->least_known()) : std::nullopt;
   }
 
   [[nodiscard]] bool is_known(const Evidence& row) const {
@@ -171,29 +190,21 @@ std::optional<std::vector<Rate>> estimate(const Scenario& scenario,
                                           double down_to, const GoOn& go_on) {
   const random::KeptLaws kept;
   const Scenario steady = steady_part(scenario);
-  const bool several = sim::has_several_monitors(steady.push);
-  const std::vector<sim::JudgedRow> all_rows = sim::rows_of(settings, several);
-  std::vector<Rate> rates(all_rows.size());
+  std::vector<Rate> rates(sim::rows_of(settings, sim::has_several_monitors(steady.push)).size());
   const std::vector<SenderClass> classes = classes_of(steady);
   if (classes.empty()) return rates;
   const std::vector<Group> groups = groups_of(steady, classes, settings);
   for (const Group& group : groups) {
-    std::vector<JudgedSetting> own;
-    for (const std::size_t s : group.settings) own.push_back(settings[s]);
-    const std::vector<sim::JudgedRow> own_rows = sim::rows_of(own, several);
-    GroupEstimate found(steady, classes, group, std::move(own), down_to);
+    const Subset own(steady, settings, group.settings);
+    GroupEstimate found(steady, classes, group, own.settings, down_to);
     const auto of_all = [&](double done) {
       return go_on((static_cast<double>(&group - groups.data()) + done) /
                    static_cast<double>(groups.size()));
     };
     if (!found.run(of_all)) return std::nullopt;
-    // Both lists are in the order of their settings, and then of the states.
-    auto among_all = all_rows.begin();
-    for (const sim::JudgedRow& row : own_rows) {
-      while (among_all->setting != group.settings[row.setting]) ++among_all;
-      rates[(among_all++)->tallied] = found.rate(row.tallied);
-    }
+    for (const Subset::Row& row : own.rows) rates[row.among_all] = found.rate(row.own);
   }
+  add_unforced(steady, classes, settings, down_to, rates);
   return rates;
 }
 

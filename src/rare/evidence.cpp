@@ -19,7 +19,8 @@ double gamma_factor(double shape, double deviations) {
 
 }  // namespace
 
-void Evidence::add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly) {
+void Evidence::add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly,
+                   double heard) {
   Sums& sums = classes_[of_class];
   double all = 0;
   for (std::size_t c = 0; c < qos::kCauses; ++c) {
@@ -27,6 +28,7 @@ void Evidence::add(std::size_t of_class, const std::array<double, qos::kCauses>&
     all += monthly[c];
   }
   sums.runs += 1;
+  sums.heard += heard;
   sums.monthly += all;
   sums.squares += all * all;
 }
@@ -39,6 +41,12 @@ double Evidence::Sums::variance_of_mean() const {
 double Evidence::mean() const {
   double sum = 0;
   for (const Sums& sums : classes_) sum += sums.runs > 0 ? sums.monthly / sums.runs : 0;
+  return sum;
+}
+
+double Evidence::heard() const {
+  double sum = 0;
+  for (const Sums& sums : classes_) sum += sums.runs > 0 ? sums.heard / sums.runs : 0;
   return sum;
 }
 
@@ -60,13 +68,14 @@ std::size_t Evidence::least_known() const {
 // The interval is that of a Poisson count with the same mean and variance (Fay and Feuer, 1997).
 Rate Evidence::rate() const {
   Rate out;
-  const double monthly = mean(), count = worth();
-  if (count <= 0) return out;
+  const double count = worth();
+  if (count <= 0 || heard() <= 0) return out;
+  const double monthly = mean() / heard();
   out.monthly = {monthly, monthly * gamma_factor(count, -kDeviations),
                  monthly * (count + 1) / count * gamma_factor(count + 1, kDeviations)};
   for (const Sums& sums : classes_) {
     for (std::size_t c = 0; c < qos::kCauses && sums.runs > 0; ++c)
-      out.shares[c] += sums.by_cause[c] / sums.runs / monthly;
+      out.shares[c] += sums.by_cause[c] / sums.runs / mean();
   }
   return out;
 }

@@ -13,8 +13,12 @@ class Evidence {
  public:
   explicit Evidence(std::size_t classes) : classes_(classes) {}
 
-  /// Adds a run of a class. `monthly`: its false alarms by cause, times the share of the class.
-  void add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly);
+  /// Adds a run of a class. `monthly`: its false alarms by cause. `heard`: the share of its time
+  /// in which the node had been heard. Both are multiplied by the share of the class.
+  void add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly, double heard);
+
+  /// The share of all pairs or nodes that are heard. Rates are those of these alone.
+  [[nodiscard]] double heard() const;
 
   /// How many independent false alarms would tell as much; 0 if none was seen.
   [[nodiscard]] double worth() const;
@@ -25,7 +29,7 @@ class Evidence {
 
  private:
   struct Sums {
-    double runs = 0, monthly = 0, squares = 0;
+    double runs = 0, monthly = 0, squares = 0, heard = 0;
     std::array<double, qos::kCauses> by_cause{};
 
     [[nodiscard]] double variance_of_mean() const;

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 
+#include "flatline/random/part.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
+#include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
 
 namespace flatline::rare {
@@ -41,13 +43,47 @@ std::string of_link(const world::LinkRule& rule, Duration interval) {
   return {};
 }
 
-bool has_upper_end(const random::Distribution& law) {
+constexpr double kLeastChance = 0.01;
+
+// Whether some thousand samples show all that the law can give.
+bool has_no_rare_part(const random::Distribution& law) {
   using random::Family;
-  if (law.family != Family::mixture)
-    return law.family == Family::constant || law.family == Family::uniform ||
-           law.family == Family::empirical;
-  return std::all_of(law.mixture.begin(), law.mixture.end(),
-                     [](const auto& part) { return has_upper_end(part.of); });
+  const std::vector<random::Distribution::Component> parts = random::plain_parts(law);
+  return std::all_of(parts.begin(), parts.end(), [](const auto& part) {
+    const Family family = part.of.family;
+    const double values =
+        family == Family::empirical ? static_cast<double>(part.of.values.size()) : 1;
+    return (family == Family::constant || family == Family::uniform ||
+            family == Family::empirical) &&
+           part.weight / values >= kLeastChance;
+  });
+}
+
+// Steering draws the phase of each trouble anew, but clockwork keeps its place beside other
+// clockwork.
+std::string of_clockwork(const scenario::Scenario& steady) {
+  const protocol::PushSettings& push = steady.push;
+  const auto is_constant = [](const random::Distribution* law) {
+    return law == nullptr || law->family == random::Family::constant;
+  };
+  const auto strikes_any = [](const world::FaultTarget& target, const std::vector<NodeId>& nodes) {
+    return std::find_first_of(nodes.begin(), nodes.end(), target.nodes.begin(),
+                              target.nodes.end()) != nodes.end();
+  };
+  std::size_t clocks = push.phase == protocol::Phase::synchronised ? 1 : 0;
+  for (const auto& fault : list_of(steady.world.faults)) {
+    const bool is_regular =
+        fault.at || (fault.variation->between && is_constant(&*fault.variation->between) &&
+                     is_constant(fault.length));
+    if (!is_regular) continue;
+    // Each node of such a target has a clock of its own.
+    const bool strikes_both = fault.target != nullptr && strikes_any(*fault.target, push.to) &&
+                              (push.to.size() > 1 || strikes_any(*fault.target, push.from));
+    clocks += strikes_both ? 2 : 1;
+  }
+  if (clocks < 2) return {};
+  return "a fault that repeats at set times keeps its place beside another one or beside "
+         "synchronised heartbeats, and the estimate draws each place anew";
 }
 
 bool has_wrong_clock(const world::Model& model) {
@@ -81,12 +117,14 @@ std::string obstacle_in(const scenario::Scenario& scenario) {
   found.push_back(of_link(scenario.world.default_link, scenario.push.interval));
   for (const world::LinkRule& rule : scenario.world.links)
     found.push_back(of_link(rule, scenario.push.interval));
-  for (const world::RouteChange& change : scenario.world.faults.route_changes) {
-    if (!change.strikes.at && !has_upper_end(change.extra))
+  const scenario::Scenario steady = steady_part(scenario);
+  found.push_back(of_clockwork(steady));
+  for (const world::RouteChange& change : steady.world.faults.route_changes) {
+    if (!has_no_rare_part(change.extra))
       found.emplace_back(
-          "the extra delay of a route change has no upper end, and cannot be forced");
+          "the extra delay of a route change has rare values, which cannot be forced");
   }
-  if (lingering_s(steady_part(scenario)) > kMostLingering * scenario.push.interval.seconds()) {
+  if (lingering_s(steady) > kMostLingering * scenario.push.interval.seconds()) {
     found.push_back("an overload or a reconnection can delay heartbeats by more than " +
                     std::to_string(kMostLingering) + " intervals, which is too long for a trial");
   }

@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
+#include <set>
 #include <string_view>
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/sim/run.hpp"
 #include "flatline/world/fault_list.hpp"
@@ -25,16 +28,27 @@ constexpr double kLongestInIntervals = 1e5;
 
 // In the order of FaultKind.
 constexpr std::array<std::string_view, 8> kNames{"crash",        "stall",        "partition",
-                                                 "hold_up",      "route_change", "overload",
-                                                 "gray_failure", "clock_step"};
+                                                 "hold-up",      "route change", "overload",
+                                                 "gray failure", "clock step"};
 
 // During these a suspicion is right.
 bool is_failure(const Fault& fault) {
   return fault.kind == FaultKind::crash || fault.kind == FaultKind::gray_failure;
 }
 
-bool is_one_off(const Fault& fault) {
-  return fault.at && (fault.repeat->every.ns == 0 || fault.repeat->times != 0);
+// A fault that repeats until the run ends counts as one that repeats for ever.
+bool is_one_off(const Fault& fault, Duration duration) {
+  if (!fault.at) return false;
+  const auto [every, times] = *fault.repeat;
+  return every.ns == 0 || times == 1 ||
+         (times > 0 && times <= (duration - *fault.at - nanoseconds(1)).ns / every.ns);
+}
+
+std::string name_of(const Fault& fault) {
+  const bool repeats = fault.repeat->every.ns > 0 && fault.repeat->times > 1;
+  return std::string(kNames[static_cast<std::size_t>(fault.kind)]) + " at " +
+         format_duration(*fault.at) +
+         (repeats ? " (" + std::to_string(fault.repeat->times) + " times)" : "");
 }
 
 template <typename Keeps>
@@ -84,28 +98,58 @@ std::vector<std::size_t> senders_for(const Fault& fault, const protocol::PushSet
   return out;
 }
 
-Duration longest_of(const Fault& fault) {
-  if (fault.set_length != nullptr) return *fault.set_length;
-  if (fault.length == nullptr) return {};
-  return {random::compile(*fault.length).value().max_ns()};
+Duration longest_of(const Fault& fault, Duration interval) {
+  Duration longest = fault.set_length != nullptr ? *fault.set_length : Duration{};
+  if (fault.length != nullptr) longest = {random::compile(*fault.length).value().max_ns()};
+  return std::min(longest, time_of(kLongestInIntervals * interval.seconds()));
 }
 
-// The rows of a tally that the only fault of a scenario trips.
+bool is_earlier(const Fault& a, const Fault& b) {
+  return a.at < b.at;
+}
+
+// Each of the one-off faults by itself, and then those that follow each other closely. `places`
+// are theirs in `all`.
+std::vector<std::vector<std::size_t>> trials_of(const std::vector<Fault>& all,
+                                                std::vector<std::size_t> places, Duration interval,
+                                                Duration patience) {
+  std::stable_sort(places.begin(), places.end(),
+                   [&](std::size_t a, std::size_t b) { return is_earlier(all[a], all[b]); });
+  std::vector<std::vector<std::size_t>> trials, chains;
+  Duration end{};
+  for (const std::size_t f : places) {
+    trials.push_back({f});
+    if (chains.empty() || *all[f].at > end + patience + interval) chains.emplace_back();
+    chains.back().push_back(f);
+    end = std::max(end, *all[f].at + longest_of(all[f], interval));
+  }
+  std::copy_if(chains.begin(), chains.end(), std::back_inserter(trials),
+               [](const auto& chain) { return chain.size() > 1; });
+  return trials;
+}
+
+// The rows of a tally that the faults of a scenario trip. All have a set time.
 std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>& settings,
                                Duration warm_up, Duration patience) {
-  const Fault fault = list_of(alone.world.faults).front();
+  const std::vector<Fault> faults = list_of(alone.world.faults);
   const Duration interval = alone.push.interval;
-  // The fault comes sooner by whole intervals, so it meets the heartbeats as in the ordinary run.
-  *fault.set_time = interval + Duration{fault.at->ns % interval.ns};
-  const Duration lasts =
-      std::min(longest_of(fault), time_of(kLongestInIntervals * interval.seconds()));
-  alone.duration = lasts + time_of(3 * (patience + interval * 3).seconds());
+  const Duration first = *std::min_element(faults.begin(), faults.end(), is_earlier)->at;
+  // They come sooner by whole intervals, so they meet the heartbeats as in the ordinary run.
+  const Duration sooner = interval * (first.ns / interval.ns - 1);
+  Duration end{};
+  std::set<std::size_t> senders;
+  for (const Fault& fault : faults) {
+    *fault.set_time -= sooner;
+    end = std::max(end, *fault.set_time + longest_of(fault, interval));
+    for (const std::size_t sender : senders_for(fault, alone.push)) senders.insert(sender);
+  }
+  alone.duration = end + time_of(3 * (patience + interval * 3).seconds());
   alone.replications = qos::BatchPlan::kBatches;
   Scenario without = alone;
   without.world.faults = {};
   const sim::PreparedWorld struck(alone, warm_up, 0, false), spared(without, warm_up, 0, false);
   std::vector<bool> tripped;
-  for (const std::size_t sender : senders_for(fault, alone.push)) {
+  for (const std::size_t sender : senders) {
     const sim::Block block{0, sender, sender + 1};
     const qos::Tally with = sim::run_steered(struck, settings, block, nullptr);
     const qos::Tally calm = sim::run_steered(spared, settings, block, nullptr);
@@ -125,9 +169,12 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
 }  // namespace
 
 Scenario steady_part(Scenario scenario) {
-  keep_only(scenario.world.faults, [](std::size_t, const Fault& fault) {
-    return !is_failure(fault) && !is_one_off(fault);
+  keep_only(scenario.world.faults, [&](std::size_t, const Fault& fault) {
+    return !is_failure(fault) && !is_one_off(fault, scenario.duration);
   });
+  for (const Fault& fault : list_of(scenario.world.faults)) {
+    if (fault.at) fault.repeat->times = 0;
+  }
   return scenario;
 }
 
@@ -145,22 +192,27 @@ std::vector<std::vector<std::string>> tripped_by(const Scenario& scenario,
   const random::KeptLaws kept;
   world::Faults faults = scenario.world.faults;
   const std::vector<Fault> all = list_of(faults);
-  std::optional<Duration> patience;
+  std::vector<std::size_t> places;
   for (std::size_t f = 0; f < all.size(); ++f) {
-    if (is_failure(all[f]) || !is_one_off(all[f])) continue;
-    if (!patience) {
-      const Scenario steady = steady_part(scenario);
-      const std::vector<Duration> each = patience_of(steady, classes_of(steady), settings);
-      patience = *std::max_element(each.begin(), each.end());
-    }
+    if (!is_failure(all[f]) && is_one_off(all[f], scenario.duration)) places.push_back(f);
+  }
+  if (places.empty()) return out;
+  const Scenario steady = steady_part(scenario);
+  const std::vector<Duration> each = patience_of(steady, classes_of(steady), settings);
+  const Duration patience = *std::max_element(each.begin(), each.end());
+  for (const auto& trial : trials_of(all, places, scenario.push.interval, patience)) {
     Scenario alone = scenario;
-    keep_only(alone.world.faults, [f](std::size_t other, const Fault&) { return other == f; });
-    const std::string name = std::string(kNames[static_cast<std::size_t>(all[f].kind)]) + " at " +
-                             format_duration(*all[f].at);
-    const std::vector<bool> tripped = rows_tripped(std::move(alone), settings, warm_up, *patience);
+    keep_only(alone.world.faults, [&](std::size_t f, const Fault&) {
+      return std::count(trial.begin(), trial.end(), f) > 0;
+    });
+    std::vector<std::string> names;
+    names.reserve(trial.size());
+    for (const std::size_t f : trial) names.push_back(name_of(all[f]));
+    const std::vector<bool> tripped = rows_tripped(std::move(alone), settings, warm_up, patience);
     for (std::size_t row = 0; row < tripped.size(); ++row) {
-      if (tripped[row] && std::find(out[row].begin(), out[row].end(), name) == out[row].end())
-        out[row].push_back(name);
+      const bool is_named = std::find_first_of(out[row].begin(), out[row].end(), names.begin(),
+                                               names.end()) != out[row].end();
+      if (tripped[row] && !is_named) out[row].push_back(joined(names, " with "));
     }
   }
   return out;

@@ -1,6 +1,7 @@
 #include "rare/steered_run.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <deque>
 #include <numeric>
 
@@ -155,9 +156,13 @@ Weighed run_episodes(const sim::PreparedWorld& world,
   out.monthly.resize(tally.rows.size());
   out.pair_rows = tally.pair_rows;
   for (std::size_t row = 0; row < tally.rows.size(); ++row) {
-    const double watched = months * static_cast<double>(row < tally.pair_rows ? cast.monitors : 1);
+    const double pairs = row < tally.pair_rows ? static_cast<double>(cast.monitors) : 1;
+    // In whole runs of a pair. Rounding drops the moments before a first heartbeat.
+    const double unheard = static_cast<double>(tally.rows[row].batches.front().unknown_ns) /
+                           static_cast<double>(episodes.whole_run().ns);
+    out.heard.push_back(1 - std::round(unheard) / pairs);
     for (const qos::Mistake& alarm : tally.first_mistakes.of(row)) {
-      const double monthly = run.weight_at(alarm.start) / watched;
+      const double monthly = run.weight_at(alarm.start) / (months * pairs);
       out.monthly[row][static_cast<std::size_t>(alarm.cause)] += monthly;
       if (monthly > 0 && row < urgency.size())
         run.blame(alarm.start, monthly * monthly * urgency[row]);

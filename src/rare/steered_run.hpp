@@ -15,6 +15,8 @@ namespace flatline::rare {
 struct Weighed {
   /// By row of the tally and cause: false alarms a month of one pair or node, without bias.
   std::vector<std::array<double, qos::kCauses>> monthly;
+  /// By row: the share of its pairs, or of its node, that the monitors have heard from at all.
+  std::vector<double> heard;
   std::size_t pair_rows = 0;  ///< The other rows are of the node.
   std::size_t alarms = 0;     ///< That were simulated.
 };

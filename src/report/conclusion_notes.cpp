@@ -50,7 +50,11 @@ void add_left_out(const Conclusion& c, std::vector<Remark>& out) {
     out.push_back({i == 0 && fault != "restarts" ? Weight::important : Weight::page_only,
                    "Left out of the rates: " + fault +
                        (are_many ? ", which trip " : ", which trips ") + tripped_by(c, fault) +
-                       "."});
+                       "." +
+                       (i == 0 && faults.size() > 1
+                            ? " " + plural(faults.size() - 1, "more cause") + " without a rate " +
+                                  (faults.size() > 2 ? "are" : "is") + " left out, too."
+                            : "")});
   }
   if (!faults.empty() && !c.grid.is_estimated)
     out.push_back({Weight::page_only,

@@ -60,6 +60,8 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
   double watched_s = 0, heartbeats = 0;
   for (const qos::CommonBatch& batch : row < tally.pair_rows ? tally.common : tally.of_nodes)
     watched_s += static_cast<double>(batch.both_up_ns) * 1e-9;
+  for (const qos::RowBatch& batch : tally.rows[row].batches)
+    watched_s -= static_cast<double>(batch.unknown_ns) * 1e-9;
   for (const qos::CommonBatch& batch : tally.common)
     heartbeats += static_cast<double>(batch.heartbeats);
   const scenario::Scenario& scenario = world_->scenario;

@@ -361,6 +361,8 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
     hash_.update(identity_of(cell));
   });
   if (plan.worlds.size() == before) return;
+  if (world.scenario.down_to != base_.down_to)
+    plan.not_estimable = "down_to is an axis, but a sweep has one such rate";
   if (world.scenario.down_to) plan_estimate(plan, world.scenario, before);
   plan.cells += cells;
   for (std::size_t w = before; w < plan.worlds.size(); ++w) plan.rows += plan.worlds[w].rows;

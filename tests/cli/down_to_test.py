@@ -104,6 +104,36 @@ class DownTo(ProgramTest):
         self.assertEqual([row["tripped_by"] or "" for row in struck], ["partition at 20m; restart", ""])
         self.assertEqual([row["mistakes_by_partition"] > 0 for row in struck], [True, False])
 
+    def test_one_off_faults_that_meet_are_named_together(self):
+        faults = [{"stall": {"nodes": "worker", "at": "10m", "length": "4s"}},
+                  {"partition": {"a": "worker", "b": "monitor", "at": "603900ms", "length": "4s"}}]
+        rows = self.rows(small(link={}, faults=faults, down_to="1/year", sweep={"timeout": ["2.5s", "6.5s", "12s"]}))
+        self.assertEqual([row["tripped_by"] or "" for row in rows],
+                         ["stall at 10m; partition at 10m3.9s", "stall at 10m with partition at 10m3.9s", ""])
+
+    def test_a_fault_that_repeats_until_the_end_has_a_rate(self):
+        hourly = {"stall": {"nodes": "worker", "at": "1m", "length": "5s", "every": "1h", "times": 3}}
+        for duration, monthly in (("3h", 720), ("4h", 0)):
+            row, = self.rows(small(link={}, faults=[hourly], duration=duration, down_to="1/year"), "--out", duration)
+            self.assertTrue(interval(row)[0] <= monthly <= interval(row)[1], row)
+            self.assertEqual(row["tripped_by"] or "", "" if monthly else "stall at 1m (3 times)")
+
+    def test_the_edge_of_the_jitter_is_counted(self):
+        """A gap is the difference of two uniform draws, so (0.2 - x)^2 / 0.08 of them are longer than 1 + x."""
+        scenario = small(link={}, duration="1m", down_to="1/year", sweep={"timeout": ["1.1995s", "1.25s"]})
+        scenario["watch"]["push"]["jitter"] = {"ratio": 0.1}
+        edge, beyond = self.rows(scenario)
+        self.assertTrue(interval(edge)[0] <= 30 * 86400 * 0.0005 ** 2 / 0.08 <= interval(edge)[1], edge)
+        self.assert_tight(edge)
+        self.assertLess(interval(beyond)[1], YEARLY)
+
+    def test_a_node_that_is_never_heard_has_no_rate(self):
+        deaf = small(link={"loss": 0.1}, links=[{"from": "worker/0", "to": "monitor", "loss": 1}], down_to="1/year")
+        row, = self.rows(deaf, "--out", "one")
+        self.assertAlmostEqual(row[RATE] / (30 * 86400 * 0.9 * 0.1 ** 2), 1, delta=0.15)
+        row, = self.rows(small(link={"loss": 1}, down_to="1/year"), "--out", "all")
+        self.assertEqual((row[RATE], row[RATE + "_hi"], row["estimated"]), (None, None, "short of 1/year"))
+
     def test_threads_shards_and_verify_give_the_same_bytes(self):
         self.write("s.json", {**GRID, "down_to": "1/year"})
         self.succeed("sweep", "s.json", "--out", "one", "-j1")
@@ -154,6 +184,11 @@ class DownTo(ProgramTest):
             "gossip takes random ways": {**members, "watch": {"gossip": {"members": "node", "style": "cassandra"}}},
             "queue": {"link": {"queue": {"bytes_per_second": 100000, "load": 0.5}}},
             "correlated": {"link": {"delay": {"exponential": {"mean": "20ms"}}, "correlation_time": "1m"}},
+            "keeps its place": {"faults": [{"stall": {"nodes": "worker", "at": at, "length": "1s", "every": "10m"}}
+                                           for at in ("1m", "2m")]},
+            "rare values": {"faults": [{"route_change": {"from": "worker", "to": "monitor", "mean_time_between": "1h",
+                                                         "length": "1m", "extra": {"exponential": {"mean": "1s"}}}}]},
+            "is an axis": {"sweep": {"down_to": ["1/day", "1/year"]}},
             "made from a record": {"evidence": {"record": "30m"}},
             "clocks drift apart": {"clocks": [{"nodes": "worker", "drift_ppm": 50}],
                                    "detectors": [{"nfd_s": {"shift": "1s"}}]},

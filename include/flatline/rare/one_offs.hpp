@@ -1,5 +1,6 @@
 #pragma once
-// Faults at a set time that do not recur for ever. They have no rate, so estimates leave them out.
+// Faults at a set time that do not repeat until the run ends. They have no rate, so estimates leave
+// them out.
 
 #include <optional>
 #include <string>

@@ -1,0 +1,25 @@
+#pragma once
+// Some of a world's settings, which are simulated without the others.
+
+#include <cstddef>
+#include <vector>
+
+#include "flatline/scenario/scenario.hpp"
+
+namespace flatline::rare {
+
+struct Subset {
+  /// `places`: of the settings among `all`, ascending.
+  Subset(const scenario::Scenario& scenario, const std::vector<scenario::JudgedSetting>& all,
+         const std::vector<std::size_t>& places);
+
+  struct Row {
+    std::size_t setting = 0;    ///< Its place among all.
+    std::size_t own = 0;        ///< Its number in a tally of the subset.
+    std::size_t among_all = 0;  ///< Its number in a tally of all settings.
+  };
+  std::vector<scenario::JudgedSetting> settings;
+  std::vector<Row> rows;
+};
+
+}  // namespace flatline::rare
