@@ -15,8 +15,8 @@ SHIPPED = Path(__file__).resolve().parent.parent.parent / "results"
 COMMANDS = re.findall(r"^ +flatline (.*)$", (SHIPPED / "README.md").read_text(), re.MULTILINE)
 # The large tables of a sweep, and the manifest, which names the commit.
 NOT_SHIPPED = {"detection.csv", "mistakes.csv", "timeline.csv", "manifest.json"}
-# A sweep's page says which compiler made the program.
-BUILD = re.compile(rb"(GNU|Clang) [\d.]+[^<]*")
+# A sweep's page names the compiler of the program, and has a checksum of itself.
+BUILD = re.compile(rb"Compiler</th><td>[^<]*|[0-9a-f]{32} -->")
 WRITE = "--write" in sys.argv
 
 

@@ -62,7 +62,7 @@ def run_cells(book):
     """Executes the notebook in its folder, and gives back the outputs of all cells."""
     import nbclient
 
-    nbclient.NotebookClient(book, timeout=CELL_SECONDS, kernel_name="python3", coalesce_streams=True,
+    nbclient.NotebookClient(book, timeout=CELL_SECONDS, kernel_name="python3",
                             resources={"metadata": {"path": str(SOURCE / "notebooks")}}).execute()
     return [output for cell in book.cells if cell.cell_type == "code" for output in cell.outputs]
 

@@ -11,7 +11,8 @@ from site_of_tests import STATE, PageTest, main
 
 GRID = json.dumps(small(down_to="1/year", sweep={"interval": ["500ms", "1s"], "timeout": ["2s", "3s", "5s"]}), indent=1)
 SCENARIO = "document.getElementById('curves-scenario')"
-COMPILER = re.compile(r"Compiler</th><td>[^<]*")
+# The page names the compiler, and has a checksum of itself.
+COMPILER = re.compile(r"Compiler</th><td>[^<]*|[0-9a-f]{32} -->")
 
 
 class CurvesTest(PageTest):
@@ -66,7 +67,7 @@ class Desk(CurvesTest):
 
     def test_a_new_edit_supersedes_long_work(self):
         self.visit("")
-        self.set("curves-scenario", json.dumps(small(name="endless", duration="36500d", replications=1000)))
+        self.set("curves-scenario", json.dumps(small(name="endless", duration="3650d", replications=100)))
         self.until("location.hash.includes('endless')")
         self.until("document.getElementById('curves-progress').hasAttribute('value')")
         self.edit(GRID)
