@@ -67,7 +67,7 @@ class Desk(CurvesTest):
 
     def test_a_new_edit_supersedes_long_work(self):
         self.visit("")
-        self.set("curves-scenario", json.dumps(small(name="endless", duration="3650d", replications=100)))
+        self.set("curves-scenario", json.dumps(small(name="endless", duration="10d", replications=10000)))
         self.until("location.hash.includes('endless')")
         self.until("document.getElementById('curves-progress').hasAttribute('value')")
         self.edit(GRID)
