@@ -167,7 +167,7 @@ Result<Timeline> read_timeline(const results::Table& table, std::size_t most_lan
   const std::vector<Event>& events = read.value();
   out.labels = std::move(labels);
   std::vector<std::pair<std::string, std::string>> pairs;
-  std::set<std::pair<std::string, std::string>> troubled;
+  std::set<std::pair<std::string, std::string>> troubled, touched;
   if (!events.empty()) out.begin = events.front().time;
   for (const Event& e : events) {
     out.end = std::max(out.end, e.time);
@@ -177,14 +177,18 @@ Result<Timeline> read_timeline(const results::Table& table, std::size_t most_lan
     }
     const std::pair pair{e.monitored, e.monitor};
     if (e.what == "suspect" || e.what == "crash") troubled.insert(pair);
+    if (std::any_of(kBands.begin(), kBands.end(),
+                    [&](const BandKind& band) { return e.what == band.begins; }))
+      touched.insert({pair, {e.monitor, e.monitored}});
     if (e.what != "send") continue;
     if (std::find(pairs.begin(), pairs.end(), pair) == pairs.end()) pairs.push_back(pair);
   }
   std::sort(pairs.begin(), pairs.end());
   out.hidden_lanes = pairs.size() - std::min(pairs.size(), most_lanes);
-  // Where something happened comes before where nothing did.
-  std::stable_partition(pairs.begin(), pairs.end(),
-                        [&](const auto& pair) { return troubled.contains(pair); });
+  // Pairs with an alarm or a crash come first, and then those that any fault touched.
+  for (const auto* first : {&touched, &troubled})
+    std::stable_partition(pairs.begin(), pairs.end(),
+                          [&](const auto& pair) { return first->contains(pair); });
   pairs.resize(pairs.size() - out.hidden_lanes);
   std::sort(pairs.begin(), pairs.end());
   for (const auto& [monitored, monitor] : pairs) {
