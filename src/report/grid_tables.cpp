@@ -16,8 +16,9 @@ namespace {
 constexpr std::size_t kMostDialRows = 14;
 constexpr const char* kTrippedSign = "\u2020";
 
-// Each column names its line and what the messages cost.
-GridTable table_with_heading(const ShownPanel& panel, const std::string& corner) {
+// Each column names its line and what the messages cost. A line without a name gets `content`.
+GridTable table_with_heading(const ShownPanel& panel, const std::string& corner,
+                             const std::string& content) {
   GridTable table{panel.title, panel.condition, {{{corner, ""}}}};
   for (const ShownLine& line : panel.lines) {
     const auto [least, most] = std::minmax_element(
@@ -31,7 +32,7 @@ GridTable table_with_heading(const ShownPanel& panel, const std::string& corner)
           ((*most)->messages > kAlike * (*least)->messages ? " to " + messages_cell(**most) : "") +
           " msg/s";
     }
-    table.rows.front().push_back({line.name, cost});
+    table.rows.front().push_back({line.name.empty() ? content : line.name, cost});
   }
   return table;
 }
@@ -48,7 +49,7 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
   const Grid& grid = conclusion.grid;
   const bool has_targets = !conclusion.asked.limits.empty();
   const std::size_t dial = dial_of(grid, panel);
-  GridTable table = table_with_heading(panel, grid.table.parameters[dial].name);
+  GridTable table = table_with_heading(panel, grid.table.parameters[dial].name, "false alarms");
   std::map<double, std::vector<const GridPoint*>> by_value;
   for (std::size_t l = 0; l < panel.lines.size(); ++l) {
     for (const GridPoint* point : panel.lines[l].points)
@@ -85,6 +86,11 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
     }
   }
   return table;
+}
+
+// A time is a bound only if its whole interval keeps it.
+bool is_time_bound(const GridPoint& point) {
+  return std::isfinite(point.time.hi) && time_rounded_up(point.time.hi) == time_cell(point);
 }
 
 // Of each line the fastest setting that keeps the limit; null if it has none.
@@ -163,14 +169,16 @@ GridTables limit_tables(const Curves& curves) {
   const Grid& grid = *curves.grid;
   const std::vector<double> limits = limits_to_show(curves);
   GridTables out;
-  bool has_doubt = false, has_none = false, has_any = false;
+  bool has_doubt = false, has_none = false, has_any = false, has_best = false;
   for (const ShownPanel& panel : curves.panels) {
     if (!panel.detector) continue;
     const std::size_t dial = dial_of(grid, panel);
-    GridTable& table = out.tables.emplace_back(table_with_heading(panel, "at most"));
+    GridTable& table = out.tables.emplace_back(
+        table_with_heading(panel, "at most", grid.table.parameters[dial].name));
     table.title += ": which " + grid.table.parameters[dial].name;
     for (const double most : limits) {
       const GridPoint* fastest = fastest_keeping(panel, most);
+      has_best = has_best || fastest != nullptr;
       const Candidates sure = keeping(panel, most, true), likely = keeping(panel, most, false);
       std::vector<GridCell>& row = table.rows.emplace_back(1, GridCell{limit_said(most), ""});
       for (std::size_t l = 0; l < sure.size(); ++l) {
@@ -183,10 +191,10 @@ GridTables limit_tables(const Curves& curves) {
           continue;
         }
         row.push_back({grid.value_of(*point, dial).said + (point == sure[l] ? "" : "?"),
-                       "\u2264 " + time_cell(*point),
+                       (is_time_bound(*point) ? "\u2264 " : "\u2248 ") + time_cell(*point),
                        point == fastest   ? "best"
                        : point == sure[l] ? "heat0"
-                                          : "empty",
+                                          : "unsure",
                        false, "errs " + times_said(point->rate)});
       }
     }
@@ -195,7 +203,8 @@ GridTables limit_tables(const Curves& curves) {
   out.caption =
       "Pick the row of the false alarms that you accept for " + rate_unit(grid) +
       ". Each cell has the fastest setting that surely keeps that limit, and how soon it notices " +
-      std::string(crashes_words(grid)) + ". Blue is the fastest of its row.";
+      std::string(crashes_words(grid)) + " (\u2264: surely; \u2248: as measured).";
+  if (has_best) out.caption += " Blue is the fastest of its row.";
   if (has_doubt) out.caption += " ?: it kept the limit here, but its interval does not prove that.";
   if (has_none) out.caption += " none: no value that was tried kept the limit.";
   if (std::any_of(curves.panels.begin(), curves.panels.end(),

@@ -98,6 +98,7 @@ table.grid th{font-weight:600;color:var(--ink)}table.grid th:first-child{text-al
 td.heat0{background:var(--panel)}td.heat1{background:var(--heat1)}td.heat2{background:var(--heat2)}
 td.heat3{background:var(--heat3)}td.heat4{background:var(--heat4)}td.met{background:var(--met)}
 td.best{background:var(--best)}td.empty{color:var(--soft)}
+td.unsure{outline:1px dashed var(--soft);outline-offset:-1px}
 td.choice{outline:2px solid var(--ink);outline-offset:-2px;font-weight:700}
 .more{border-top:1px solid var(--rule);padding:8px 0}
 @media screen and (max-width:640px){main{padding:20px 16px 48px}h1{font-size:1.55rem}.lead{font-size:1rem}
