@@ -27,15 +27,16 @@ std::string outcome_of(const Episode& episode, const Span* verdict) {
                             : "noticed after " + round_time(std::max(0.0, verdict->from));
 }
 
-std::string caption_of_episode(const Episode& episode) {
+std::string caption_of_episode(const Episode& episode, bool has_bars) {
   std::string out = "A short simulation of its own, with this fault alone. ";
   if (episode.kind == Episode::Kind::crash) {
-    out += "The node stops sending, and each bar begins when a setting gives it up.";
+    out += has_bars ? "The node stops sending, and each bar begins when a setting gives it up."
+                    : "The node stops sending, and no setting gives it up within this time.";
   } else {
     out += "The node is healthy, but cut off for " + round_time(episode.length_s) +
            (episode.is_of_scenario ? ", as is usual in the scenario."
                                    : ", a length that was chosen for this picture.") +
-           " Each bar is a false alarm.";
+           (has_bars ? " Each bar is a false alarm." : " That is too short for a false alarm.");
   }
   if (episode.hears_others)
     out +=
@@ -83,7 +84,7 @@ Chart episode_chart(const Episode& episode) {
   const bool is_crash = episode.kind == Episode::Kind::crash;
   Chart chart{is_crash ? "crash.svg" : "partition.svg",
               is_crash ? "One crash, beat by beat" : "One partition, beat by beat",
-              caption_of_episode(episode),
+              "",
               {}};
   // Time counts from the fault.
   results::Table events = episode.events;
@@ -105,6 +106,7 @@ Chart episode_chart(const Episode& episode) {
       if (is_crash && span.to >= timeline.end) span.to = timeline.window_to;
     }
   }
+  chart.caption = caption_of_episode(episode, !lane.suspicions.empty());
   BeatWords words{
       is_crash ? "time since the crash" : "time since the partition began", episode.labels, {}};
   for (const std::string& label : timeline.labels)
