@@ -14,6 +14,7 @@
 #include "cli/terminal.hpp"
 #include "flatline/paper/usual_detectors.hpp"
 #include "flatline/study/load.hpp"
+#include "flatline/tune/conclusion.hpp"
 
 namespace flatline::cli {
 
@@ -53,6 +54,9 @@ study::FigureRequest figure_request_of(const po::variables_map& values) {
   if (word_of(values, "time-from", kTimesFrom) == "heartbeat")
     request.time_from = study::TimeFrom::heartbeat;
   if (values.contains("columns")) request.is_wide = word_of(values, "columns", kWidths) == "2";
+  request.asked_in = [](const std::string& folder) {
+    return study::asked_by(study::judging_in(folder, {}));
+  };
   return request;
 }
 

@@ -1,6 +1,8 @@
 #include "paper/curves.hpp"
 
+#include <optional>
 #include <set>
+#include <utility>
 
 #include "flatline/report/printed_curves.hpp"
 #include "flatline/study/dial.hpp"
@@ -9,15 +11,16 @@
 namespace flatline::study {
 namespace {
 
-// The grid of those cells of a folder that --only has left.
-report::Grid grid_among(const PaperPoints& all, const FigureRequest& request, std::size_t folder) {
+// The conclusion from those cells of a folder that --only has left.
+report::Conclusion conclusion_among(const PaperPoints& all, const FigureRequest& request,
+                                    std::size_t folder) {
   std::set<std::int64_t> cells;
   for (const PaperPoint& point : all.points) {
     if (point.folder == folder) cells.insert(point.cell);
   }
   report::GridInput input =
       value_or_fail(report::grid_input(request.folders[folder]), kInputOutput);
-  input.cells = [&cells, lots = input.cells](const report::UseLot& use) {
+  input.cells = [cells, lots = input.cells](const report::UseLot& use) {
     return lots([&](const results::Table& lot) {
       results::Table kept = lot;
       std::erase_if(kept.rows, [&](const std::vector<results::Cell>& row) {
@@ -29,7 +32,8 @@ report::Grid grid_among(const PaperPoints& all, const FigureRequest& request, st
   };
   report::Asked asked;
   asked.dial_of = dial_of_kind;
-  return value_or_fail(report::read_grid(input, asked, request.state), kInputOutput);
+  if (request.asked_in) asked = request.asked_in(request.folders[folder]);
+  return value_or_fail(report::conclude(std::move(input), std::move(asked)), kInputOutput);
 }
 
 void rename_parts(report::Grid& grid, const FigureRequest& request) {
@@ -48,11 +52,19 @@ void rename_parts(report::Grid& grid, const FigureRequest& request) {
 std::vector<SideFile> curve_files(const PaperPoints& all, const FigureRequest& request) {
   std::vector<SideFile> out;
   for (std::size_t folder = 0; folder < request.folders.size(); ++folder) {
-    report::Grid grid = grid_among(all, request, folder);
+    report::Conclusion conclusion = conclusion_among(all, request, folder);
+    std::optional<report::Grid> of_state;
+    if (!request.state.empty() && request.state != conclusion.grid.state) {
+      report::Asked unjudged;
+      unjudged.dial_of = dial_of_kind;
+      of_state =
+          value_or_fail(report::read_grid(conclusion.input, unjudged, request.state), kInputOutput);
+    }
+    report::Grid& grid = of_state ? *of_state : conclusion.grid;
     if (!report::has_lines(grid)) continue;
     rename_parts(grid, request);
     for (const report::PrintedCurves& figure :
-         report::print_curves(grid, request.is_wide, request.has_bands)) {
+         report::print_curves(grid, conclusion, request.is_wide, request.has_bands)) {
       const std::string name =
           out.empty() ? "curves" : "curves-" + std::to_string(out.size() / 2 + 1);
       out.push_back({name + ".svg", figure.svg});

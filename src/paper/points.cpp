@@ -228,6 +228,7 @@ class PointReader {
       if (const auto time = folder.from_heartbeat.find(row.cell);
           time != folder.from_heartbeat.end() && row.state == "suspected")
         point.from_heartbeat = time->second;
+      out_.is_estimated = out_.is_estimated || !row.estimated.empty();
       point.mistakes = row.mistakes();
       point.rate = per_second(row.of(Measure::mistake_rate));
       point.inaccuracy = inaccuracy_of(row.of(Measure::query_accuracy));

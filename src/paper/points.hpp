@@ -42,6 +42,7 @@ struct PaperPoints {
   std::vector<PaperDetector> detectors;
   std::string state;
   std::vector<std::string> remarks;
+  bool is_estimated = false;  ///< Some rates come from --down-to.
 };
 
 /// Throws Failure.

@@ -45,13 +45,13 @@ constexpr std::string_view kChartCss =
 .chart .pick{fill:#1c2733;stroke:#fff;stroke-width:2}
 .chart .strong{font-weight:700}
 .chart .here{fill:none;stroke:#c8500a;stroke-width:3;pointer-events:none}
-.chart .head,.chart .chosen{font-size:14px;font-weight:700}
+.chart .head{font-size:14px;font-weight:700}.chart .chosen{font-size:13px;font-weight:700}
 .chart .entry,.chart .value,.chart .wish,.chart .inside{font-size:12px}
-.chart text.value,.chart text.chosen{stroke:#fff;stroke-opacity:.8;stroke-width:3;stroke-linejoin:round;
-paint-order:stroke}
+.chart text.value{stroke:#fff;stroke-opacity:.8;stroke-width:3;stroke-linejoin:round;paint-order:stroke}
 .chart text.wish{fill:#0a6b3d}.chart text.inside{fill:#fff}
 .chart path.spread{fill-opacity:.11;stroke:none}
-.chart .reach{stroke-width:6;stroke-opacity:.18}
+.chart .leader{stroke-width:.8}.chart .pointer{stroke:#1c2733;stroke-width:1.5}.chart .tag{fill:#1c2733}
+.chart .doubt{fill:#c28a00;fill-opacity:.13}
 .chart .curve{stroke-linejoin:round}
 .chart .ring{fill:none;stroke:#1c2733;stroke-width:2;pointer-events:none}
 .chart .heat0{fill:#f4f7f9}.chart .heat1{fill:#fff3cf}.chart .heat2{fill:#ffe0a3}.chart .heat3{fill:#ffc490}
@@ -82,10 +82,10 @@ paint-order:stroke}
 .chart .band{fill:#5db0f2;fill-opacity:.2}
 .chart .pick{fill:#e6ebf0;stroke:#12181f}
 .chart .here{stroke:#ff9a5c}
-.chart text.value,.chart text.chosen{stroke:#12181f}
+.chart text.value{stroke:#12181f}
 .chart text.wish{fill:#4fd18f}.chart text.inside{fill:#12181f}
 .chart path.spread{fill-opacity:.18}
-.chart .ring{stroke:#e6ebf0}
+.chart .ring,.chart .pointer{stroke:#e6ebf0}.chart .tag{fill:#e6ebf0}
 .chart .heat0{fill:#1a222b}.chart .heat1{fill:#33301a}.chart .heat2{fill:#483717}.chart .heat3{fill:#5c3518}
 .chart .heat4{fill:#6b2a22}.chart .met{fill:#14472f}
 }

@@ -65,6 +65,12 @@ std::vector<Tick> rate_ticks(const Scale& per_second, double gap) {
       gap);
   constexpr double kSparse = 48;
   add({10 * kOnceAnHour, 5 * kOnceADay, 4 * kOnceAYear, 10.0 / 60, 10}, kSparse);
+  // A short axis needs finer steps, or a point would lie beyond the last tick.
+  constexpr double kEmpty = 60;
+  for (const double count : {10, 5, 2}) {
+    for (const double unit : {kOnceAYear, kOnceAMonth, kOnceADay, kOnceAnHour, 1.0 / 60, 1.0})
+      add({count * unit}, kEmpty);
+  }
   return out;
 }
 

@@ -11,6 +11,7 @@
 #include "flatline/report/rates.hpp"
 #include "grid_words.hpp"
 #include "label_placer.hpp"
+#include "point_labels.hpp"
 #include "thinning.hpp"
 
 namespace flatline::report {
@@ -18,7 +19,7 @@ namespace {
 
 constexpr double kTextLine = 16, kTitleLine = 19, kStripRow = 19, kAboveStrip = 7;
 constexpr double kMarkRadius = 4.5, kSpeckRadius = 2;
-constexpr double kDenseBelow = 12, kLabelEvery = 34;  // pixels between the points of a line
+constexpr double kDenseBelow = 20, kLabelEvery = 64;  // pixels between the points of a line
 constexpr double kNarrowPanel = 400;
 
 std::vector<Pixel> corners_of(const Frame& f) {
@@ -57,9 +58,7 @@ class PanelPainter {
     lay_out(scene_.height + 8);
     add_axes();
     for (const ShownLine& line : panel_.lines) add_points(line);
-    if (curves_.has_bands) {
-      for (const ShownLine& line : panel_.lines) add_band(line);
-    }
+    if (curves_.has_bands) add_intervals();
     for (const ShownLine& line : panel_.lines) add_curve(line);
     add_marks();
     label_choice();
@@ -102,15 +101,26 @@ class PanelPainter {
     for (const std::string& line : label_lines(panel_.title, width_ - 2, LabelRole::title))
       scene_.labels.push_back({LabelRole::title, {1, (y += kTitleLine) - 3}, line});
     std::string name = "False alarms of " + rate_unit(grid_);
+    if (grid_.is_estimated) name += " (estimated)";
     if (panel_.detector) name += ", by " + dial().name;
     for (const std::string& line : label_lines(name, width_ - 2))
       scene_.labels.push_back({LabelRole::tick, {1, (y += kTextLine) - 1}, line});
     scene_.height = y + 4;
   }
 
+  // What the strip proves. Its place below the axis alone would say that it is best.
+  [[nodiscard]] std::vector<std::string> strip_note() const {
+    const std::string bound = times_said(Estimate{kAbsent, kAbsent, curves_.strip_bound});
+    const bool is_weak =
+        curves_.is_strip_in_doubt() || (!grid_.is_estimated && !(curves_.most > 0));
+    return label_lines((is_weak ? "proves only: " : "") + bound +
+                           (curves_.is_strip_in_doubt() ? ", not the target" : ""),
+                       plot_.right - plot_.left - 10);
+  }
+
   void lay_out(double top) {
     const double left = is_narrow() ? 62 : 104;
-    plot_ = {left, top, width_ - 2, top + std::clamp(0.68 * width_, 280.0, 360.0)};
+    plot_ = {left, top, width_ - 2, top + std::clamp(0.76 * width_, 280.0, 390.0)};
     // All panels have strips of one height, so that their axes stand side by side.
     std::ptrdiff_t rows = 0;
     for (const ShownPanel& panel : curves_.panels)
@@ -120,10 +130,11 @@ class PanelPainter {
     strip_ = {left, plot_.bottom, plot_.right, plot_.bottom};
     if (rows > 0) {
       strip_.top += kAboveStrip;
-      strip_.bottom = strip_.top + kStripRow * static_cast<double>(rows) + 2 * kAboveStrip;
+      first_row_ = strip_.top + kTextLine * static_cast<double>(strip_note().size()) + 4;
+      strip_.bottom = first_row_ + kStripRow * static_cast<double>(rows) + 4;
     }
     placer_ = LabelPlacer({plot_.left + 1, plot_.top - 4, plot_.right, strip_.bottom});
-    if (rows > 0) placer_.add_box({plot_.left, plot_.bottom + 2, plot_.right, plot_.bottom + 3});
+    if (rows > 0) placer_.add_box({plot_.left, plot_.bottom + 2, plot_.right, first_row_ - 3});
   }
 
   void add_rate_label(const std::string& text, double y) {
@@ -142,14 +153,22 @@ class PanelPainter {
                curves_.within > 0 ? across().at(curves_.within) : plot_.right, plot_.bottom};
     scene_.shapes.push_back({ShapeRole::wanted, corners_of(wanted_)});
     // The strip belongs to the corner only if its settings are proved to be so quiet.
-    if (strip_.bottom > strip_.top && !(curves_.strip_bound > curves_.most * (1 + 1e-4)))
+    if (strip_.bottom > strip_.top && !curves_.is_strip_in_doubt())
       scene_.shapes.push_back({ShapeRole::wanted, corners_of({wanted_.left, strip_.top,
                                                               wanted_.right, strip_.bottom})});
   }
 
   void add_axes() {
     const bool has_strip = strip_.bottom > strip_.top;
-    if (has_strip) scene_.shapes.push_back({ShapeRole::strip, corners_of(strip_)});
+    if (has_strip) {
+      scene_.shapes.push_back(
+          {curves_.is_strip_in_doubt() ? ShapeRole::doubt : ShapeRole::strip, corners_of(strip_)});
+      const bool is_used = std::any_of(panel_.lines.begin(), panel_.lines.end(),
+                                       [&](const ShownLine& line) { return is_in_strip(line); });
+      double y = strip_.top - 2;
+      for (const std::string& line : is_used ? strip_note() : std::vector<std::string>())
+        scene_.labels.push_back({LabelRole::tick, {strip_.left + 5, y += kTextLine}, line});
+    }
     add_wanted();
     const double strip_middle = (strip_.top + strip_.bottom) / 2;
     constexpr double kTwoLines = 31;
@@ -182,7 +201,7 @@ class PanelPainter {
 
   // On a dense line, only points that are some way apart get a mark and a label.
   void add_points(const ShownLine& line) {
-    const double strip_y = strip_.top + kAboveStrip + kStripRow * (strip_rows_ + 0.5);
+    const double strip_y = first_row_ + kStripRow * (strip_rows_ + 0.5);
     if (is_in_strip(line)) ++strip_rows_;
     std::vector<Placed> own;
     double length = 0;
@@ -199,6 +218,7 @@ class PanelPainter {
     const auto chosen = std::find_if(own.begin(), own.end(),
                                      [&](const Placed& p) { return p.point == panel_.choice; });
     std::optional<Pixel> last_marked, last_drawn;
+    bool has_strip_mark = false;
     for (Placed& one : own) {
       const bool is_choice = one.point == panel_.choice;
       const auto is_near = [&](Pixel other) {
@@ -207,6 +227,9 @@ class PanelPainter {
       if (is_dense && !is_choice)
         one.is_marked = !(last_marked && is_near(*last_marked)) &&
                         !(chosen != own.end() && is_near(chosen->at));
+      // The fastest setting of the strip is the one that people look for.
+      if (curves_.is_below(*one.point) && !std::exchange(has_strip_mark, true))
+        one.is_marked = true;
       if (one.is_marked) last_marked = one.at;
       if (!one.is_marked && last_drawn && distance_between(one.at, *last_drawn) < 2 * kSpeckRadius)
         continue;
@@ -254,17 +277,42 @@ class PanelPainter {
   }
 
   // An interval that lacks an end is open there.
-  void add_band(const ShownLine& line) {
-    for (const auto& run : runs_of(line)) {
-      std::vector<Pixel> band = paths_of(run, true, [&](const GridPoint& p) {
-                                  return p.rate.has_hi() ? p.rate.hi : curves_.rate_hi;
-                                }).front();
-      const std::vector<Pixel> lower = paths_of(run, true, [](const GridPoint& p) {
-                                         return p.rate.has_lo() ? p.rate.lo : 0;
-                                       }).front();
-      band.insert(band.end(), lower.rbegin(), lower.rend());
-      scene_.shapes.push_back(
-          {run.size() == 1 ? ShapeRole::whisker : ShapeRole::band, band, line.series});
+  [[nodiscard]] std::vector<Pixel> band_of(const std::vector<const GridPoint*>& run) const {
+    std::vector<Pixel> band = paths_of(run, true, [&](const GridPoint& p) {
+                                return p.rate.has_hi() ? p.rate.hi : curves_.rate_hi;
+                              }).front();
+    const std::vector<Pixel> lower = paths_of(run, true, [](const GridPoint& p) {
+                                       return p.rate.has_lo() ? p.rate.lo : 0;
+                                     }).front();
+    band.insert(band.end(), lower.rbegin(), lower.rend());
+    return band;
+  }
+
+  [[nodiscard]] bool has_wide_band(const ShownLine& line) const {
+    constexpr double kWideBand = 40;
+    constexpr std::ptrdiff_t kSeveral = 3;
+    return std::count_if(points_.begin(), points_.end(), [&](const Placed& one) {
+             if (one.line != &line || curves_.is_below(*one.point)) return false;
+             const std::vector<Pixel> ends = band_of({one.point});
+             return ends.back().y - ends.front().y > kWideBand;
+           }) >= kSeveral;
+  }
+
+  // Wide bands of several lines would merge into one colour, so such lines get whiskers.
+  void add_intervals() {
+    const auto is_wide = [&](const ShownLine& line) { return has_wide_band(line); };
+    const bool would_merge = std::count_if(panel_.lines.begin(), panel_.lines.end(), is_wide) > 1;
+    for (const ShownLine& line : panel_.lines) {
+      if (would_merge && is_wide(line)) {
+        for (const Placed& one : points_) {
+          if (one.line == &line && one.is_marked && !curves_.is_below(*one.point))
+            scene_.shapes.push_back({ShapeRole::whisker, band_of({one.point}), line.series});
+        }
+        continue;
+      }
+      for (const auto& run : runs_of(line))
+        scene_.shapes.push_back(
+            {run.size() == 1 ? ShapeRole::whisker : ShapeRole::band, band_of(run), line.series});
     }
   }
 
@@ -302,7 +350,7 @@ class PanelPainter {
         const double radius = one.point == panel_.choice ? kRingRadius + 1
                               : is_marked                ? kMarkRadius
                                                          : kSpeckRadius;
-        placer_.add_mark(one.at, radius, is_marked ? one.line->series : -1);
+        placer_.add_mark(one.at, radius, is_marked);
       }
     }
   }
@@ -313,16 +361,11 @@ class PanelPainter {
     return (is_phi ? "\u03c6 " : "") + grid_.value_of(point, dial_of(grid_, panel_)).said;
   }
 
-  void add_near(const Placed& one, double radius, const SceneLabel& label) {
-    const auto placed = placer_.near(one.at, radius, label);
-    if (!placed) return;
-    scene_.labels.push_back(placed->first);
-    if (const auto& end = placed->second) {
-      const double part = radius / distance_between(one.at, *end);
-      scene_.shapes.push_back(
-          {ShapeRole::leader,
-           {{one.at.x + part * (end->x - one.at.x), one.at.y + part * (end->y - one.at.y)}, *end}});
-    }
+  [[nodiscard]] PointLabel label_of(const Placed& one, LabelRole role, std::string text) const {
+    return {one.at,
+            one.point == panel_.choice ? kRingRadius + 1 : kMarkRadius,
+            curves_.is_below(*one.point),
+            {role, {}, std::move(text), {}, one.line->series}};
   }
 
   void label_choice() {
@@ -330,53 +373,35 @@ class PanelPainter {
       if (one.point != panel_.choice) continue;
       scene_.shapes.push_back({ShapeRole::ring, {one.at}});
       if (!panel_.detector) continue;
-      const SceneLabel label{LabelRole::choice, {}, value_at(*one.point), {}, one.line->series};
-      const auto left = curves_.is_below(*one.point)
-                            ? in_row({one.at.x - kMarkRadius, one.at.y}, label)
-                            : std::nullopt;
-      if (left) {
-        scene_.labels.push_back(*left);
-      } else {
-        add_near(one, kRingRadius + 1, label);
-      }
+      const std::string value = value_at(*one.point);
+      const std::string whole = one.line->name.empty() ? value : value + ", " + one.line->name;
+      if (!add_tag(scene_, placer_, label_of(one, LabelRole::choice, whole)))
+        add_tag(scene_, placer_, label_of(one, LabelRole::choice, value));
     }
   }
 
   // Settings without a dial have their names at their points.
   bool name_points() {
-    return std::all_of(points_.begin(), points_.end(), [&](const Placed& one) {
-      const double radius = one.point == panel_.choice ? kRingRadius + 1 : kMarkRadius;
-      const auto placed = placer_.beside(
-          one.at, radius, {LabelRole::line_name, {}, one.line->name, {}, one.line->series});
-      if (placed) scene_.labels.push_back(*placed);
-      return placed.has_value();
-    });
+    std::vector<PointLabel> labels;
+    labels.reserve(points_.size());
+    for (const Placed& one : points_)
+      labels.push_back(label_of(one, LabelRole::line_name, one.line->name));
+    return add_point_labels(scene_, placer_, labels);
   }
 
   // People decide where false alarms are rare, so the lowest points choose first. In the strip the
   // fastest matter most.
   void label_values() {
     if (!panel_.detector) return;
-    std::vector<Placed> order = points_;
-    std::stable_sort(order.begin(), order.end(), [](const Placed& a, const Placed& b) {
+    std::vector<PointLabel> labels;
+    for (const Placed& one : points_) {
+      if (one.is_marked && one.point != panel_.choice)
+        labels.push_back(label_of(one, LabelRole::value, value_at(*one.point)));
+    }
+    std::stable_sort(labels.begin(), labels.end(), [](const PointLabel& a, const PointLabel& b) {
       return std::tuple(-a.at.y, a.at.x) < std::tuple(-b.at.y, b.at.x);
     });
-    for (const Placed& one : order) {
-      if (!one.is_marked || one.point == panel_.choice) continue;
-      const SceneLabel label{LabelRole::value, {}, value_at(*one.point), {}, one.line->series};
-      const auto placed = curves_.is_below(*one.point) ? in_row(one.at, label)
-                                                       : placer_.beside(one.at, kMarkRadius, label);
-      if (placed) scene_.labels.push_back(*placed);
-    }
-  }
-
-  // Left of its mark in the strip. On the right it would read as the value of the next mark.
-  std::optional<SceneLabel> in_row(Pixel at, SceneLabel label) {
-    label.anchor = Anchor::end;
-    label.at = {at.x - kMarkRadius - 3, at.y + 4};
-    if (!placer_.is_free(box_of(label))) return std::nullopt;
-    placer_.add_box(box_of(label));
-    return label;
+    add_point_labels(scene_, placer_, labels);
   }
 
   void label_wanted() {
@@ -419,6 +444,7 @@ class PanelPainter {
   const ShownPanel& panel_;
   double width_;
   Frame plot_{}, strip_{}, wanted_{};
+  double first_row_ = 0;  // of the strip: its top
   int strip_rows_ = 0;
   std::vector<Placed> points_;
   LabelPlacer placer_{Frame{}};

@@ -8,13 +8,14 @@
 #include "choosing.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/report/rates.hpp"
+#include "grid_roles.hpp"
 #include "grid_words.hpp"
 
 namespace flatline::report {
 namespace {
 
 constexpr double kInsideEdge = 1.1;  // A mark at the very end of the axis would be cut.
-constexpr std::size_t kMostLines = 5, kMostPanels = 18, kMostConditionsShown = 12;
+constexpr std::size_t kMostLines = 5;
 
 // At most `most` of the numbers below `count`, evenly, with `wanted` in place of the nearest.
 std::vector<std::size_t> evenly_with(std::size_t count, std::size_t most,
@@ -41,13 +42,13 @@ const GridPoint* choice_in(const Conclusion& c, std::size_t condition) {
 ShownPanel shown_panel(const Grid& grid, GridPanel panel, std::size_t condition,
                        const GridPoint* chosen) {
   ShownPanel out{panel.title, condition, panel.detector, {}, 0, nullptr};
-  if (grid.conditions.size() > 1 && has_lines(grid))
-    out.title += ", with " + grid.conditions[condition];
+  if (grid.conditions.size() > 1 && has_panels_by_condition(grid))
+    out.title += (out.title.empty() ? "With " : ", with ") + grid.conditions[condition];
   std::optional<std::size_t> chosen_line;
   for (std::size_t l = 0; l < panel.lines.size() && chosen != nullptr; ++l) {
     const GridPoint& first = *panel.lines[l].points.front();
     for (const GridPoint* point : panel.lines[l].points) {
-      if (point->condition == chosen->condition || has_lines(grid)) {
+      if (point->condition == chosen->condition || has_panels_by_condition(grid)) {
         if (is_same_setting(grid, *point, *chosen)) out.choice = point;
       }
     }
@@ -82,23 +83,23 @@ void colour_lines(std::vector<ShownPanel>& panels) {
 }
 
 void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std::size_t most,
-                const Conclusion* conclusion) {
+                const Conclusion& conclusion) {
   const Grid& grid = *curves.grid;
   const std::size_t each = std::max<std::size_t>(1, most / conditions.size());
   for (const std::size_t condition : conditions) {
     std::vector<ShownPanel> all;
     for (GridPanel& panel : panels_of(grid, condition))
       all.push_back(
-          shown_panel(grid, std::move(panel), condition,
-                      conclusion != nullptr ? choice_in(*conclusion, condition) : nullptr));
+          shown_panel(grid, std::move(panel), condition, choice_in(conclusion, condition)));
     std::stable_partition(all.begin(), all.end(),
                           [](const ShownPanel& panel) { return panel.choice != nullptr; });
-    const std::vector<std::size_t> kept = evenly(all.size(), has_lines(grid) ? each : most);
+    const std::vector<std::size_t> kept =
+        evenly(all.size(), has_panels_by_condition(grid) ? each : most);
     for (const std::size_t i : kept) curves.panels.push_back(std::move(all[i]));
     curves.hidden_panels += all.size() - kept.size();
   }
   // Two conditions stand side by side.
-  if (conditions.size() == 2 && curves.panels.size() % 2 == 0 && has_lines(grid)) {
+  if (conditions.size() == 2 && curves.panels.size() % 2 == 0 && has_panels_by_condition(grid)) {
     std::vector<ShownPanel> paired;
     const std::size_t half = curves.panels.size() / 2;
     for (std::size_t i = 0; i < 2 * half; ++i)
@@ -184,7 +185,8 @@ bool Curves::is_drawn(const GridPoint& point) const {
          !(point.time.mean * kInsideEdge > time_hi);
 }
 
-Curves curves_of(const Grid& grid, const Conclusion& conclusion) {
+Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t most_conditions,
+                 std::size_t most_panels) {
   Curves out;
   out.grid = &grid;
   const Ground ground = conclusion.choice.ground;
@@ -194,21 +196,11 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion) {
     out.wanted = "what you asked for";
     out.is_asked = true;
   } else if (&grid == &conclusion.grid && grid.points.size() > 1 &&
-             !conclusion.input.source.replayed &&
-             (ground == Ground::surely_quiet || ground == Ground::seems_quiet)) {
+             !conclusion.input.source.replayed && ground == Ground::surely_quiet) {
     out.most = kOnceAMonth;
     out.wanted = "quiet enough";
   }
-  std::vector<std::size_t> conditions = evenly(grid.conditions.size(), kMostConditionsShown);
-  add_panels(out, conditions, kMostPanels, &conclusion);
-  set_ranges(out);
-  return out;
-}
-
-Curves curves_of(const Grid& grid, std::size_t most_panels) {
-  Curves out;
-  out.grid = &grid;
-  add_panels(out, evenly(grid.conditions.size(), most_panels), most_panels, nullptr);
+  add_panels(out, evenly(grid.conditions.size(), most_conditions), most_panels, conclusion);
   set_ranges(out);
   return out;
 }
@@ -220,10 +212,12 @@ std::size_t dial_of(const Grid& grid, const ShownPanel& panel) {
 std::string curves_caption(const Curves& curves) {
   const Grid& grid = *curves.grid;
   std::string out = "Each point is a setting. Lower and further left is better.";
-  if (curves.has_bands) out += " Bands are 95 % intervals.";
+  if (grid.is_estimated) out += " Rates are estimated with --down-to, not counted.";
+  if (curves.has_bands) out += " Bands and upright bars are 95 % intervals.";
   if (std::any_of(curves.panels.begin(), curves.panels.end(),
                   [](const ShownPanel& p) { return p.choice != nullptr; }))
     out += " The ring marks the choice.";
+  if (curves.is_asked) out += " The shaded corner holds the targets.";
   if (curves.strip_bound > 0) {
     out += grid.is_estimated ? " Settings in the strip below the axis err "
                              : " Settings in the strip below the axis made no false alarm, which "
@@ -237,7 +231,7 @@ std::string curves_caption(const Curves& curves) {
                                      : state_in_words(grid.state)) +
            ".";
   std::size_t hidden_lines = 0;
-  std::vector<bool> has_condition(grid.conditions.size(), !has_lines(grid));
+  std::vector<bool> has_condition(grid.conditions.size(), !has_panels_by_condition(grid));
   for (const ShownPanel& panel : curves.panels) {
     hidden_lines += panel.hidden_lines;
     has_condition[panel.condition] = true;

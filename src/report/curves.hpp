@@ -43,6 +43,8 @@ struct Curves {
   std::size_t drawn = 0, hasty = 0, untimed = 0, slow = 0;  ///< Of the points of `panels`.
   double strip_bound = kAbsent;  ///< The rates in the strip are below this. NaN: there is no strip.
 
+  /// Whether the settings in the strip may err more often than is wanted.
+  [[nodiscard]] bool is_strip_in_doubt() const { return strip_bound > most * (1 + 1e-4); }
   [[nodiscard]] bool is_drawn(const GridPoint& point) const;
   /// Whether it lies in the strip below the axis.
   [[nodiscard]] bool is_below(const GridPoint& point) const {
@@ -52,9 +54,8 @@ struct Curves {
 
 /// With the choice and the wanted corner of a conclusion. `grid` is its grid, or that of another
 /// state of the same table.
-Curves curves_of(const Grid& grid, const Conclusion& conclusion);
-/// Without them, and with up to `most_panels`.
-Curves curves_of(const Grid& grid, std::size_t most_panels);
+Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t most_conditions = 12,
+                 std::size_t most_panels = 18);
 
 /// The parameter along the lines. REQUIRES: the panel has a detector.
 std::size_t dial_of(const Grid& grid, const ShownPanel& panel);

@@ -61,7 +61,7 @@ bool has_lines(const Grid& grid) {
 }
 
 std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
-  const bool is_by_condition = has_lines(grid);
+  const bool is_by_condition = has_panels_by_condition(grid);
   std::map<std::vector<std::uint32_t>, std::vector<const GridPoint*>> groups;
   std::vector<const GridPoint*> loose;
   for (const GridPoint& point : grid.points) {
@@ -77,7 +77,7 @@ std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
   const std::size_t panels = (loose.size() + kMostLoosePoints - 1) / kMostLoosePoints;
   const std::size_t each = panels == 0 ? 1 : (loose.size() + panels - 1) / panels;
   for (std::size_t i = 0; i < loose.size(); ++i) {
-    if (i % each == 0) out.push_back({is_by_condition ? "Other settings" : "", {}, {}});
+    if (i % each == 0) out.push_back({has_lines(grid) ? "Other settings" : "", {}, {}});
     std::string name = grid.conditions.size() == grid.points.size() && loose.size() > 1
                            ? ""
                            : setting_name(grid, *loose[i]);

@@ -133,6 +133,10 @@ void assign_roles(Grid& grid, const Asked& asked) {
   }
 }
 
+bool has_panels_by_condition(const Grid& grid) {
+  return has_lines(grid) || grid.points.size() > grid.conditions.size();
+}
+
 std::string knob_name(const Grid& grid, std::size_t parameter, const GridValue& value) {
   const Parameter& known = grid.table.parameters[parameter];
   if (value.said.empty() || known.column == "watch") return value.said;

@@ -3,11 +3,49 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <limits>
 
 namespace flatline::report {
 namespace {
 
-constexpr double kCrossingCost = 3, kOtherSeriesCost = 1.5, kTooCostly = 6;
+constexpr double kNoPlace = std::numeric_limits<double>::infinity();
+constexpr double kSameSpot = 4;  // Only colour tells such marks apart.
+
+// Curves fall to the right, so there is most room above right and below left.
+constexpr std::array<Pixel, 16> kDirections{{{1, -1},
+                                             {-1, 1},
+                                             {2, -1},
+                                             {-2, 1},
+                                             {1, 0},
+                                             {-1, 0},
+                                             {1, -2},
+                                             {-1, 2},
+                                             {0, -1},
+                                             {0, 1},
+                                             {2, 1},
+                                             {-2, -1},
+                                             {-1, -1},
+                                             {1, 1},
+                                             {-1, -2},
+                                             {1, 2}}};
+
+SceneLabel moved(SceneLabel label, Pixel point, Pixel direction, double distance) {
+  const double size = letter_size(label.role);
+  const double step = distance / std::hypot(direction.x, direction.y);
+  const double downward =
+      std::clamp(direction.y / std::max(1.0, std::fabs(direction.x)), -1.0, 1.0);
+  label.anchor = direction.x > 0 ? Anchor::start : direction.x < 0 ? Anchor::end : Anchor::middle;
+  label.at = {point.x + step * direction.x,
+              point.y + step * direction.y + size * (3 + 5 * downward) / 8};
+  return label;
+}
+
+bool intersect(Pixel a, Pixel b, Pixel c, Pixel d) {
+  const auto is_left = [](Pixel from, Pixel to, Pixel p) {
+    return (to.x - from.x) * (p.y - from.y) > (to.y - from.y) * (p.x - from.x);
+  };
+  return is_left(a, b, c) != is_left(a, b, d) && is_left(c, d, a) != is_left(c, d, b);
+}
 
 Pixel nearest_in(const Frame& box, Pixel point) {
   return {std::clamp(point.x, box.left, box.right), std::clamp(point.y, box.top, box.bottom)};
@@ -34,8 +72,8 @@ bool crosses(const Frame& box, Pixel a, Pixel b) {
 
 }  // namespace
 
-void LabelPlacer::add_mark(Pixel at, double radius, int series) {
-  marks_.push_back({at, radius, series});
+void LabelPlacer::add_mark(Pixel at, double radius, bool is_named) {
+  marks_.push_back({at, radius, is_named});
 }
 
 void LabelPlacer::add_line(const std::vector<Pixel>& points) {
@@ -56,70 +94,86 @@ bool LabelPlacer::is_free(const Frame& box) const {
 
 int LabelPlacer::lines_through(const Frame& box) const {
   // The letters fill less than their box.
-  const Frame ink{box.left + 1, box.top + 2, box.right - 1, box.bottom - 2};
+  const Frame ink{box.left - 1, box.top + 1, box.right + 1, box.bottom - 1};
   return static_cast<int>(std::count_if(
       segments_.begin(), segments_.end(),
       [&](const auto& segment) { return crosses(ink, segment.first, segment.second); }));
 }
 
-double LabelPlacer::confusion(const Frame& box, Pixel point, int series) const {
-  constexpr double kClearly = 2;
-  const double own = distance_to(box, point);
-  double cost = 0;
+double LabelPlacer::lead_of(const Frame& box, Pixel point) const {
+  double nearest = kNoPlace;
   for (const Spot& mark : marks_) {
-    const bool is_own = mark.at.x == point.x && mark.at.y == point.y;
-    if (is_own || mark.series < 0 || distance_to(box, mark.at) > own + kClearly) continue;
-    cost += mark.series == series ? kTooCostly : kOtherSeriesCost;
+    if (mark.is_named && std::hypot(mark.at.x - point.x, mark.at.y - point.y) > kSameSpot)
+      nearest = std::min(nearest, distance_to(box, mark.at));
   }
-  return cost;
+  return nearest - distance_to(box, point);
 }
 
-std::optional<SceneLabel> LabelPlacer::best_at(Pixel point, double distance, SceneLabel label,
-                                               bool is_led) const {
-  // Curves fall to the right, so there is most room above right and below left.
-  constexpr std::array<Pixel, 8> kDirections{
-      {{1, -1}, {-1, 1}, {1, 0}, {-1, 0}, {0, -1}, {0, 1}, {-1, -1}, {1, 1}}};
-  const double size = letter_size(label.role);
+bool LabelPlacer::is_clear_way(Pixel from, Pixel to) const {
+  const auto is_on_way = [&](const Spot& mark) {
+    const double r = mark.radius;
+    return mark.is_named && std::hypot(mark.at.x - from.x, mark.at.y - from.y) > r + kSameSpot &&
+           crosses({mark.at.x - r, mark.at.y - r, mark.at.x + r, mark.at.y + r}, from, to);
+  };
+  return std::none_of(boxes_.begin(), boxes_.end(),
+                      [&](const Frame& box) { return crosses(box, from, to); }) &&
+         std::none_of(marks_.begin(), marks_.end(), is_on_way) &&
+         std::none_of(leaders_.begin(), leaders_.end(), [&](const auto& other) {
+           return intersect(from, to, other.first, other.second);
+         });
+}
+
+std::optional<SceneLabel> LabelPlacer::beside(Pixel point, double radius, const SceneLabel& label) {
+  constexpr double kClearly = 3, kPlenty = 10, kCostOfOrder = 0.2;
   std::optional<SceneLabel> best;
-  double least = kTooCostly, order = 0;
+  double least = kNoPlace, order = 0;
   for (const Pixel& direction : kDirections) {
-    const double step = distance / std::hypot(direction.x, direction.y);
-    label.anchor = direction.x > 0 ? Anchor::start : direction.x < 0 ? Anchor::end : Anchor::middle;
-    const double base = direction.y < 0 ? -size / 4 : direction.y > 0 ? size : size / 3;
-    label.at = {point.x + step * direction.x, point.y + step * direction.y + base};
-    const Frame box = box_of(label);
-    order += 0.1;
-    if (!is_free(box)) continue;
-    const double cost = order + kCrossingCost * lines_through(box) +
-                        (is_led ? 0 : confusion(box, point, label.series));
-    if (cost >= least) continue;
+    const SceneLabel tried = moved(label, point, direction, radius + 1.5);
+    const Frame box = box_of(tried);
+    order += kCostOfOrder;
+    if (!is_free(box) || lines_through(box) > 0) continue;
+    const double lead = lead_of(box, point), cost = order - std::min(lead, kPlenty);
+    if (lead < kClearly || cost >= least) continue;
     least = cost;
-    best = label;
+    best = tried;
   }
+  if (best) add_box(box_of(*best));
   return best;
 }
 
-std::optional<SceneLabel> LabelPlacer::beside(Pixel point, double radius, SceneLabel label) {
-  auto placed = best_at(point, radius + 1.5, std::move(label), false);
-  if (placed) add_box(box_of(*placed));
-  return placed;
-}
-
-std::optional<std::pair<SceneLabel, std::optional<Pixel>>> LabelPlacer::near(
-    Pixel point, double radius, const SceneLabel& label) {
-  if (const auto placed = beside(point, radius, label))
-    return std::pair(*placed, std::optional<Pixel>());
-  for (const double further : {10, 18, 28, 42, 60, 85}) {
-    const auto placed = best_at(point, radius + further, label, true);
-    if (!placed) continue;
-    const Pixel end = nearest_in(box_of(*placed), point);
-    const auto is_in_the_way = [&](const Frame& box) { return crosses(box, point, end); };
-    if (std::any_of(boxes_.begin(), boxes_.end(), is_in_the_way)) continue;
-    add_box(box_of(*placed));
-    add_line({point, end});
-    return std::pair(*placed, std::optional(end));
+std::optional<LabelPlacer::Led> LabelPlacer::apart(Pixel point, double radius,
+                                                   const SceneLabel& label, double nearest,
+                                                   double furthest, bool may_cover_lines) {
+  // Costs are in pixels of the leader's length.
+  constexpr double kStep = 5, kRoomOfMarks = 12, kCostOfOrder = 0.5, kCostOfLine = 30;
+  std::optional<Led> best;
+  double least = kNoPlace;
+  for (int step = 0; nearest + kStep * step <= std::min(furthest, least); ++step) {
+    double order = 0;
+    for (const Pixel& direction : kDirections) {
+      const double distance = nearest + kStep * step;
+      const SceneLabel tried = moved(label, point, direction, radius + distance);
+      const Frame box = box_of(tried);
+      order += kCostOfOrder;
+      if (!is_free(box)) continue;
+      const int lines = lines_through(box);
+      const Pixel to = nearest_in(box, point);
+      const double length = distance_to(box, point), part = radius / length;
+      const Pixel from{point.x + part * (to.x - point.x), point.y + part * (to.y - point.y)};
+      const double cost = distance + order + kCostOfLine * lines;
+      if (cost >= least ||
+          (!may_cover_lines && (lines > 0 || length + lead_of(box, point) < kRoomOfMarks)) ||
+          !is_clear_way(from, to))
+        continue;
+      least = cost;
+      best = Led{tried, from, to};
+    }
   }
-  return std::nullopt;
+  if (!best) return best;
+  add_box(box_of(best->label));
+  add_line({best->from, best->to});
+  leaders_.emplace_back(best->from, best->to);
+  return best;
 }
 
 }  // namespace flatline::report

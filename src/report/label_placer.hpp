@@ -9,15 +9,14 @@
 
 namespace flatline::report {
 
-/// Labels never leave the area, and never cover each other or a mark. Who comes first chooses
-/// first.
+/// Labels never leave the area, and never cover each other, a mark or a line. The label that
+/// comes first chooses first.
 class LabelPlacer {
  public:
   explicit LabelPlacer(const Frame& area) : area_(area) {}
 
-  /// A label that is closer to another mark of its series than to its own would mislead.
-  void add_mark(Pixel at, double radius, int series);
-  /// Labels avoid lines, and cross one only if they must.
+  /// `is_named`: a label next to this mark would read as its name.
+  void add_mark(Pixel at, double radius, bool is_named);
   void add_line(const std::vector<Pixel>& points);
   void add_box(const Frame& box) { boxes_.push_back(box); }
 
@@ -25,25 +24,33 @@ class LabelPlacer {
   [[nodiscard]] bool is_free(const Frame& box) const;
   [[nodiscard]] int lines_through(const Frame& box) const;
 
-  /// Puts the label next to the mark at `point`. Nothing if there is no room.
-  std::optional<SceneLabel> beside(Pixel point, double radius, SceneLabel label);
-  /// As beside(), or else further away. Then it needs a line from the mark to the second result.
-  std::optional<std::pair<SceneLabel, std::optional<Pixel>>> near(Pixel point, double radius,
-                                                                  const SceneLabel& label);
+  /// Puts the label next to the mark at `point`, and nearer to it than to any other mark. Nothing
+  /// if there is no room.
+  std::optional<SceneLabel> beside(Pixel point, double radius, const SceneLabel& label);
+
+  /// A label and the line that leads from its mark to it.
+  struct Led {
+    SceneLabel label;
+    Pixel from, to;
+  };
+  /// Puts the label between `nearest` and `furthest` away from the mark. `may_cover_lines` is for a
+  /// label that has a ground of its own.
+  std::optional<Led> apart(Pixel point, double radius, const SceneLabel& label, double nearest,
+                           double furthest, bool may_cover_lines = false);
 
  private:
   struct Spot {
     Pixel at;
     double radius;
-    int series;
+    bool is_named;
   };
-  [[nodiscard]] std::optional<SceneLabel> best_at(Pixel point, double distance, SceneLabel label,
-                                                  bool is_led) const;
-  [[nodiscard]] double confusion(const Frame& box, Pixel point, int series) const;
+  /// How much further the nearest other mark is from the box than `point` is.
+  [[nodiscard]] double lead_of(const Frame& box, Pixel point) const;
+  [[nodiscard]] bool is_clear_way(Pixel from, Pixel to) const;
 
   Frame area_;
   std::vector<Spot> marks_;
-  std::vector<std::pair<Pixel, Pixel>> segments_;
+  std::vector<std::pair<Pixel, Pixel>> segments_, leaders_;
   std::vector<Frame> boxes_;
 };
 

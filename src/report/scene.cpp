@@ -12,6 +12,7 @@ double advance_of(char c) {
     return letters.find(c) != std::string_view::npos;
   };
   const auto byte = static_cast<unsigned char>(c);
+  if (byte == 0xcf) return 0.84;  // Greek, from pi to omega
   if (byte >= 0x80) return byte >= 0xc0 ? 1.05 : 0;
   if (is_among("ijl'I")) return 0.3;
   if (is_among(" .,:;/|")) return 0.34;
@@ -47,18 +48,25 @@ void draw_shape(Svg& svg, const SceneShape& shape) {
     case ShapeRole::grid:
       return svg.polyline(shape.points, "grid");
     case ShapeRole::axis:
-    case ShapeRole::leader:
       return svg.polyline(shape.points, "axis");
+    case ShapeRole::leader:
+      return svg.polyline(shape.points, series + " leader");
+    case ShapeRole::pointer:
+      return svg.polyline(shape.points, "pointer");
     case ShapeRole::curve:
       return svg.polyline(shape.points, series + " curve");
     case ShapeRole::whisker:
-      return svg.polyline(shape.points, series + " reach");
+      return svg.polyline(shape.points, series + " whisker");
     case ShapeRole::band:
       return svg.area(shape.points, series + " spread");
     case ShapeRole::wanted:
       return svg.area(shape.points, "asked");
     case ShapeRole::strip:
       return svg.area(shape.points, "beyond");
+    case ShapeRole::doubt:
+      return svg.area(shape.points, "doubt");
+    case ShapeRole::tag:
+      return svg.area(shape.points, "tag");
     case ShapeRole::mark:
       return svg.marker(shape.points.front(), shape.series, "dot", shape.tip, kMarkSize);
     case ShapeRole::speck:
@@ -71,8 +79,8 @@ void draw_shape(Svg& svg, const SceneShape& shape) {
 }
 
 std::string css_of_label(const SceneLabel& label) {
-  constexpr std::array<std::string_view, 6> kClasses{"tick",         "head",   "value",
-                                                     "value strong", "chosen", "wish"};
+  constexpr std::array<std::string_view, 6> kClasses{"tick",         "head",          "value",
+                                                     "value strong", "chosen inside", "wish"};
   const std::string css(kClasses[static_cast<std::size_t>(label.role)]);
   const bool is_coloured = label.role == LabelRole::value || label.role == LabelRole::line_name;
   return is_coloured ? css + " s" + std::to_string(label.series % kSeriesCount) : css;
@@ -105,7 +113,7 @@ Scene tiled(const std::vector<Scene>& scenes, std::size_t across, double gap) {
 }
 
 double letter_size(LabelRole role) {
-  return role == LabelRole::title || role == LabelRole::choice ? 14 : 12;
+  return role == LabelRole::title ? 14 : role == LabelRole::choice ? 13 : 12;
 }
 
 bool is_bold(LabelRole role) {
@@ -120,7 +128,10 @@ double label_width(std::string_view text, LabelRole role) {
 }
 
 Frame box_of(const SceneLabel& label) {
-  const double width = label_width(label.text, label.role), size = letter_size(label.role);
+  constexpr double kMarginsOfTag = 8;
+  const double size = letter_size(label.role);
+  const double width =
+      label_width(label.text, label.role) + (label.role == LabelRole::choice ? kMarginsOfTag : 0);
   const double left = label.at.x - (label.anchor == Anchor::start ? 0
                                     : label.anchor == Anchor::end ? width
                                                                   : width / 2);

@@ -15,11 +15,14 @@ enum class ShapeRole : std::uint8_t {
   grid,     ///< A line.
   axis,     ///< A line.
   leader,   ///< A line from a label to its point.
+  pointer,  ///< A line from the choice to its label.
   curve,    ///< A line.
-  whisker,  ///< A line: the interval of a single point.
+  whisker,  ///< A line: the interval of one point.
   band,     ///< An area.
   wanted,   ///< An area.
   strip,    ///< An area.
+  doubt,    ///< An area: a strip that does not prove what is wanted.
+  tag,      ///< An area: the ground of the choice's label.
   mark,     ///< A point.
   speck,    ///< A point among many.
   hollow,   ///< A point without a measured rate.

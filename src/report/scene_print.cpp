@@ -22,28 +22,40 @@ struct Pen {
   std::string dashes = {};  // in points
 };
 
+// The colours of the page. Other figures begin with black.
+std::string colour_of_series(int series) {
+  return std::string(print_style(1 + static_cast<std::size_t>(series % kSeriesCount)).colour);
+}
+
 Pen pen_of(const SceneShape& shape) {
   const PrintStyle& style =
       print_style(static_cast<std::size_t>(shape.series) % Figure::kMostSeries);
-  const std::string colour(style.colour);
+  const std::string colour = colour_of_series(shape.series);
   switch (shape.role) {
     case ShapeRole::grid:
       return {"DDDDDD", "", 0.5};
     case ShapeRole::axis:
-    case ShapeRole::leader:
       return {"000000", "", 0.6};
+    case ShapeRole::leader:
+      return {colour, "", 0.5};
+    case ShapeRole::tag:
+      return {"", "000000"};
+    case ShapeRole::doubt:
+      return {"", "F7F0DE"};
     case ShapeRole::curve:
       return {colour, "", 1.2, 1, std::string(style.dashes)};
     case ShapeRole::whisker:
-      return {colour, "", 3, 0.3};
+      return {colour, "", 0.8, 0.6};
     case ShapeRole::band:
       return {"", colour, 0, 0.12};
     case ShapeRole::wanted:
+      return {"", "D9EDE5"};
     case ShapeRole::strip:
       return {"", "F0F0F0"};
     case ShapeRole::hollow:
       return {colour, "FFFFFF", 0.9};
     case ShapeRole::ring:
+    case ShapeRole::pointer:
       return {"000000", "", 1.2};
     default:
       return {"", colour};
@@ -70,9 +82,9 @@ Outline outline_of(const SceneShape& shape, const Pen& pen) {
 }
 
 std::string colour_of(const SceneLabel& label) {
-  if (label.role != LabelRole::value && label.role != LabelRole::line_name) return "000000";
-  return std::string(
-      print_style(static_cast<std::size_t>(label.series) % Figure::kMostSeries).colour);
+  if (label.role == LabelRole::choice) return "FFFFFF";
+  const bool is_coloured = label.role == LabelRole::value || label.role == LabelRole::line_name;
+  return is_coloured ? colour_of_series(label.series) : "000000";
 }
 
 std::string printed_svg(const Scene& scene, const std::string& caption) {
@@ -163,9 +175,9 @@ std::string printed_tikz(const Scene& scene) {
 
 }  // namespace
 
-std::vector<PrintedCurves> print_curves(const Grid& grid, std::optional<bool> is_wide,
-                                        bool has_bands) {
-  Curves curves = curves_of(grid, kMostPrintedPanels);
+std::vector<PrintedCurves> print_curves(const Grid& grid, const Conclusion& conclusion,
+                                        std::optional<bool> is_wide, bool has_bands) {
+  Curves curves = curves_of(grid, conclusion, kMostPrintedPanels, kMostPrintedPanels);
   curves.has_bands = has_bands;
   curves.is_for_print = true;
   if (curves.drawn == 0) return {};

@@ -13,7 +13,6 @@
 #include "tune/lot_judge.hpp"
 
 namespace flatline::study {
-namespace {
 
 report::Asked asked_by(const Judging& given) {
   const auto judging = std::make_shared<const Judging>(given);
@@ -36,6 +35,8 @@ report::Asked asked_by(const Judging& given) {
   out.can_estimate = given.can_estimate;
   return out;
 }
+
+namespace {
 
 // The product that the folder's command named. Its scenario does not say which state it is judged
 // by.

@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """The page of a sweep in a browser: every label can be read, on a desk, on a phone and on paper."""
 
+import csv
 import json
+import re
 import unittest
 
 import browser
@@ -22,6 +24,19 @@ FAULTS = """(function () {
   function inside(a, b) {
     return a.left >= b.left - 0.5 && a.right <= b.right + 0.5 && a.top >= b.top - 0.5 && a.bottom <= b.bottom + 0.5;
   }
+  function isCrossed(svg, text) {
+    var b = text.getBBox();
+    return Array.from(svg.querySelectorAll("polyline.curve")).some(function (line) {
+      var points = Array.from(line.points);
+      return points.slice(1).some(function (to, i) {
+        for (var part = 0; part <= 1; part += 0.01) {
+          var x = to.x + part * (points[i].x - to.x), y = to.y + part * (points[i].y - to.y);
+          if (x > b.x && x < b.x + b.width && y > b.y + 3 && y < b.y + b.height - 3) return true;
+        }
+        return false;
+      });
+    });
+  }
   if (page.scrollWidth > page.clientWidth) faults.push("the page scrolls sideways");
   Array.from(document.querySelectorAll("svg.chart")).filter(shown).forEach(function (svg) {
     var texts = Array.from(svg.querySelectorAll("text")).filter(shown), frame = box(svg);
@@ -36,6 +51,7 @@ FAULTS = """(function () {
       texts.slice(0, i).forEach(function (other) {
         if (overlap(box(text), box(other))) faults.push(name + text.textContent + " covers " + other.textContent);
       });
+      if (text.matches(".value") && isCrossed(svg, text)) faults.push(name + "a line crosses " + text.textContent);
       marks.forEach(function (mark) {
         var b = box(mark), x = (b.left + b.right) / 2, y = (b.top + b.bottom) / 2;
         if (overlap(box(text), {left: x - 2, right: x + 2, top: y - 2, bottom: y + 2}))
@@ -119,6 +135,45 @@ class Files(ProgramTest):
         self.assertRegex(crash, r">timeout 2\.5 s, every 250 ms: noticed after 2\.[2-5] s<")
         self.assertIn(">timeout 2.5 s, every 250 ms: no alarm<", partition)
         self.assertRegex(partition, r">timeout (750 ms|1 s), every 250 ms: false alarm after")
+
+    def test_the_strip_says_what_it_proves(self):
+        self.succeed("report", "r", "--within", "6s", "--at-most", "1/year")
+        self.assertRegex(self.read("latency_mistakes.svg"), r">proves only: less than [^<]*, not the target<")
+        self.assertIn('class="doubt"', self.read("latency_mistakes.svg"))
+        self.succeed("report", "r", "--within", "6s", "--at-most", "1/hour")
+        self.assertNotIn('class="doubt"', self.read("latency_mistakes.svg"))
+
+    def test_a_time_without_an_upper_end_is_no_bound(self):
+        with open(self.folder / "r/cells.csv", encoding="utf-8", newline="") as cells:
+            rows = list(csv.DictReader(cells))
+        self.succeed("report", "r")
+        self.assertIn("<small>\u2264 ", self.read("report.html"))
+        with open(self.folder / "r/cells.csv", "w", encoding="utf-8", newline="") as cells:
+            writer = csv.DictWriter(cells, rows[0].keys(), lineterminator="\n")
+            writer.writeheader()
+            writer.writerows({**row, "detection_time_p99_s_hi": ""} for row in rows)
+        self.succeed("report", "r")
+        self.assertIn("<small>\u2248 ", self.read("report.html"))
+        self.assertNotIn("<small>\u2264 ", self.read("report.html"))
+
+    def test_settings_without_a_dial_have_a_panel_for_each_condition(self):
+        self.succeed("sweep", self.write("c.json", grid("loose", duration="2h", sweep={"loss": [0.01, 0.2]}, detectors=[
+            {"fixed_timeout": {"timeout": f"{n}s"}, "label": f"dog {n}"} for n in (3, 5)])), "--out", "c", "--quiet")
+        self.succeed("report", "c")
+        curves = (self.folder / "c/latency_mistakes.svg").read_text(encoding="utf-8")
+        self.assertEqual(curves.count(">With loss "), 2)
+        self.assertEqual(len(re.findall(r">dog 3[^<]*</text>", curves)), 2)
+
+    def test_figure_marks_the_choice_and_says_that_rates_are_estimated(self):
+        self.succeed("init")
+        self.succeed("sweep", "scenario.json", "--out", "own", "--summary")
+        self.assertIn("estimated with --down-to", " ".join(self.succeed("figure", "own").out.split()))
+        page, printed = ((self.folder / "own" / name).read_text(encoding="utf-8")
+                         for name in ("latency_mistakes.svg", "curves.svg"))
+        choice = re.search(r'class="chosen inside"[^>]*(>[^<]+<)', page).group(1)
+        for text in (choice, "what you asked for", "(estimated)"):
+            self.assertIn(text, printed)
+        self.assertRegex(printed, r'fill="#0B6BB8"[^>]*>every 500 ms<')
 
     def test_members_that_gossip_have_a_crash_and_a_partition_too(self):
         self.succeed("sweep", self.write("g.json", GRIDS["gossip"]), "--out", "g", "--quiet")

@@ -2,11 +2,13 @@
 // Results folders as figures and tables for a paper.
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "flatline/report/asked.hpp"
 #include "flatline/study/answer.hpp"
 
 namespace flatline::study {
@@ -27,6 +29,8 @@ struct FigureRequest {
   TimeFrom time_from = TimeFrom::crash;
   std::optional<bool> is_wide;  ///< Nothing: two columns if there are several conditions.
   bool has_bands = false;       ///< Draw the 95 % intervals.
+  /// The targets of a folder, which its curves mark. Unset: it has none.
+  std::function<report::Asked(const std::string&)> asked_in;
 };
 
 /// The files of the answer are figure.svg, figure.tex, figure.csv and table.tex; wins.tex for a

@@ -113,8 +113,8 @@ struct GridPanel {
   std::vector<GridLine> lines;  ///< By rising interval.
 };
 
-/// The panels of one condition. Without any dial, condition 0 has the points of all conditions, and
-/// the others have none. REQUIRES: the grid outlives the result.
+/// The panels of one condition. Of a single setting, condition 0 has the points of all conditions,
+/// and the others have none. REQUIRES: the grid outlives the result.
 std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition);
 
 /// Whether any detector has a dial.

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/grid.hpp"
+#include "flatline/report/conclusion.hpp"
 
 namespace flatline::report {
 
@@ -15,8 +15,9 @@ struct PrintedCurves {
 };
 
 /// Figures of up to two rows of panels; none if no setting can be drawn. `is_wide`: two columns of
-/// a paper. Without it, several panels take two columns.
-std::vector<PrintedCurves> print_curves(const Grid& grid, std::optional<bool> is_wide,
-                                        bool has_bands);
+/// a paper. Without it, several panels take two columns. `grid` is that of the conclusion, or that
+/// of another state of the same table.
+std::vector<PrintedCurves> print_curves(const Grid& grid, const Conclusion& conclusion,
+                                        std::optional<bool> is_wide, bool has_bands);
 
 }  // namespace flatline::report

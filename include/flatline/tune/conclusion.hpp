@@ -25,4 +25,7 @@ report::Conclusion conclude(const report::TableLots& cells, const results::Manif
 /// Writes report.html and its charts into the folder that the conclusion is of. Throws Failure.
 report::WrittenPage write_report(const std::string& folder, const report::Conclusion& conclusion);
 
+/// The targets in the terms of the room report.
+report::Asked asked_by(const Judging& given);
+
 }  // namespace flatline::study

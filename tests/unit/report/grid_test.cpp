@@ -58,7 +58,7 @@ TEST_CASE("a setting without a false alarm lies in the strip, and no line reache
 
 TEST_CASE("labels of one point take the free places around it, and then none") {
   LabelPlacer placer({0, 0, 200, 200});
-  placer.add_mark({100, 100}, 4, 0);
+  placer.add_mark({100, 100}, 4, true);
   std::vector<Frame> boxes;
   while (const auto label = placer.beside({100, 100}, 4, {LabelRole::value, {}, "2.5 s"}))
     boxes.push_back(box_of(*label));
@@ -71,6 +71,15 @@ TEST_CASE("labels of one point take the free places around it, and then none") {
   CHECK_FALSE(LabelPlacer({0, 0, 20, 200})
                   .beside({10, 100}, 4, {LabelRole::value, {}, "250 ms"})
                   .has_value());
+}
+
+TEST_CASE("a label that would stand nearer to another mark gets a leader") {
+  LabelPlacer placer({0, 0, 200, 200});
+  const SceneLabel label{LabelRole::value, {}, "7 s"};
+  for (const Pixel at : {Pixel{100, 100}, {92, 92}, {108, 108}, {92, 108}, {108, 92}})
+    placer.add_mark(at, 3, true);
+  CHECK_FALSE(placer.beside({100, 100}, 3, label).has_value());
+  CHECK(placer.apart({100, 100}, 3, label, 10, 50).has_value());
 }
 
 TEST_CASE("a long label is broken between words or characters, and loses nothing") {
