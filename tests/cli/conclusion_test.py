@@ -82,7 +82,7 @@ class GivenTables(Concluding):
         self.assertEqual(rows, {"once a day": [("heat0", "4 s"), ("best", "4 s")],
                                 "once a week": [("best", "4 s"), ("heat0", "7 s")],
                                 "once a month": [("best", "5 s"), ("heat0", "7 s")],
-                                "once a year": [("empty", "none"), ("empty", "20 s?")]})
+                                "once a year": [("empty", "none"), ("unsure", "20 s?")]})
 
     def test_an_interval_that_holds_the_limit_proves_nothing(self):
         self.usual()
