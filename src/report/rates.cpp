@@ -101,12 +101,18 @@ std::string times_said(const Estimate& rate) {
   const std::string about = "about " + times_said(rate.mean);
   if (!has_bound) return about + " (too few to give an interval)";
   constexpr double kWide = 10;
+  // Both ends have the unit of the mean.
+  const RateUnit unit = unit_of_rate(rate.mean);
+  const std::string most = rough_count(rate.hi / unit.once, Rounding::up);
   if (is_rarer_than_yearly(rate.mean) || !(rate.lo * kWide > rate.mean) ||
-      rate.hi > kWide * rate.mean)
-    return about + " (at most " + rate_said(rate.hi, Rounding::up, true) + ")";
-  const double once = unit_of_rate(rate.mean).once;
-  return about + " (" + rough_count(rate.lo / once, Rounding::down) + " to " +
-         rough_count(rate.hi / once, Rounding::up) + ")";
+      rate.hi > kWide * rate.mean) {
+    const std::string bound = rate.hi < unit.once
+                                  ? rate_said(rate.hi, Rounding::up, true)
+                                  : so_many_times(most) + " " + std::string(unit.name);
+    return bound == times_said(rate.mean) ? about : about + " (at most " + bound + ")";
+  }
+  const std::string least = rough_count(rate.lo / unit.once, Rounding::down);
+  return least == most ? about : about + " (" + least + " to " + most + ")";
 }
 
 std::string count_said(const Estimate& rate) {

@@ -29,7 +29,7 @@ struct Shape {
 constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kMeanings{
     {{"suspected", "one monitor suspects the node"},
      {"dead", "one monitor declares it dead"},
-     {"first", "the first monitor of a node gives it up"},
+     {"first", "at least one monitor takes the node for dead"},
      {"majority", "more than half of its monitors do"},
      {"all", "all of its monitors that are up do"},
      {"replaced", "another node has taken its place"},
