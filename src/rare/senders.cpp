@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 
+#include "flatline/rare/node_kinds.hpp"
 #include "flatline/world/fault_list.hpp"
 
 namespace flatline::rare {
@@ -54,6 +55,7 @@ std::vector<std::vector<std::size_t>> sorted_out(const scenario::Scenario& scena
     const std::vector<NodeId> monitors = push.monitors_of(s);
     if (monitors.empty()) continue;
     std::vector<std::size_t> key;
+    key.reserve(monitors.size() + 1);
     for (const NodeId monitor : monitors) key.push_back(kind_of[monitor.value]);
     std::sort(key.begin(), key.end());
     if (!with_monitors) key.clear();
@@ -67,6 +69,27 @@ std::vector<std::vector<std::size_t>> sorted_out(const scenario::Scenario& scena
 }
 
 }  // namespace
+
+std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scenario) {
+  using Watched = protocol::TeamSettings::Watched;
+  std::vector<std::vector<NodeId>> out;
+  if (!scenario.team) {
+    for (const std::vector<std::size_t>& senders : sorted_out(scenario, true, true)) {
+      std::vector<NodeId>& kind = out.emplace_back();
+      kind.reserve(senders.size());
+      for (const std::size_t sender : senders) kind.push_back(scenario.push.from[sender]);
+    }
+    return out;
+  }
+  const Watched whom = scenario.team->whom();
+  if (whom != Watched::each_other && whom != Watched::some) return out;
+  const std::vector<Marks> marks = marks_of(scenario.world, true);
+  std::map<Marks, std::vector<NodeId>> kinds;
+  for (const NodeId node : whom == Watched::some ? scenario.team->watched : scenario.push.from)
+    kinds[marks[node.value]].push_back(node);
+  for (auto& [key, nodes] : kinds) out.push_back(std::move(nodes));
+  return out;
+}
 
 std::vector<SenderClass> classes_of(const scenario::Scenario& scenario) {
   auto sorted = sorted_out(scenario, true, true);

@@ -1,0 +1,14 @@
+#pragma once
+// Which watched nodes fare alike.
+
+#include <vector>
+
+#include "flatline/scenario/scenario.hpp"
+
+namespace flatline::rare {
+
+/// The watched nodes, sorted into kinds. Nodes of one kind have the same zone, link rules, clocks
+/// and faults. Empty if only a leader is watched.
+std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scenario);
+
+}  // namespace flatline::rare
