@@ -41,8 +41,8 @@ void rename_parts(report::Grid& grid, const FigureRequest& request) {
     for (report::GridDetector& detector : grid.detectors) {
       if (detector.name == name) detector.name = text;
     }
-    for (std::string& condition : grid.conditions) {
-      if (condition == name) condition = text;
+    for (std::size_t i = 0; i < grid.condition_keys.size(); ++i) {
+      if (grid.condition_keys[i] == name || grid.conditions[i] == name) grid.conditions[i] = text;
     }
   }
 }

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "flatline/report/rates.hpp"
+#include "grid_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -18,12 +19,6 @@ constexpr std::size_t kNeighbours = 3;  // on each side of the best
 
 double time_or_never(const GridPoint& point) {
   return point.time.has_mean() ? point.time.mean : std::numeric_limits<double>::infinity();
-}
-
-// 0 if none was seen, and infinite if nothing is known.
-double level_of(const GridPoint& point) {
-  if (point.rate.has_mean()) return point.rate.mean;
-  return point.rate.has_hi() ? 0 : std::numeric_limits<double>::infinity();
 }
 
 template <typename Wanted>
@@ -66,20 +61,14 @@ Field field_without_targets(const Grid& grid, const Candidates& all) {
 }
 
 Field field_with_targets(const Grid& grid, const Asked& asked, const Candidates& all) {
-  Standing counted = Standing::missed, apart = Standing::missed;
-  for (const GridPoint* point : all) {
-    counted = std::min(counted, point->counted.standing);
-    apart = std::min(apart, point->apart.standing);
-  }
-  if (counted == Standing::met)
-    return {Ground::met,
-            those_of(all, [](const GridPoint& p) { return p.counted.standing == Standing::met; })};
-  const Ground ground = apart < counted                        ? Ground::tripped
-                        : counted == Standing::undecided       ? Ground::open
-                        : counted == Standing::beyond_evidence ? Ground::unproven
-                                                               : Ground::nearest;
+  Standing apart = Standing::missed;
+  for (const GridPoint* point : all) apart = std::min(apart, point->apart.standing);
   const Candidates best =
       those_of(all, [&](const GridPoint& p) { return p.apart.standing == apart; });
+  if (apart == Standing::met) return {Ground::met, best};
+  const Ground ground = apart == Standing::undecided         ? Ground::open
+                        : apart == Standing::beyond_evidence ? Ground::unproven
+                                                             : Ground::nearest;
   const double most = rate_limit(grid, asked), within = time_limit(grid, asked);
   const Candidates likely = those_of(best, [&](const GridPoint& p) {
     return apart != Standing::missed && (std::isnan(most) || seems_to_keep(p, most)) &&
@@ -113,10 +102,24 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
   return out;
 }
 
+bool gains_on(const GridPoint& a, const GridPoint& b) {
+  return is_faster(a, b) || is_quieter(a, b) || is_cheaper(a, b);
+}
+
+// The very fastest, if a reader could tell that it is faster than the best.
+std::optional<GridPoint> faster_than(const GridPoint& best, const Candidates& all) {
+  constexpr double kNoticeable = 1.003;
+  const GridPoint& fastest =
+      **std::min_element(all.begin(), all.end(),
+                         [](const GridPoint* a, const GridPoint* b) { return is_sooner(*a, *b); });
+  const bool differs =
+      time_cell(fastest) != time_cell(best) || kNoticeable * fastest.time.mean < best.time.mean;
+  return is_sooner(fastest, best) && differs ? std::optional(fastest) : std::nullopt;
+}
+
 std::optional<GridPoint> runner_up_of(const Grid& grid, const Asked& asked, const Candidates& all,
                                       const GridPoint& best) {
-  const Candidates others =
-      those_of(all, [&](const GridPoint& p) { return p.index != best.index; });
+  const Candidates others = those_of(all, [&](const GridPoint& p) { return gains_on(p, best); });
   if (others.empty()) return std::nullopt;
   return *fastest_of((asked.limits.empty() ? field_without_targets(grid, others)
                                            : field_with_targets(grid, asked, others))
@@ -151,6 +154,23 @@ bool is_sooner(const GridPoint& a, const GridPoint& b) {
   return time_or_never(a) < time_or_never(b);
 }
 
+double level_of(const GridPoint& point) {
+  if (point.rate.has_mean()) return point.rate.mean;
+  return point.rate.has_hi() ? 0 : std::numeric_limits<double>::infinity();
+}
+
+bool is_faster(const GridPoint& a, const GridPoint& b) {
+  return kSameTime * time_or_never(a) < time_or_never(b);
+}
+
+bool is_quieter(const GridPoint& a, const GridPoint& b) {
+  return kSameRate * level_of(a) < level_of(b);
+}
+
+bool is_cheaper(const GridPoint& a, const GridPoint& b) {
+  return kSameMessages * a.messages < b.messages;
+}
+
 bool surely_keeps(const GridPoint& point, double most) {
   return point.rate.hi <= most * kRoundingOfLimit;
 }
@@ -168,7 +188,9 @@ double time_limit(const Grid& grid, const Asked& asked) {
 
 double rate_limit(const Grid& grid, const Asked& asked) {
   for (const Limit& limit : asked.limits) {
-    if (limit.is_rate()) return limit.most * (grid.is_of_cluster ? kOnceAWeek : kOnceAMonth);
+    if (limit.measure ==
+        (grid.is_of_cluster ? Measure::alarms_of_cluster : Measure::alarms_of_node))
+      return limit.most * (grid.is_of_cluster ? kOnceAWeek : kOnceAMonth);
   }
   return kAbsent;
 }
@@ -178,7 +200,7 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   out.settings = all.size();
   const bool has_targets = !asked.limits.empty();
   for (const GridPoint* point : all)
-    out.meeting += has_targets && point->counted.standing == Standing::met ? 1U : 0U;
+    out.meeting += has_targets && point->apart.standing == Standing::met ? 1U : 0U;
   const Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
   if (usable.empty()) return out;
   const Field field =
@@ -192,7 +214,8 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
     return *fastest_of(wants_quiet ? quietest_among(grid, some) : some);
   };
   out.ground = field.ground;
-  GridPoint best = *fastest_of(wants_quiet ? quietest_among(grid, field.settings) : field.settings);
+  const Candidates finalists = wants_quiet ? quietest_among(grid, field.settings) : field.settings;
+  GridPoint best = *fastest_of(finalists);
   // The steps of a grid make such a difference by themselves.
   const auto is_simple = [&](const GridPoint& p) {
     return grid.detectors[p.detector].kind == "fixed_timeout";
@@ -205,10 +228,13 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
                    !(wants_quiet && level_of(*simple) > kSameRate * level_of(best));
   if (simple && out.is_simpler) best = *simple;
   out.best = best;
+  out.faster = faster_than(best, finalists);
   out.cheaper =
       best_of([&](const GridPoint& p) { return p.messages < kClearlyFewer * best.messages; });
-  out.second = best_of([&](const GridPoint& p) { return p.index != best.index; });
+  out.second = best_of([&](const GridPoint& p) { return gains_on(p, best); });
   if (!out.second) out.runner_up = runner_up_of(grid, asked, usable, best);
+  if (!out.second && !out.runner_up)
+    out.second = best_of([&](const GridPoint& p) { return p.index != best.index; });
   for (std::size_t d = 0; d < grid.detectors.size(); ++d) {
     const auto rival =
         best_of([&](const GridPoint& p) { return p.detector == d && d != best.detector; });

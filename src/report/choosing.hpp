@@ -16,6 +16,14 @@ const GridPoint* fastest_of(const Candidates& candidates);
 /// An order by time, in which unknown times come last.
 bool is_sooner(const GridPoint& a, const GridPoint& b);
 
+/// The measured rate: 0 if none was seen, and infinite if nothing is known.
+double level_of(const GridPoint& point);
+
+/// Whether `a` is better than `b` by more than counts as equal.
+bool is_faster(const GridPoint& a, const GridPoint& b);
+bool is_quieter(const GridPoint& a, const GridPoint& b);
+bool is_cheaper(const GridPoint& a, const GridPoint& b);
+
 /// Whether the whole interval of the rate lies within `most` a second.
 bool surely_keeps(const GridPoint& point, double most);
 /// Whether the measured rate does, or none was seen.

@@ -16,7 +16,7 @@ std::size_t count_points(const Grid& grid, Wanted wanted) {
 }
 
 // Which settings a one-off fault tripped.
-std::string tripped_by(const Conclusion& c, const std::string& fault) {
+std::string tripped_by(const Conclusion& c, const std::string& fault, bool are_many) {
   const Grid& grid = c.grid;
   const auto is_tripped = [&](const GridPoint& point) {
     const std::vector<std::string>& trips = grid.trips[point.tripped];
@@ -31,8 +31,10 @@ std::string tripped_by(const Conclusion& c, const std::string& fault) {
   std::string out =
       readable_count(static_cast<double>(count)) + " of " + plural(grid.points.size(), "setting");
   if (c.choice.best && is_tripped(*c.choice.best)) out += ", this one too";
-  if (slowest > 0 && std::isfinite(slowest))
-    out += ", but none slower than " + time_rounded_up(slowest);
+  const auto is_slower = [&](const GridPoint& point) { return point.time.mean > slowest; };
+  if (slowest > 0 && count_points(grid, is_slower) > 0)
+    out += (are_many ? ". They spare" : ". It spares") + std::string(" all that are slower than ") +
+           time_rounded_up(slowest);
   return out;
 }
 
@@ -49,8 +51,8 @@ void add_left_out(const Conclusion& c, std::vector<Remark>& out) {
     const bool are_many = fault.ends_with('s') && fault.find(" at ") == std::string::npos;
     out.push_back({i == 0 && fault != "restarts" ? Weight::important : Weight::page_only,
                    "Left out of the rates: " + fault +
-                       (are_many ? ", which trip " : ", which trips ") + tripped_by(c, fault) +
-                       "." +
+                       (are_many ? ", which trip " : ", which trips ") +
+                       tripped_by(c, fault, are_many) + "." +
                        (i == 0 && faults.size() > 1
                             ? " " + plural(faults.size() - 1, "more cause") + " without a rate " +
                                   (faults.size() > 2 ? "are" : "is") + " left out, too."
@@ -64,6 +66,21 @@ void add_left_out(const Conclusion& c, std::vector<Remark>& out) {
     out.push_back(
         {Weight::important, "The rates of " + plural(c.grid.mixed, "setting") +
                                 " may still include a scripted fault; --down-to leaves it out."});
+}
+
+// The conclusion judges without one-off faults. The full table and the exit code count them.
+void add_counted_standing(const Conclusion& c, std::vector<Remark>& out) {
+  const auto& best = c.choice.best;
+  if (c.asked.limits.empty() || !best) return;
+  const std::string counts = "The full table and the exit code count scripted faults: there ";
+  const auto differs = [](const GridPoint& p) { return p.counted.standing != p.apart.standing; };
+  if (differs(*best)) {
+    out.push_back({Weight::essential, counts + "this setting's standing is \"" +
+                                          std::string(standing_word(best->counted.standing)) +
+                                          "\"."});
+  } else if (count_points(c.grid, differs) > 0) {
+    out.push_back({Weight::useful, counts + "some other settings stand worse."});
+  }
 }
 
 std::string gray_caution(const Grid& grid) {
@@ -81,10 +98,20 @@ std::string capitalised(std::string text) {
   return text;
 }
 
+std::string average_note(const Conclusion& c) {
+  const UnlikeNodes& unlike = c.asked.unlike;
+  if (unlike.count == 0 || c.grid.is_of_cluster) return "";
+  return "That rate is the average over " + plural(unlike.count, "node") +
+         " whose links or faults differ. To see the worst, " +
+         (unlike.option.empty() ? "give every node the worst of them."
+                                : "watch each kind alone, as with " + unlike.option + ".");
+}
+
 std::vector<Remark> cautions_of(const Conclusion& c) {
   const Grid& grid = c.grid;
   std::vector<Remark> out;
   add_left_out(c, out);
+  add_counted_standing(c, out);
   if (c.choice.best && c.choice.best->is_assumed)
     out.push_back({Weight::important,
                    "The rate is assumed: the record behind the scenario is too short to know it."});
@@ -93,8 +120,11 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
       best && best->rate.has_mean() && best->watched > kSeveral && !grid.is_of_cluster) {
     const Estimate all{best->rate.mean * best->watched, best->rate.lo * best->watched,
                        best->rate.hi * best->watched};
-    out.push_back(
-        {Weight::page_only, "In the whole cluster, this setting errs " + times_said(all) + "."});
+    const bool is_asked =
+        std::any_of(c.asked.limits.begin(), c.asked.limits.end(),
+                    [](const Limit& limit) { return limit.measure == Measure::alarms_of_cluster; });
+    out.push_back({is_asked ? Weight::important : Weight::page_only,
+                   "In the whole cluster, this setting errs " + times_said(all) + "."});
   }
   if (grid.gray_failures > 0) out.push_back({Weight::important, gray_caution(grid)});
   if (c.choice.best && c.choice.best->misses_crashes)

@@ -8,6 +8,9 @@ namespace flatline::report {
 /// What the rates leave out, and what the figures do not say.
 std::vector<Remark> cautions_of(const Conclusion& conclusion);
 
+/// That the rate of one node is an average, if watched nodes differ. Otherwise empty.
+std::string average_note(const Conclusion& conclusion);
+
 std::vector<std::string> facts_of(const Conclusion& conclusion);
 
 /// The text with a capital letter at its beginning.

@@ -4,6 +4,7 @@
 
 #include "choosing.hpp"
 #include "conclusion_words.hpp"
+#include "flatline/base/words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -12,7 +13,7 @@ void add_setting_row(const Conclusion& c, const std::string& name, const GridPoi
                      PageTable& table) {
   std::vector<std::string> row{name, time_cell(c, point), rate_cell(c.grid, point)};
   if (!c.input.source.replayed) row.push_back(messages_cell(point));
-  if (!c.asked.limits.empty()) row.emplace_back(standing_word(point.counted.standing));
+  if (!c.asked.limits.empty()) row.emplace_back(standing_word(point.apart.standing));
   table.rows.push_back(std::move(row));
 }
 
@@ -36,6 +37,17 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few) {
 
 }  // namespace
 
+void head_conditions(const Conclusion& c, PageTable& table) {
+  if (c.by_condition.empty()) return;
+  const std::size_t all = c.grid.conditions.size(), shown = table.rows.size() - table.marked.size();
+  const std::string some = std::to_string(shown) + " of " + plural(all, "condition");
+  if (c.choice.settings == 1) {
+    table.columns.front() = shown == all ? "condition" : some;
+  } else {
+    table.columns.front() = "best under " + (shown == all ? "each condition" : some);
+  }
+}
+
 PageTable short_table(const Conclusion& c, std::size_t few) {
   const Grid& grid = c.grid;
   const bool is_single = c.choice.settings == 1, are_few = grid.points.size() <= few;
@@ -45,13 +57,18 @@ PageTable short_table(const Conclusion& c, std::size_t few) {
                    "false alarms\nof " + rate_unit(grid)};
   if (!c.input.source.replayed) table.columns.emplace_back("messages\na second");
   if (!c.asked.limits.empty()) table.columns.emplace_back("targets");
+  if (!c.by_condition.empty() && !is_single && c.choice.best) {
+    table.marked = {0};
+    add_setting_row(c, "all conditions: " + setting_name(grid, *c.choice.best), *c.choice.best,
+                    table);
+  }
   for (const ConditionChoice& one : c.by_condition) {
-    table.columns.front() = is_single ? "condition" : "best under each condition";
     if (const auto& best = one.choice.best)
       add_setting_row(
           c, grid.conditions[one.condition] + (is_single ? "" : ": " + setting_name(grid, *best)),
           *best, table);
   }
+  head_conditions(c, table);
   if (!c.by_condition.empty() || is_single || !c.choice.best) return table;
   for (const GridPoint& point : settings_to_list(c, are_few)) {
     if (point.index == c.choice.best->index) table.marked = {table.rows.size()};

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "choosing.hpp"
+#include "conclusion_next.hpp"
 #include "conclusion_notes.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
@@ -13,20 +14,6 @@ namespace flatline::report {
 namespace {
 
 constexpr std::size_t kFewSettings = 6;
-
-// "half the messages", "a quarter of the messages".
-std::string share_of_messages(double share) {
-  constexpr double kNear = 0.04;
-  for (const auto& [parts, words] : {std::pair{2, "half"},
-                                     {3, "a third of"},
-                                     {4, "a quarter of"},
-                                     {5, "a fifth of"},
-                                     {8, "an eighth of"},
-                                     {10, "a tenth of"}}) {
-    if (std::fabs(share * parts - 1) < kNear) return std::string(words) + " the messages";
-  }
-  return readable_percent(share) + " of the messages";
-}
 
 class ConclusionWriter {
  public:
@@ -50,7 +37,11 @@ class ConclusionWriter {
 
  private:
   [[nodiscard]] std::string name(const GridPoint& point) const {
-    return setting_name(grid_, point);
+    const std::string whole = setting_name(grid_, point);
+    const std::string detector = detector_said(grid_.detectors[point.detector]);
+    return whole.starts_with(detector + ": ")
+               ? detector + " with" + whole.substr(detector.size() + 1)
+               : whole;
   }
   [[nodiscard]] bool has_conditions() const { return !c_.by_condition.empty(); }
   [[nodiscard]] bool is_single() const { return choice_.settings == 1; }
@@ -93,10 +84,6 @@ class ConclusionWriter {
     switch (choice_.ground) {
       case Ground::met:
         return is_single() ? "The setting meets the targets" + always : order(best);
-      case Ground::tripped:
-        return (is_single() ? "The targets are not surely met"
-                            : "No setting surely meets the targets") +
-               always + ", because of " + one_offs_of(best);
       case Ground::open:
         return (is_single() ? "The setting is not proved" : "No setting is proved") +
                std::string(" to meet the targets") + always;
@@ -116,9 +103,9 @@ class ConclusionWriter {
     if (choice_.ground == Ground::surely_quiet) return order(best);
     if (choice_.ground == Ground::too_noisy)
       return "No setting made fewer than one false alarm a day" + always;
-    if (choice_.ground == Ground::quietest) return "Best of these: " + name(best);
-    return (best.rate.has_mean() ? "Fastest with few false alarms: "
-                                 : "Fastest without a false alarm: ") +
+    if (choice_.ground == Ground::quietest) return "The best of these is " + name(best);
+    return std::string(choice_.faster ? "Nearly the fastest" : "Fastest") +
+           (best.rate.has_mean() ? " with few false alarms: " : " without a false alarm: ") +
            name(best);
   }
 
@@ -127,7 +114,10 @@ class ConclusionWriter {
     constexpr double kNarrow = 1.04;
     const Estimate& time = point.time;
     if (!time.has_hi() && time.has_lo())
-      return "about " + round_time(time.mean) + " (too few crashes to be sure)";
+      return "about " + round_time(time.mean) +
+             (std::isnan(time_limit(grid_, c_.asked))
+                  ? " (no upper bound is known)"
+                  : " (judged as measured: no upper bound is known)");
     if (time.hi > kNarrow * time.mean)
       return "about " + round_time(time.mean) +
              (std::isinf(time.hi) ? " (too few crashes to be sure)"
@@ -159,9 +149,6 @@ class ConclusionWriter {
     } else if (ground == Ground::too_noisy || (!best.time.has_mean() && c_.asked.limits.empty())) {
       text = "Among the quietest is " + name(best) + ". ";
     }
-    if (ground == Ground::tripped)
-      text += "Apart from that, " + (is_single() ? "it" : name(best)) +
-              (best.apart.standing == Standing::met ? " meets them. " : " may meet them. ");
     if (!best.time.has_mean()) {
       if (!c_.asked.limits.empty()) text += "The run cannot tell how soon it notices a crash. ";
     } else if (std::isinf(best.time.mean)) {
@@ -170,6 +157,7 @@ class ConclusionWriter {
       text += "It notices " + time_words(grid_) + " " + time_said(best) + ". ";
     }
     text += alarms_said(best);
+    if (const std::string note = average_note(c_); !note.empty()) text += " " + note;
     if (best.messages > 0)
       text += " All nodes together send " + messages_cell(best) + " messages a second.";
     out_.answer.push_back({Weight::essential, text});
@@ -180,26 +168,22 @@ class ConclusionWriter {
   }
 
   void add_alternatives(const GridPoint& best) {
+    // The table of conditions needs the room more.
+    const Weight weight = has_conditions() ? Weight::useful : Weight::important;
     const bool is_acceptable =
         choice_.ground != Ground::nearest && choice_.ground != Ground::too_noisy;
     if (const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
         next && is_acceptable && best.time.has_mean()) {
-      std::vector<std::string> costs;
-      if (next->time.has_mean()) costs.push_back("takes " + time_of(*next));
-      if (choice_.cheaper)
-        costs.push_back("needs " + share_of_messages(next->messages / best.messages));
       out_.answer.push_back(
-          {Weight::important, "Next best: " + name(*next) + "." +
-                                  (costs.empty() ? "" : " That " + joined(costs, " and ") + ".")});
+          {weight, "Next best: " + name(*next) + ". " + gain_and_price(c_, *next, best)});
     }
     if (const auto& next = choice_.runner_up; next && is_acceptable && next->time.has_mean()) {
       const char* verdict = c_.asked.limits.empty() ? ""
-                            : next->counted.standing == Standing::missed
+                            : next->apart.standing == Standing::missed
                                 ? ", which misses the targets"
                                 : ", which may miss the targets";
-      out_.answer.push_back({Weight::important, "Next best: " + name(*next) + verdict +
-                                                    ". That takes " + time_of(*next) +
-                                                    " and errs " + times_said(next->rate) + "."});
+      out_.answer.push_back(
+          {weight, "Next best: " + name(*next) + verdict + ". " + gain_and_price(c_, *next, best)});
     }
     if (is_acceptable && grid_.detectors.size() > 1) add_rivals(best);
     if (best.cause_share > 0) {
@@ -236,8 +220,7 @@ class ConclusionWriter {
     } else if (!rivals.empty() && rivals[0].time.has_mean()) {
       text = "With their best settings, " + joined(parts, " and ") + ".";
     }
-    if (!others.empty() && choice_.ground != Ground::open && choice_.ground != Ground::unproven &&
-        choice_.ground != Ground::tripped)
+    if (!others.empty() && choice_.ground != Ground::open && choice_.ground != Ground::unproven)
       text +=
           (text.empty() ? "No setting of " : " No setting of ") +
           (others.size() > kMostRivals ? plural(others.size(), "other detector")
@@ -255,13 +238,19 @@ class ConclusionWriter {
   void add_rule() {
     const std::string simpler =
         choice_.is_simpler ? " No other detector is more than 10 % faster." : "";
-    const std::string fastest = choice_.is_simpler ? "fastest fixed timeout" : "fastest";
+    const std::string tie = tie_said(choice_);
+    const std::string fastest = choice_.is_simpler ? "the fastest fixed timeout"
+                                : tie.empty()      ? "the fastest"
+                                                   : tie;
+    const std::string of_quietest =
+        "those with about the fewest false alarms, this is " + fastest + ".";
     if (!c_.asked.limits.empty()) {
       std::string text = asked_words();
       if (choice_.ground == Ground::met && choice_.meeting > 1) {
         text += " " + readable_count(static_cast<double>(choice_.meeting)) + " of " +
-                plural(choice_.settings, "setting") + " meet that; this is the " + fastest +
-                (std::isnan(rate_limit(grid_, c_.asked)) ? " of the quietest." : ".");
+                plural(choice_.settings, "setting") + " meet that" +
+                (std::isnan(rate_limit(grid_, c_.asked)) ? ". Among " + of_quietest
+                                                         : "; this is " + fastest + ".");
       } else if (choice_.ground == Ground::met && !is_single()) {
         text += " Only this one of " + plural(choice_.settings, "setting") + " surely meets that.";
       } else if (choice_.ground != Ground::met && c_.meeting > 0) {
@@ -272,18 +261,16 @@ class ConclusionWriter {
     }
     if (!has_rule()) return;
     const std::string how = " Set your own targets with --within and --at-most.";
-    std::string text = "This is the " + (choice_.is_simpler ? fastest : "fastest setting") +
-                       " that surely makes at most one false alarm a node and month." + simpler +
-                       how;
+    std::string text =
+        "Among the settings that surely make at most one false alarm a node and month, this is " +
+        fastest + "." + simpler + how;
     if (choice_.ground == Ground::seems_quiet)
-      text =
-          std::string(c_.input.source.replayed ? "The trace" : "The run") +
-          " is too short to prove that any setting makes at most one false alarm a node and month.";
+      text = std::string(c_.input.source.replayed ? "The trace" : "The run") +
+             " is too short to prove that any setting makes at most one false alarm a node and "
+             "month." +
+             (tie.empty() ? "" : " This one is " + tie + ".");
     if (choice_.ground == Ground::quietest)
-      text =
-          "No setting stayed below one false alarm a node and month. This is the fastest of the "
-          "quietest." +
-          how;
+      text = "No setting stayed below one false alarm a node and month. Among " + of_quietest + how;
     if (choice_.ground == Ground::too_noisy)
       text = "Try longer timeouts. flatline explain causes shows which trouble to cure.";
     out_.grounds.insert(out_.grounds.begin(), {Weight::important, text});
@@ -336,10 +323,6 @@ class ConclusionWriter {
     if (choice_.ground == Ground::nearest) text = both_ends();
     if (choice_.ground == Ground::unproven)
       text = "Only a longer record of the network can tell, not a longer simulation.";
-    if (choice_.ground == Ground::tripped)
-      text = std::string("The exit code counts a scripted fault as a rate. ") +
-             (can_estimate() ? "Add --down-to 1/year to judge without it."
-                             : "Remove it to judge without it.");
     if (choice_.ground == Ground::seems_quiet && can_estimate())
       text = "Add --down-to 1/year to measure rare false alarms.";
     if (!best.time.has_mean() && !c_.asked.no_crashes.empty()) text = c_.asked.no_crashes;

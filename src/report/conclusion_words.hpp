@@ -33,4 +33,7 @@ ConclusionWords words_of(const Conclusion& conclusion);
 /// The table of ConclusionWords. It lists all settings if there are at most `few`.
 PageTable short_table(const Conclusion& conclusion, std::size_t few);
 
+/// Makes the heading of such a table say how many of the conditions its rows show, if any vary.
+void head_conditions(const Conclusion& conclusion, PageTable& table);
+
 }  // namespace flatline::report

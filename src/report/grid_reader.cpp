@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/results/judged_state.hpp"
@@ -30,6 +31,42 @@ double rate_down_to(const std::string& text) {
                                                         : kAbsent;
 }
 
+// "loss 0.1 %, pause length 200 ms"
+std::string condition_said(const Rows& rows, const Row& row) {
+  std::vector<std::string> parts;
+  for (std::size_t p = 0; p < rows.parameters.size(); ++p) {
+    const Parameter& parameter = rows.parameters[p];
+    if (!parameter.varies || !parameter.is_condition || row.parameters[p].empty()) continue;
+    std::string name = parameter.name;
+    const std::string last = name.substr(name.find_last_of("./") + 1);
+    if (last == name) std::replace(name.begin(), name.end(), '_', ' ');
+    const auto number = parse_number(row.parameters[p]);
+    const bool is_share =
+        last == "loss" || last == "loss_good" || last == "loss_bad" || last == "duplicate";
+    parts.push_back(name + " " +
+                    (is_share && number.ok()
+                         ? plain_number(100 * number.value()) + " %"
+                         : short_parameter_value(parameter, row.parameters[p])));
+  }
+  return joined(parts, ", ");
+}
+
+// The limit on false alarms that is hardest to keep, or null.
+const Limit* strictest_rate(const Asked& asked, double nodes) {
+  const auto of_node = [&](const Limit& limit) {
+    return limit.measure == Measure::alarms_of_cluster
+               ? limit.most * kOnceAWeek / std::fmax(nodes, 1)
+               : limit.most * kOnceAMonth;
+  };
+  const Limit* out = nullptr;
+  for (const Limit& limit : asked.limits) {
+    if (limit.is_rate() &&
+        (out == nullptr || (limit.measure != out->measure && of_node(limit) < of_node(*out))))
+      out = &limit;
+  }
+  return out;
+}
+
 // The number of `key` in order of appearance.
 template <typename Key>
 std::uint32_t number_in(std::map<Key, std::uint32_t>& numbers, const Key& key) {
@@ -41,14 +78,15 @@ class GridReader {
   GridReader(const Source& source, const Asked& asked, const OneOffAlarms& one_offs,
              const std::string& state)
       : source_(source), asked_(asked), one_offs_(one_offs) {
-    // Of several limits on time or on rate, the first has the axis.
+    // Of several limits on time, the first has the axis.
     for (auto limit = asked.limits.rbegin(); limit != asked.limits.rend(); ++limit) {
-      (limit->is_rate() ? rate_state_ : time_state_) = limit->state;
-      if (limit->is_rate()) {
-        grid_.is_of_cluster = limit->measure == Measure::alarms_of_cluster;
-      } else {
-        grid_.time_measure = limit->measure;
-      }
+      if (limit->is_rate()) continue;
+      time_state_ = limit->state;
+      grid_.time_measure = limit->measure;
+    }
+    if (const Limit* limit = strictest_rate(asked, source.nodes)) {
+      rate_state_ = limit->state;
+      grid_.is_of_cluster = limit->measure == Measure::alarms_of_cluster;
     }
     const auto on_rate = std::count_if(asked.limits.begin(), asked.limits.end(),
                                        [](const Limit& limit) { return limit.is_rate(); });
@@ -181,8 +219,9 @@ class GridReader {
       if (point.detector == grid_.detectors.size())
         grid_.detectors.push_back({name, row.label, row.kind, {}, {}, {}, {}});
       point.condition = number_in(conditions, condition);
-      if (point.condition == grid_.conditions.size())
-        grid_.conditions.push_back(condition_text(grid_.table, row));
+      if (point.condition < grid_.conditions.size()) continue;
+      grid_.conditions.push_back(condition_said(grid_.table, row));
+      grid_.condition_keys.push_back(condition_text(grid_.table, row));
     }
     if (grid_.conditions.empty()) grid_.conditions.emplace_back();
     grid_.table.names.clear();
@@ -215,7 +254,7 @@ Result<GridInput> grid_input(const std::string& folder) {
 }
 
 Result<Grid> read_grid(const GridInput& input, const Asked& asked, const std::string& state) {
-  const Result<OneOffAlarms> one_offs = OneOffAlarms::read(input);
+  const Result<OneOffAlarms> one_offs = OneOffAlarms::read(input, asked);
   if (!one_offs) return one_offs.problems();
   GridReader reader(input.source, asked, one_offs.value(), state);
   const auto done =

@@ -1,18 +1,40 @@
 #include "one_offs.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+
+#include "flatline/base/text.hpp"
+#include "flatline/report/rates.hpp"
 
 namespace flatline::report {
 namespace {
 
-// "partition at 1h; restart" as "the partition at 1h" and "restarts".
+constexpr std::array kRateMeasures{Measure::mistake_rate, Measure::alarms_of_node,
+                                   Measure::alarms_of_cluster, Measure::mistakes_per_heartbeat};
+
+// "stall at 1h with partition at 2h" as "the stall at 1 h with the partition at 2 h".
+std::string trip_said(const std::string& entry) {
+  std::string out = "the", before;
+  for (std::size_t at = 0; at < entry.size();) {
+    const std::size_t end = std::min(entry.find(' ', at), entry.size());
+    const std::string word = entry.substr(at, end - at);
+    const auto time = parse_duration(word);
+    out += before == "with" ? " the " : " ";
+    out += before == "at" && time.ok() ? span_said(time.value().seconds()) : word;
+    before = word;
+    at = end + 1;
+  }
+  return out;
+}
+
+// "partition at 1h; restart" as "the partition at 1 h" and "restarts".
 std::vector<std::string> trips_in(const std::string& text) {
   std::vector<std::string> out;
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = std::min(text.find("; ", at), text.size());
     const std::string entry = text.substr(at, end - at);
-    out.push_back(entry == "restart" ? "restarts" : "the " + entry);
+    out.push_back(entry == "restart" ? "restarts" : trip_said(entry));
     at = end + 2;
   }
   return out;
@@ -20,8 +42,7 @@ std::vector<std::string> trips_in(const std::string& text) {
 
 void lower_rates(Row& row, double left_out) {
   const double all = row.mistakes();
-  for (const Measure measure : {Measure::mistake_rate, Measure::alarms_of_node,
-                                Measure::alarms_of_cluster, Measure::mistakes_per_heartbeat}) {
+  for (const Measure measure : kRateMeasures) {
     Estimate& rate = row.measures[static_cast<std::size_t>(measure)];
     const double less = rate.mean * left_out / all;
     rate = left_out < all
@@ -29,6 +50,15 @@ void lower_rates(Row& row, double left_out) {
                : Estimate{kAbsent, kAbsent, rate.hi - less};
   }
   row.measures[static_cast<std::size_t>(Measure::mistakes)].mean = all - left_out;
+}
+
+// Returns whether `hourly` is lower than the row's bound.
+bool lower_bounds(Row& row, double hourly) {
+  const double share = hourly / row.of(Measure::mistake_rate).hi;
+  if (!(share > 0 && share < 1)) return false;
+  for (const Measure measure : kRateMeasures)
+    row.measures[static_cast<std::size_t>(measure)].hi *= share;
+  return true;
 }
 
 bool is_during(const OneOffs& faults, double start, double slack) {
@@ -39,8 +69,8 @@ bool is_during(const OneOffs& faults, double start, double slack) {
 
 }  // namespace
 
-Result<OneOffAlarms> OneOffAlarms::read(const GridInput& input) {
-  OneOffAlarms out(input.source);
+Result<OneOffAlarms> OneOffAlarms::read(const GridInput& input, const Asked& asked) {
+  OneOffAlarms out(input.source, asked);
   if (input.source.one_offs.empty() || !input.mistakes) return out;
   const auto done = input.mistakes([&](const results::Table& lot) -> Result<std::monostate> {
     const auto cell = lot.index_of("cell"), state = lot.index_of("state");
@@ -59,10 +89,21 @@ Result<OneOffAlarms> OneOffAlarms::read(const GridInput& input) {
   return out;
 }
 
+double OneOffAlarms::bound_without(const Row& row) const {
+  // The bound of a tripped row needs the troubles of its world, and conditions change these.
+  const bool is_known =
+      asked_->bound_without_one_offs && (!(row.mistakes() > 0) || source_->conditions.empty());
+  return is_known ? asked_->bound_without_one_offs(row) : kAbsent;
+}
+
 Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes) const {
   if (!row.estimated.empty()) return {trips_in(row.tripped_by)};
   Tripped out;
-  if (source_->one_offs.empty() || !(row.mistakes() > 0)) return out;
+  if (source_->one_offs.empty()) return out;
+  if (!(row.mistakes() > 0)) {
+    out.is_changed = lower_bounds(row, bound_without(row));
+    return out;
+  }
   const auto found = listed_.find({row.cell, row.state});
   const std::vector<Listed> none;
   const std::vector<Listed>& listed = found == listed_.end() ? none : found->second;
@@ -101,7 +142,10 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
     left_out += of_these;
   }
   out.is_changed = left_out > 0;
-  if (out.is_changed) lower_rates(row, left_out);
+  if (!out.is_changed) return out;
+  const double bound = left_out < row.mistakes() ? kAbsent : bound_without(row);
+  lower_rates(row, left_out);
+  lower_bounds(row, bound);
   return out;
 }
 

@@ -55,7 +55,7 @@ Result<std::monostate> read_whole_rows(Report& report) {
   if (!done) return done;
   report.rows = reader.take();
   report.rows.parameters = conclusion.grid.table.parameters;
-  const Result<OneOffAlarms> one_offs = OneOffAlarms::read(conclusion.input);
+  const Result<OneOffAlarms> one_offs = OneOffAlarms::read(conclusion.input, conclusion.asked);
   if (!one_offs) return one_offs.problems();
   for (const GridPoint& point : report.featured) {
     const auto at = row_of(report.rows, point);

@@ -28,6 +28,24 @@ std::vector<std::string> lines_within(const std::string& text, std::size_t width
   return out;
 }
 
+// A name breaks after a colon or comma, so that each value stays beside its word.
+std::vector<std::string> name_lines(const std::string& name, std::size_t width) {
+  std::vector<std::string> out;
+  for (std::size_t at = 0; at < name.size();) {
+    const std::size_t end =
+        std::min({name.find(", ", at), name.find(": ", at), name.size() - 1}) + 1;
+    const std::string part = name.substr(at, end - at);
+    if (!out.empty() && width_of(out.back()) + 1 + width_of(part) <= width) {
+      out.back() += " " + part;
+    } else {
+      for (std::string& line : lines_within(part, width)) out.push_back(std::move(line));
+    }
+    at = end + 1;
+  }
+  if (out.empty()) out.emplace_back();
+  return out;
+}
+
 // Names that are too long for their column go on in the next line. Where even that does not fit,
 // the columns after the rates are left out.
 std::string summary_table(const PageTable& table, std::size_t width) {
@@ -53,7 +71,7 @@ std::string summary_table(const PageTable& table, std::size_t width) {
   columns[0].heading = heading;
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
     const bool is_marked = std::count(table.marked.begin(), table.marked.end(), r) > 0;
-    const std::vector<std::string> lines = lines_within(printable(table.rows[r][0]), room);
+    const std::vector<std::string> lines = name_lines(printable(table.rows[r][0]), room);
     for (std::size_t l = 0; l < lines.size(); ++l) {
       columns[0].values.push_back((is_marked && l == 0 ? "> " : "  ") + lines[l]);
       for (std::size_t i = 1; i < columns.size(); ++i)
@@ -81,16 +99,21 @@ std::string laid_out(const ConclusionWords& words, std::size_t width) {
   return out + (table.empty() ? "" : "\n" + table) + (below.empty() ? "" : "\n" + below);
 }
 
-// Drops the row that is furthest from the marked one, or else one from the middle.
-bool drop_row(PageTable& table, std::size_t keep) {
+// Drops the row that is furthest from the marked one. Of conditions, drops one from the middle.
+bool drop_row(const Conclusion& conclusion, PageTable& table, std::size_t keep) {
   if (table.rows.size() <= keep) return false;
-  std::size_t row = table.rows.size() / 2;
-  if (!table.marked.empty()) {
+  std::size_t row = (table.rows.size() + table.marked.size()) / 2;
+  if (!conclusion.by_condition.empty() && table.rows.size() <= table.marked.size() + 1) {
+    table.rows.clear();
+    return true;
+  }
+  if (conclusion.by_condition.empty() && !table.marked.empty()) {
     std::size_t& marked = table.marked.front();
     row = 2 * marked >= table.rows.size() - 1 ? 0 : table.rows.size() - 1;
     if (row < marked) --marked;
   }
   table.rows.erase(table.rows.begin() + static_cast<std::ptrdiff_t>(row));
+  head_conditions(conclusion, table);
   return true;
 }
 
@@ -120,8 +143,9 @@ std::string summary_text(const Conclusion& conclusion, std::size_t width) {
     const std::string text = laid_out(words, std::max(width, kSummaryWidth));
     return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) <= kSummaryLines;
   };
-  while (!fits() && (drop_row(words.table, kUsualRows) || drop_remark(words, Weight::useful) ||
-                     drop_row(words.table, 0) || drop_remark(words, Weight::important))) {
+  while (!fits() &&
+         (drop_row(conclusion, words.table, kUsualRows) || drop_remark(words, Weight::useful) ||
+          drop_row(conclusion, words.table, 0) || drop_remark(words, Weight::important))) {
   }
   return laid_out(words, width);
 }

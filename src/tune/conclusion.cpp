@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/product.hpp"
+#include "tune/conclusion_world.hpp"
 #include "tune/lot_judge.hpp"
 
 namespace flatline::study {
@@ -33,6 +34,10 @@ report::Asked asked_by(const Judging& given) {
   out.dial_of = dial_of_kind;
   out.no_crashes = given.missing;
   out.can_estimate = given.can_estimate;
+  if (given.scenario) {
+    out.unlike = unlike_nodes_of(*given.scenario);
+    out.bound_without_one_offs = bound_without_one_offs(*given.scenario);
+  }
   return out;
 }
 

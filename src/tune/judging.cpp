@@ -68,6 +68,7 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
   out.targets = scenario.targets;
   if (scenario.evidence) out.rarest_per_hour = scenario.evidence->rarest_per_hour;
   if (simulated) out.simulated = scenario.duration;
+  if (simulated) out.scenario = std::make_shared<const scenario::Scenario>(scenario);
   out.missing = missing_crashes(scenario);
   out.replications = scenario.replications;
   out.can_estimate = simulated && rare::obstacle_in(scenario).empty();

@@ -61,7 +61,7 @@ class GivenTables(Concluding):
         text = self.summary("r")
         self.assertIn("Send every 250 ms, with a timeout of 5 s. It notices 99 % of crashes within 5 s. A healthy node "
                       "is called dead about 6 times a year (4 to 9). All nodes together send 40 messages", text)
-        self.assertIn("Next best: timeout 7 s, every 1 s. That takes 7 s and needs a quarter of the messages.", text)
+        self.assertIn("Next best: timeout 7 s, every 1 s. It needs a quarter of the messages, but takes 7 s.", text)
 
     def test_each_target_gives_its_own_setting(self):
         self.usual()
@@ -91,8 +91,8 @@ class GivenTables(Concluding):
 
     def test_the_next_best_is_named_even_if_it_does_not_meet_the_targets(self):
         self.usual()
-        self.assertIn("Next best: timeout 4 s, every 250 ms, which may miss the targets. That takes 4 s and errs about "
-                      "11 times a year (8 to 15).", self.summary("r", "--within", "6s", "--at-most", "1/month"))
+        self.assertIn("Next best: timeout 4 s, every 250 ms, which may miss the targets. It takes only 4 s, but seems "
+                      "to err more (11 a year).", self.summary("r", "--within", "6s", "--at-most", "1/month"))
 
     def test_where_all_miss_it_names_both_ends(self):
         self.usual()
@@ -119,9 +119,43 @@ class GivenTables(Concluding):
                    tripped_by="partition at 1h", mistakes_by_loss=0, share_by_loss=1)
         text = self.summary("r")
         self.assertIn("about 6 times a year", text)
-        self.assertIn("Left out of the rates: the partition at 1h, which trips every setting.", text)
+        self.assertIn("Left out of the rates: the partition at 1 h, which trips every setting.", text)
         self.assertNotIn("none seen", text)
         self.assertIn("lost messages", (self.folder / "r/causes.svg").read_text())
+
+    def test_the_times_of_one_off_faults_read_alike_with_and_without_an_estimate(self):
+        for column, said in (("stall at 10m with partition at 2h", "the stall at 10 min with the partition at 2 h"),
+                             ("stall at 1m (3 times)", "the stall at 60 s (3 times)")):
+            self.table((1, 5, 5, (0.5, 0.4, 0.7)), estimated="down to 1/year", tripped_by=column)
+            self.assertIn(f"Left out of the rates: {said}, which trips", self.summary("r"))
+
+    def test_the_winner_of_a_tie_is_not_called_the_fastest(self):
+        quiet = (0.5, 0.4, 0.7)
+        self.table((0.5, 5, 5, quiet), (1, 5.1, 5.1, quiet))
+        for targets in ((), ("--at-most", "1/month"), ("--within", "9s")):
+            self.assertIn("this is within 3 % of the fastest, with fewer messages.", self.summary("r", *targets))
+        self.table((0.5, 5, 5, quiet), (1, 6, 6, quiet))
+        self.assertIn("this is the fastest.", self.summary("r"))
+        self.table((0.5, 2.33, 2.33, (None, None, 900)), (1, 2.37, 2.37, (None, None, 900)))
+        self.assertRegex(self.summary("r"), "^Nearly the fastest without a false alarm: timeout 2.37 s.* within 3 %")
+
+    def test_a_time_without_an_upper_bound_says_how_it_was_judged(self):
+        self.table((1, 5, 5, (0.5, 0.4, 0.7)), **{P99 + "_lo": 4.9, P99 + "_hi": None})
+        self.assertRegex(self.summary("r", "--within", "6s"),
+                         r"^The setting meets .* about 5 s \(judged as measured: no upper bound is known\)")
+
+    def test_the_next_best_gains_something_if_any_setting_does(self):
+        self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 5, 5, (0.5, 0.4, 0.7)), (0.5, 9, 9, (0.1, 0.06, 0.15)))
+        self.assertIn("Next best: timeout 9 s, every 500 ms. It errs less (1.2 a year), but takes 9 s and needs twice "
+                      "the messages.", self.summary("r"))
+        self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 5, 5, (0.5, 0.4, 0.7)))
+        self.assertIn("It gains nothing, and needs twice the messages.", self.summary("r"))
+
+    def test_a_bracket_has_the_unit_of_its_rate_and_adds_something(self):
+        self.table((1, 5, 5, (360, 1, 2880)))
+        self.assertIn("about 12 times a day (at most 96 times a day).", self.summary("r"))
+        self.table((1, 5, 5, (0.026, 0.025, 0.027)))
+        self.assertIn("about once in 3 years. ", self.summary("r"))
 
 
 class Simulated(Concluding):
@@ -162,7 +196,52 @@ class Simulated(Concluding):
         self.write("s.json", grid("s", nodes={"worker": 1, "monitor": 1}, link={"delay": "20ms"}, faults=[
             {"stall": {"node": "worker", "at": f"{hour}h", "length": "9s"}} for hour in range(1, 21)]))
         self.assertEqual(self.flatline("run", "s.json", "--out", "r", "--at-most", "11/day").code, 10)
-        self.assertRegex(self.summary("r"), "^The targets are not surely met, because of the 20 scripted stalls")
+        self.assertRegex(self.summary("r"), '^The setting meets the targets.* the 20 scripted stalls.* the exit code '
+                                            'count scripted faults: there this setting.s standing is "missed"')
+
+    def test_choice_standing_and_bound_are_those_without_the_scripted_fault(self):
+        calm = {"link": {"delay": "20ms"}, "duration": "6h", "sweep": {"timeout": ["5s", "8s"]}}
+        partition = {"partition": {"a": "worker", "b": "monitor", "at": "1h", "length": "6s"}}
+        for name, faults in (("a", []), ("b", [partition])):
+            self.succeed("sweep", self.write("s.json", grid(name, faults=faults, **calm)), "--out", name)
+        for within in ("p50:6s", "p50:9s"):
+            for most in ("1/month", "10/day"):
+                without, text = (self.summary(name, "--within", within, "--at-most", most) for name in "ab")
+                self.assertIn("Left out of the rates", text)
+                for part in (r"^[^.]*", r"less than [^ ]* times a day", r"> timeout .*? (met|undecided|missed)"):
+                    self.assertEqual(re.search(part, without)[0], re.search(part, text)[0])
+
+    def test_a_rate_over_unlike_nodes_is_called_an_average(self):
+        world = {"nodes": {"near": 4, "far": 2, "monitor": 1}, "duration": "1h", "link": {"delay": "20ms"},
+                 "watch": {"push": {"from": ["near", "far"], "to": "monitor", "interval": "1s"}}, "faults": []}
+        stall = {"stall": {"nodes": "far", "mean_time_between": "10m", "length": "5s"}}
+        for key, value in (("faults", stall), ("links", {"from": "far", "to": "monitor", "loss": "30%"})):
+            self.succeed("run", self.write("s.json", grid("s", **{**world, key: [value]})), "--out", key)
+            text = self.summary(key)
+            self.assertIn("the average over 6 nodes whose links or faults differ", text)
+            option = re.search(r"--set (\S+=far)\.", text)[1]
+            self.succeed("run", "s.json", "--set", option, "--out", key + "-far")
+            self.assertNotIn("average", self.summary(key + "-far"))
+        self.succeed("run", self.write("s.json", grid("s", **world)), "--out", "r")
+        self.assertNotIn("average", self.summary("r"))
+
+    def test_the_table_of_conditions_marks_the_choice_and_says_what_it_leaves_out(self):
+        self.write("s.json", grid("s", duration="20m", faults=[PAUSES], link={"delay": "20ms", "loss": 0}, sweep={
+            "loss": [0.001, 0.02, 0.1], "pause_length": ["200ms", "1s", "2s"], "interval": ["500ms", "1s"],
+            "timeout": ["3s", "30s"]}))
+        self.succeed("sweep", "s.json", "--out", "r")
+        text = self.summary("r")
+        shown = int(re.search(r"best under (\d) of 9 conditions", text)[1])
+        self.assertEqual(len(re.findall(r"loss [\d.]+ %, pause length", text)), shown)
+        self.assertIn("> all conditions: timeout", text)
+        self.assertIn("loss 0.1 %, pause length 200 ms:", text)
+        self.assertNotRegex(self.succeed("report", "r", "--summary").out, r"(?m)^  .*(every|timeout|length)$")
+
+    def test_the_rates_shown_are_those_of_the_stricter_target(self):
+        self.write("s.json", grid("s", duration="1h", targets=["false_alarms <= 1 per node-month"]))
+        self.flatline("sweep", "s.json", "--out", "r", "--axis", "timeout=3s,5s")
+        self.assertIn("of the cluster", self.summary("r", "--at-most", "1/month per cluster"))
+        self.assertIn("of one node", self.summary("r", "--at-most", "1/day per cluster"))
 
     def test_pairs_and_nodes_are_named(self):
         table = self.succeed("sweep", self.write("s.json", GRIDS["all-watch-all"]), "--out", "r")

@@ -41,6 +41,12 @@ struct Fit {
   double excess = 0;        ///< The measured value over the bound.
 };
 
+/// Watched nodes whose links or faults differ. The rate of one node is their average.
+struct UnlikeNodes {
+  std::size_t count = 0;  ///< 0 if all are alike.
+  std::string option;     ///< Watches the rarest kind alone. Empty if no option can do that.
+};
+
 struct Asked {
   std::vector<Limit> limits;
   /// Judges the rows of one setting. REQUIRES: it is set if there are limits.
@@ -53,6 +59,10 @@ struct Asked {
   /// Why the run cannot tell how soon a crash is noticed; empty if it can.
   std::string no_crashes;
   bool can_estimate = false;  ///< --down-to serves this scenario, so advice may name it.
+  UnlikeNodes unlike;
+  /// The upper bound, an hour, that a row would have without the one-off faults, if these made all
+  /// of its false alarms or it has none. NaN if that is not known. May be unset.
+  std::function<double(const Row&)> bound_without_one_offs;
 };
 
 }  // namespace flatline::report

@@ -14,9 +14,8 @@ namespace flatline::report {
 
 /// Why a setting was chosen.
 enum class Ground : std::uint8_t {
-  // With targets:
+  // With targets, and without the false alarms of one-off faults:
   met,       ///< It surely meets them.
-  tripped,   ///< It stands better than all others do, but only without the one-off faults.
   open,      ///< It may meet them, and no other setting surely does.
   unproven,  ///< The record behind the scenario is too short to promise them.
   nearest,   ///< All miss them, and it comes nearest.
@@ -33,14 +32,18 @@ enum class Ground : std::uint8_t {
 struct Choice {
   Ground ground = Ground::nothing;
   std::size_t settings = 0;
-  std::size_t meeting = 0;  ///< As the table counts them.
+  std::size_t meeting = 0;  ///< Without the false alarms of one-off faults.
   std::optional<GridPoint> best;
   /// The best is a fixed timeout, although another detector is up to 10 % faster.
   bool is_simpler = false;
+  /// The fastest on the same ground, if the best is slower and won a tie against it.
+  std::optional<GridPoint> faster;
   std::optional<GridPoint> cheaper;  ///< The best on the same ground with clearly fewer messages.
-  std::optional<GridPoint> second;   ///< The best of the others on the same ground.
-  std::optional<GridPoint> runner_up;  ///< Where there is no second: the nearest of all others.
-  std::vector<GridPoint> rivals;     ///< The best of each other detector on the same ground.
+  /// The best of the others on the same ground. One that gains something comes first.
+  std::optional<GridPoint> second;
+  /// Where no second gains anything: the nearest of all others that do.
+  std::optional<GridPoint> runner_up;
+  std::vector<GridPoint> rivals;  ///< The best of each other detector on the same ground.
   /// The quietest that is fast enough, and the fastest that is quiet enough, if none is both.
   std::optional<GridPoint> in_time, quiet_enough;
   /// The best and its neighbours among the settings that no other one beats, fastest first.

@@ -62,7 +62,8 @@ struct Grid {
   std::size_t rows = 0;
   std::deque<GridPoint> points;
   std::vector<GridDetector> detectors;
-  std::vector<std::string> conditions;  ///< "loss 0.01"; one empty text if none varies.
+  std::vector<std::string> conditions;      ///< "loss 1 %"; one empty text if none varies.
+  std::vector<std::string> condition_keys;  ///< The same as the table has them: "loss 0.01".
   /// Lists of one-off faults that made false alarms. The first list is empty.
   std::vector<std::vector<std::string>> trips;
   std::optional<std::size_t> interval;  ///< The parameter that says how often nodes send.

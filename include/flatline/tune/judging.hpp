@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -38,7 +39,8 @@ struct Judging {
   std::optional<Duration> simulated;
   std::string missing;  ///< missing_crashes()
   std::uint32_t replications = 1;
-  bool can_estimate = false;  ///< --down-to serves the scenario.
+  bool can_estimate = false;                                ///< --down-to serves the scenario.
+  std::shared_ptr<const scenario::Scenario> scenario = {};  ///< Null for a trace.
 };
 /// By the targets of a scenario; `simulated`: it was, and no trace replayed.
 Judging judging_of(const scenario::Scenario& scenario, bool simulated);

@@ -1,0 +1,17 @@
+#pragma once
+// One setting against another, in words.
+
+#include <string>
+
+#include "flatline/report/conclusion.hpp"
+
+namespace flatline::report {
+
+/// What `next` gains on `best` and what it pays: "It needs half the messages, but takes 7 s."
+std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
+                           const GridPoint& best);
+
+/// Why the choice won a tie: "within 3 % of the fastest, with fewer messages". Empty without a tie.
+std::string tie_said(const Choice& choice);
+
+}  // namespace flatline::report

@@ -1,0 +1,120 @@
+#include "tune/conclusion_world.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+#include <variant>
+
+#include "flatline/qos/troubles.hpp"
+#include "flatline/rare/node_kinds.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "flatline/sim/knowledge.hpp"
+#include "flatline/world/fault_list.hpp"
+
+namespace flatline::study {
+namespace {
+
+// The group of these nodes if they are all of it, or else the first of them.
+std::string name_for_nodes(const world::Cluster& cluster, const std::vector<NodeId>& nodes) {
+  const std::string node = cluster.name(nodes.front()), group = node.substr(0, node.find('/'));
+  const std::vector<NodeId> members = cluster.find(group);
+  const auto is_among = [&](NodeId member) {
+    return std::find(nodes.begin(), nodes.end(), member) != nodes.end();
+  };
+  return std::all_of(members.begin(), members.end(), is_among) ? group : node;
+}
+
+// Counts, names and objects may change who watches whom. Times and shares cannot.
+bool may_change_cluster(const scenario::Axis& axis) {
+  const auto is_number = [](const std::string& value) {
+    return value.find_first_of("0123456789") == 0;
+  };
+  const auto is_count = [](const std::string& value) {
+    return value.find_first_not_of("0123456789") == std::string::npos;
+  };
+  if (axis.name.ends_with("threshold") || axis.name.ends_with("window")) return false;
+  return !std::all_of(axis.values.begin(), axis.values.end(), is_number) ||
+         std::all_of(axis.values.begin(), axis.values.end(), is_count);
+}
+
+// Returns whether there were any.
+bool remove_one_offs(world::Faults& faults) {
+  const auto all = list_of(faults);
+  bool found = false;
+  for (std::size_t f = all.size(); f-- > 0;) {
+    if (!all[f].at || (all[f].repeat->every.ns > 0 && all[f].repeat->times != 1)) continue;
+    all[f].remove();
+    found = true;
+  }
+  return found;
+}
+
+// Where no false alarm was seen, qos::rate_of_events() allows for one event that strikes as many
+// pairs as any fault can, and for the troubles that the run may have missed. A one-off fault must
+// not count as such an event.
+class BoundWithout {
+ public:
+  BoundWithout(const scenario::Scenario& whole, scenario::Scenario rest)
+      : rest_(std::move(rest)),
+        with_(sim::knowledge_of(whole)),
+        without_(sim::knowledge_of(rest_)) {
+    const double hours = whole.duration.seconds() / 3600 * whole.replications;
+    for (std::size_t sender = 0; sender < whole.push.from.size(); ++sender) {
+      pair_hours_ += hours * static_cast<double>(whole.push.monitors_of(sender).size());
+      node_hours_ += hours;
+    }
+  }
+
+  [[nodiscard]] double of(const report::Row& row) const {
+    using report::Measure;
+    const bool of_nodes = row.state != "suspected" && row.state != "dead";
+    const double together = of_nodes ? without_.nodes_together : without_.together;
+    const report::Estimate& hourly = row.of(Measure::mistake_rate);
+    if (!(row.mistakes() > 0)) {
+      // Nodes were watched for at most these hours, so this takes away too little, if anything.
+      const double spared = (of_nodes ? with_.nodes_together : with_.together) - together;
+      return hourly.hi - qos::kMayBeMissed * spared / (of_nodes ? node_hours_ : pair_hours_);
+    }
+    const double middle = row.of(Measure::detection_p50).mean;
+    const double late = row.of(Measure::detection_p90).mean;
+    if (!std::isfinite(middle) || !std::isfinite(late)) return report::kAbsent;
+    const qos::Reach reach =
+        qos::Outlook(without_.troubles, {}, of_nodes)
+            .for_alarms({}, 0, {std::max(2 * middle - late, 0.0), middle, late});
+    return (qos::kMayBeMissed * together + reach.missing) * hourly.mean / row.mistakes();
+  }
+
+ private:
+  scenario::Scenario rest_;
+  qos::Knowledge with_, without_;
+  double pair_hours_ = 0, node_hours_ = 0;
+};
+
+}  // namespace
+
+report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario) {
+  const auto kinds = rare::kinds_of_watched(rare::steady_part(scenario));
+  report::UnlikeNodes out;
+  if (kinds.size() < 2) return out;
+  for (const std::vector<NodeId>& kind : kinds) out.count += kind.size();
+  const auto is_rarer = [](const auto& a, const auto& b) { return a.size() < b.size(); };
+  if (std::holds_alternative<protocol::PushSettings>(scenario.watch))
+    out.option = "--set /watch/push/from=" +
+                 name_for_nodes(scenario.world.cluster,
+                                *std::min_element(kinds.begin(), kinds.end(), is_rarer));
+  return out;
+}
+
+std::function<double(const report::Row&)> bound_without_one_offs(
+    const scenario::Scenario& scenario) {
+  const std::vector<scenario::Axis>& axes = scenario.sweep.axes;
+  if (scenario.team || scenario.evidence ||
+      std::any_of(axes.begin(), axes.end(), may_change_cluster))
+    return {};
+  scenario::Scenario rest = scenario;
+  if (!remove_one_offs(rest.world.faults)) return {};
+  const auto bound = std::make_shared<const BoundWithout>(scenario, std::move(rest));
+  return [bound](const report::Row& row) { return bound->of(row); };
+}
+
+}  // namespace flatline::study
