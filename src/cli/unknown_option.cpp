@@ -88,7 +88,7 @@ void require_no_bare_setting(const Command& command, const Arguments& arguments,
       if (first.empty()) first = word;
     }
     right.push_back(word);
-    const bool is_option = !is_value && word.starts_with('-') && word.size() > 1;
+    const bool is_option = !is_value && word.starts_with('-') && word != "-" && word != "--";
     const auto* option =
         is_option ? options.find_nothrow(word.starts_with("--") ? word.substr(2) : word, false)
                   : nullptr;

@@ -5,7 +5,7 @@ import csv
 import io
 import json
 
-from program import ProgramTest, flowing, main, small
+from program import WIDE, ProgramTest, flowing, main, small
 
 
 class Compare(ProgramTest):
@@ -24,7 +24,7 @@ class Compare(ProgramTest):
         (pair,) = found["pairs"]
         self.assertGreater(pair["ratio"]["lo"], 1)
         self.assertAlmostEqual(pair["later_s"]["value"], -0.5, delta=0.01)
-        text = flowing(self.succeed("compare", "a.json", "b.json").out)
+        text = flowing(self.succeed("compare", "a.json", "b.json", **WIDE).out)
         self.assertRegex(text, r"^B makes [\d.,]+ times as many false alarms \(.*\)\. B notices a crash \d+ ms "
                                r"sooner\.")
         self.assertIn("A: timeout 2 s", text)
