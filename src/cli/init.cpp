@@ -87,9 +87,11 @@ int init_command(const Command& command, const Arguments& arguments) {
     fail(kUsage, path + " is a product, and needs no scenario file. Ask it directly:\n" +
                      "  flatline tune " + path);
   write_new_file(path, text);
+  const std::string remark = study::remark_on_starter(starter);
   if (!values.contains("quiet"))
-    print_text("Wrote " + path + ". Edit it to describe your cluster. Then draw its curves:\n" +
-               "  flatline sweep " + as_argument(path));
+    print_text("Wrote " + path + ". " + (remark.empty() ? "" : remark + " ") +
+               "Edit it to describe your cluster. Then draw its curves:\n" + "  flatline sweep " +
+               as_argument(path));
   return kOk;
 }
 

@@ -16,7 +16,7 @@ namespace {
 constexpr std::string_view kStarterText =
     R"(// Your cluster, what goes wrong in it, and the settings to compare.
 // The troubles are examples, not measurements: replace them with your own.
-// To look up a key: flatline explain scenario KEY
+<scaled>// To look up a key: flatline explain scenario KEY
 {
   "name": "my cluster",
 
@@ -194,16 +194,25 @@ Duration interval_of(const Starter& starter) {
                     kLongestInterval);
 }
 
+// Short intervals belong to a fast network and calm machines, whose troubles are short.
+std::int64_t calmer_for(Duration interval) {
+  return interval >= milliseconds(300) ? 1 : interval >= milliseconds(30) ? 10 : 100;
+}
+
 }  // namespace
+
+std::string remark_on_starter(const Starter& starter) {
+  const std::int64_t calmer = calmer_for(interval_of(starter));
+  if (calmer == 1) return {};
+  return "For this fast network, delays and troubles are " + std::to_string(calmer) +
+         " times shorter than usual.";
+}
 
 std::string starter_scenario(const Starter& starter) {
   require_sense(starter);
   const Duration interval = interval_of(starter);
   const Duration timeout = starter.timeout.value_or(interval * kUsualMisses);
-  // Short intervals belong to a fast network and calm machines, whose troubles are short.
-  const std::int64_t calmer = interval >= milliseconds(300)  ? 1
-                              : interval >= milliseconds(30) ? 10
-                                                             : 100;
+  const std::int64_t calmer = calmer_for(interval);
   // Some setting of the grid meets the targets: it outlasts most troubles, and several losses.
   const Duration within = round_above(std::max(timeout * 3, seconds(10) / calmer));
   const Times intervals{round_near(interval / 2), interval, round_near(interval * 2)};
@@ -219,7 +228,9 @@ std::string starter_scenario(const Starter& starter) {
     where += " and timeout <= " + std::to_string(beats) + " * interval";
   // Phi fills its window before the run is measured, which takes long with many nodes.
   const int window = starter.nodes <= 300 ? 1000 : starter.nodes <= 5000 ? 100 : 10;
+  const std::string remark = remark_on_starter(starter);
   const std::vector<std::pair<std::string_view, std::string>> values{
+      {"<scaled>", remark.empty() ? "" : "// " + remark + "\n"},
       {"<nodes>", std::to_string(starter.nodes)},
       {"<interval>", json_time(interval)},
       {"<timeout>", json_time(timeout)},

@@ -53,6 +53,12 @@ class Init(ProgramTest):
         self.succeed("init")
         self.assertRegex(self.succeed("sweep", "scenario.json", "--summary").out, r"\n> .* met\n")
 
+    def test_it_says_when_it_assumes_a_faster_network(self):
+        said = " ".join(self.succeed("init", "fast.json", "--interval", "100ms").out.split())
+        for text in (said, (self.folder / "fast.json").read_text()):
+            self.assertIn("10 times shorter than usual", text)
+        self.assertNotIn("shorter than usual", self.succeed("init", "-").out)
+
     def test_one_time_follows_from_the_other(self):
         self.assertEqual(self.succeed("init", "-", "--interval", "5s").out,
                          self.succeed("init", "-", "--timeout", "15s").out)
