@@ -15,7 +15,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view kRemedy = "that you move or delete it first, or write to another place";
+constexpr std::string_view kRemedy = "another place; or move or delete it first";
 
 bool is_protected(Origin origin) {
   return origin == Origin::changed || origin == Origin::foreign;

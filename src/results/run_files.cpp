@@ -50,6 +50,12 @@ Result<std::monostate> check_run_files(const std::string& folder) {
   return std::monostate{};
 }
 
+bool has_changed_scenario(const std::string& folder) {
+  const std::string sha256 = digest_in(folder, "scenario.json");
+  const std::set<std::string> known = known_digests(folder);
+  return !sha256.empty() && !known.empty() && !known.contains(sha256);
+}
+
 bool is_own_run_file(const std::string& folder, std::string_view name) {
   return known_digests(folder).contains(digest_in(folder, name));
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "flatline/results/begun.hpp"
+#include "flatline/results/own_files.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
@@ -60,6 +61,8 @@ bool asks_the_same(const std::string& folder, const Noted& noted, const sweep::P
   const bool has_plugin = noted.command.find(" --plugin") != std::string::npos;
   const bool has_axes = noted.command.starts_with("flatline sweep ");
   if (has_plugin || !(has_axes || noted.command.starts_with("flatline run "))) return false;
+  // An edited scenario no longer says what the folder holds.
+  if (results::has_changed_scenario(folder)) return false;
   try {
     Overrides since;
     if (noted.edition == 1) since.set = pauses_of_product(plan);

@@ -12,6 +12,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/results/store.hpp"
+#include "flatline/scenario/stored.hpp"
 #include "flatline/sweep/strands.hpp"
 #include "sweep/sent.hpp"
 
@@ -239,7 +240,8 @@ void Planner::name_files(Plan& plan) const {
 Result<Plan> Planner::plan(bool use_axes, std::size_t cells_at_once) {
   Plan plan;
   plan.base = base_;
-  plan.resolved = scenario::resolved_json(base_);
+  plan.resolved =
+      scenario::with_faults_in_place(scenario::resolved_json(base_), document_, base_.sweep);
   if (document_.watches_in_several_ways())
     plan.resolved = scenario::with_ways_listed(plan.resolved);
   plan.how = [self = shared_from_this()](const Plan& of, const WorldOutline& outline) {

@@ -37,6 +37,19 @@ class Verify(ProgramTest):
         self.succeed("merge", "shards")
         self.verified(SAME, "shards/manifest.json")
 
+    def test_an_axis_finds_its_fault_in_the_stored_scenario(self):
+        faults = [{"stall": {"nodes": "worker", "mean_time_between": "1m", "length": "1s"}},
+                  {"crash": {"nodes": "worker", "mean_time_between": "5m", "down": "10s"}}]
+        self.write("s.json", small(duration="10m", faults=faults, sweep={"/faults/0/stall/length": ["1s", "3s"]}))
+        self.succeed("sweep", "s.json", "--shard", "1/1", "--out", "out")
+        self.succeed("merge", "out")
+        self.verified(SAME, "out")
+
+    def test_an_edited_scenario_does_not_get_the_stored_results(self):
+        self.succeed("run", self.write("s.json", small(duration="10m")), "--out", "out")
+        self.change("out/scenario.json", duration="20m")
+        self.refuse(4, ["run", "out/scenario.json", "--out", "out"], "out")
+
     def test_a_changed_trace_is_named_and_a_moved_one_is_found(self):
         names = [self.write(f"data/{i}/beats.csv", trace(i, 500)) for i in range(3)]
         arrivals = [line.split(",")[3] for line in self.succeed("replay", *names, "--arrivals").out.splitlines()[1:]]

@@ -29,6 +29,9 @@ enum class Origin : std::uint8_t {
 
 Origin origin_of(const std::string& path);
 
+/// Whether somebody changed the scenario.json of a results folder.
+bool has_changed_scenario(const std::string& folder);
+
 /// The problem of a file that the rule protects. REQUIRES: `origin` is changed or foreign.
 Problem refusal(const std::string& path, Origin origin);
 /// Whether a write failed because of the rule, and not because of the disk.

@@ -1,0 +1,15 @@
+#pragma once
+// What the scenario.json of a results folder needs beyond resolved_json().
+
+#include <string>
+
+#include "flatline/scenario/scenario.hpp"
+
+namespace flatline::scenario {
+
+/// `resolved` sorts the faults by kind. If an axis names a fault by its place in the list, the
+/// result has the faults as `document` writes them, so that the axis finds the same fault again.
+std::string with_faults_in_place(const std::string& resolved, const Document& document,
+                                 const Sweep& sweep);
+
+}  // namespace flatline::scenario
