@@ -54,7 +54,7 @@ int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, c
   // A folder that cannot be written keeps its old texts: its rows are none the worse. One of an
   // earlier flatline stays as it is, so that that can read it.
   if (remark.empty()) (void)folder.renew_texts(plan.base.name, plan.resolved);
-  if (!view.quiet) print_remark(folder.path() + " already contains this result");
+  if (!view.quiet) print_status(folder.path() + " already contains this result");
   if (!view.quiet && !remark.empty()) print_remark(remark);
   // From now on it is the latest; where nothing may be written it is not, and no harm is done.
   std::error_code error;
@@ -74,7 +74,7 @@ int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, cons
   const int code = print_stored(folder, plan, view);
   if (view.quiet || view.summary) return code;
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
-  print_remark("results in " + folder.path() + " (" + manifest.engine +
+  print_status("results in " + folder.path() + " (" + manifest.engine +
                (manifest.engine == study::kReplay ? "" : " engine") + ", digest " +
                manifest.digest.substr(0, 12) + "); for the report: flatline report " +
                study::for_shell(folder.path()));

@@ -109,6 +109,10 @@ void print_remark(std::string_view text) {
   std::cerr << printable_lines(for_stderr(with_whole_names(text)));
 }
 
+void print_status(std::string_view text) {
+  std::cerr << error_text(text);
+}
+
 std::string error_text(std::string_view message) {
   const std::string text = with_whole_names(message);
   const bool has_width = is_terminal(Stream::err) || known_width(Stream::err);

@@ -33,4 +33,7 @@ void print_remark(std::string_view text);
 /// where no width is known, and one that begins with "file:line:" is broken only on a terminal.
 std::string error_text(std::string_view message);
 
+/// Prints a remark that programs read, too. It is laid out as an error is.
+void print_status(std::string_view text);
+
 }  // namespace flatline::cli

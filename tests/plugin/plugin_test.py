@@ -16,7 +16,7 @@ from pathlib import Path
 SOURCE = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(SOURCE / "tests/cli"))
 import program  # noqa: E402
-from program import ProgramTest, small  # noqa: E402
+from program import WIDE, ProgramTest, small  # noqa: E402
 
 LIBRARIES = Path()
 CC = CXX = ""
@@ -99,7 +99,7 @@ class Works(PluginTest):
         self.assertGreater(mistakes[0], mistakes[-1])
 
     def test_it_is_listed_validated_and_in_the_schema_like_any_other(self):
-        listed = self.succeed("list", "detectors", "--plugin", library("widest_gap")).out
+        listed = self.succeed("list", "detectors", "--plugin", library("widest_gap"), **WIDE).out
         self.assertRegex(listed, r"\nwidest_gap +Suspects when the silence is a multiple")
         self.assertIn(f"{library('widest_gap')}", listed)
         self.assertNotIn("widest_gap", self.succeed("list", "detectors").out)
