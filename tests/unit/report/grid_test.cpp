@@ -6,7 +6,7 @@
 #include "sample.hpp"
 #include "support/catch.hpp"
 
-using namespace flatline::report;
+namespace flatline::report {
 
 TEST_CASE("a detector has a panel, an interval a line, and the dial runs along it") {
   const Conclusion conclusion = sample::conclusion();
@@ -123,3 +123,5 @@ TEST_CASE("what is said of a bound is never below it") {
     REQUIRE(read <= bound * 1.4);
   }
 }
+
+}  // namespace flatline::report

@@ -7,7 +7,7 @@
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
 
-using namespace flatline::results;
+namespace flatline::results {
 using flatline::test::TemporaryFolder;
 
 TEST_CASE("OwnFiles: a refusal writes nothing, and differs from a failure of the disk") {
@@ -61,3 +61,5 @@ TEST_CASE("a sealed file is not flatline's after a change of any byte") {
     }
   }
 }
+
+}  // namespace flatline::results
