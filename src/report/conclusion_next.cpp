@@ -61,11 +61,12 @@ std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
 std::string tie_said(const Choice& choice) {
   if (!choice.best || !choice.faster || choice.is_simpler) return "";
   const GridPoint &best = *choice.best, &faster = *choice.faster;
-  return std::string("within 3 % of the fastest, ") +
-         (is_cheaper(best, faster)            ? "with fewer messages"
-          : best.detector < faster.detector   ? "and its detector is listed first"
-          : level_of(best) < level_of(faster) ? "with fewer false alarms"
-                                              : "with fewer messages");
+  // Between detectors, the one that the scenario lists first wins. That is no gain worth a line.
+  const bool errs_less = best.detector == faster.detector && level_of(best) < level_of(faster);
+  return std::string("within 3 % of the fastest") + (is_cheaper(best, faster)
+                                                         ? ", with fewer messages"
+                                                     : errs_less ? ", with fewer false alarms"
+                                                                 : "");
 }
 
 }  // namespace flatline::report
