@@ -31,7 +31,7 @@ class LabelPlacer {
   /// A label and the line that leads from its mark to it.
   struct Led {
     SceneLabel label;
-    Pixel from, to;
+    Pixel from{}, to{};
   };
   /// Puts the label between `nearest` and `furthest` away from the mark. `may_cover_lines` is for a
   /// label that has a ground of its own.
