@@ -32,7 +32,9 @@ else()
   find_package(ZLIB REQUIRED)
   find_package(Boost 1.74 REQUIRED COMPONENTS program_options)
   find_package(Eigen3 3.4 REQUIRED NO_MODULE)
-  find_package(nlohmann_json 3.11 REQUIRED)
+    find_package(nlohmann_json 3.11 REQUIRED)
+  find_package(fmt 9 REQUIRED)
+
 endif()
 
 include(cmake/FlatlineFlags.cmake)
@@ -69,15 +71,15 @@ flatline_room(study    USES base random detect world qos oracle scenario systems
 include(cmake/FlatlineCommit.cmake)
 # What users ask, a room for each kind of question.
 flatline_room(recordings USES base detect qos scenario systems trace fit sim results sweep report study
-              PRIVATE nlohmann_json::nlohmann_json)
+              PRIVATE nlohmann_json::nlohmann_json fmt::fmt-header-only)
 flatline_room(tune     USES base random world qos oracle scenario systems trace sim rare results sweep report study recordings
-              PRIVATE nlohmann_json::nlohmann_json)
+              PRIVATE nlohmann_json::nlohmann_json fmt::fmt-header-only)
 flatline_room(explain  USES base detect qos oracle scenario systems results sweep report study
               PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(evidence USES base qos scenario sim results sweep report study PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(shards   USES base results sweep report study           PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(check    USES base qos scenario config systems trace sweep report study recordings tune
-              PRIVATE nlohmann_json::nlohmann_json)
+              PRIVATE nlohmann_json::nlohmann_json fmt::fmt-header-only)
 flatline_room(watch    USES base detect qos scenario trace live sim report study recordings PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(paper    USES base world protocol qos oracle scenario sim results sweep report study recordings
               PRIVATE nlohmann_json::nlohmann_json)

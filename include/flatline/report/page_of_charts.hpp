@@ -3,6 +3,7 @@
 // one look, one way to draw and one small script for every page that flatline writes.
 
 #include <cstddef>
+#include <cstdint>
 #include <limits>
 #include <optional>
 #include <string>
@@ -85,9 +86,12 @@ struct PageTable {
   std::string note;               ///< A line below; may be empty.
   std::vector<std::string> columns;
   std::vector<std::vector<std::string>> rows;
-  bool is_aside = false;            ///< For the page alone: plain text and Markdown leave it out.
-  bool is_early = false;            ///< Before the charts.
+  bool is_aside = false;            ///< Plain text and Markdown have it only among the details.
+  bool is_early = false;            ///< Before the lines to paste and the charts.
   std::vector<std::size_t> marked;  ///< Rows that stand out: the setting that was chosen.
+  /// A heading that the columns from `grouped_from` on share: "false alarms a month, on".
+  std::string group = {};
+  std::size_t grouped_from = 0;
 };
 
 /// One setting of a slider, and what it does.
@@ -98,6 +102,7 @@ struct Stop {
   double p99_s = 0;   ///< From a crash to the verdict.
   Estimate monthly;   ///< False alarms per node; where none was seen, without a mean.
   std::string label;  ///< Written at its point, "50 s, the default"; empty: nothing.
+  double survives_s = kAbsent;
 };
 
 /// All settings that differ in one number, for a reader to slide through.
@@ -108,6 +113,13 @@ struct Slider {
   std::size_t chosen = 0;
   double nodes = 1;                              ///< In the reader's cluster.
   double within_s = kAbsent, monthly = kAbsent;  ///< What was asked: the corner to be in.
+  /// What the two ends of Stop::monthly are.
+  enum class Spread : std::uint8_t {
+    interval,  ///< A 95 % interval.
+    machines,  ///< The rates on calm and on rough machines.
+    assumed    ///< Nothing: the rate rests on an assumption.
+  };
+  Spread spread = Spread::interval;
 };
 
 /// Heartbeats of some pairs, one by one, around the first false alarm.
@@ -180,6 +192,11 @@ struct ChartPage {
   std::vector<std::string> notes;  ///< At the end.
   std::string version;
   std::size_t headline = 0;  ///< With leads_with_answer: this sentence is the heading instead.
+  /// Sentences that end the answer, after its early tables and its lines to paste. Words after two
+  /// blanks are a command, which is never broken.
+  std::vector<std::string> closing = {};
+  /// The page is the record of a decision: the answer prints on one sheet, without the details.
+  bool is_record = false;
 };
 
 /// The name of the page in a folder.
@@ -210,6 +227,10 @@ std::string chart_page_html(const ChartPage& page);
 std::string plain_text(const ChartPage& page);
 std::string plain_text(const ChartPage& page, std::size_t width);
 std::string markdown(const ChartPage& page);
+
+/// What those leave out and --why adds: the sections, and the tables that stand aside.
+std::string plain_details(const ChartPage& page, std::size_t width);
+std::string markdown_details(const ChartPage& page);
 
 /// `text` in lines of 80 columns, each after `indent` blanks.
 std::string wrapped(const std::string& text, std::size_t indent);

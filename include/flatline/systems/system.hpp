@@ -13,6 +13,7 @@
 #include "flatline/base/time.hpp"
 #include "flatline/config/finder.hpp"
 #include "flatline/detect/registry.hpp"
+#include "flatline/systems/troubles.hpp"
 
 namespace flatline::systems {
 
@@ -65,6 +66,16 @@ struct Cure {
   std::string helps;        ///< What to do about that.
   std::string sign;         ///< The command, metric or line of the log that shows it.
   std::string false_alarm;  ///< What the product does when it errs.
+  /// Ends the sentence "If you see more, ...": "look at the disk first: its metric."
+  std::string first_look = {};
+};
+
+/// The values of the dial that makers and distributions ship or advise.
+struct Shipped {
+  std::vector<detect::Value> values;  ///< Ascending, at least one: the ends of the range are these.
+  std::string basis;                  ///< "shipped", "advice", "example" or "default only".
+  std::string note;                   ///< Sentences, or nothing.
+  std::vector<std::string> sources;
 };
 
 /// The product that a name meant before it had a file of its own.
@@ -130,6 +141,16 @@ class System {
   /// What the scenario takes for granted, where no record of the user's own tells: a sentence, with
   /// the values that are set.
   [[nodiscard]] std::string assumed() const;
+  /// What its users call false alarms, for the head of a column: "needless elections".
+  [[nodiscard]] const std::string& alarms_name() const;
+  /// The machines whose stops its scenario has. Nothing if the user has described the pauses, or if
+  /// its file brings stops of its own in place of the three kinds.
+  [[nodiscard]] std::optional<Machines> machines() const;
+  /// A copy on other machines. REQUIRES: machines().
+  [[nodiscard]] System on(Machines machines) const;
+  /// The silence that belongs to the product, whatever its machines: the dead connection of a
+  /// kubelet. A log of pauses cannot show it.
+  [[nodiscard]] std::optional<Silence> own_silence() const;
   /// The parameter that says how long the assumed troubles last: "hang"; empty if there is none.
   [[nodiscard]] const std::string& hang() const;
   /// What holds of a word that people take for a setting: a sentence, or nothing.
@@ -192,9 +213,19 @@ class System {
     std::string whose;
   };
   [[nodiscard]] std::vector<Default> dial_defaults() const;
+  /// Nothing if its file does not say.
+  [[nodiscard]] std::optional<Shipped> shipped() const;
 
-  /// Lines to paste, in the product's syntax: the dial and whatever else differs from the default,
-  /// under `comment`. One block for each file.
+  /// The settings that operators turn, in the order in which they reach for them: mostly the dial
+  /// alone. Settings that only follow the dial are not among them.
+  [[nodiscard]] std::vector<std::string> turned() const;
+  /// Copies with round values of those settings, from the quickest to the most patient. Each waits
+  /// longer than the one before. This product, as it is set, is among them; so are the defaults and
+  /// the shipped values of the dial.
+  [[nodiscard]] std::vector<System> steps() const;
+
+  /// Lines to paste, in the product's syntax: the dial, the turned settings, and whatever was set
+  /// or differs from the default, under `comment`. One block for each file.
   [[nodiscard]] std::vector<Lines> lines_to_paste(const std::vector<std::string>& comment) const;
   /// The first block, with the others as comments below it.
   [[nodiscard]] std::string snippet(const std::vector<std::string>& comment) const;

@@ -1,0 +1,73 @@
+#pragma once
+// What a cluster has really done, as evidence on a setting: its alarms, its pauses or its
+// heartbeats. `tune` and `check` count through this class.
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/recordings/alarm_count.hpp"
+#include "flatline/recordings/observed.hpp"
+#include "flatline/study/limit.hpp"
+#include "flatline/study/tolerance.hpp"
+
+namespace flatline::study {
+
+/// A setting that is held against a record.
+struct Tried {
+  scenario::Scenario scenario;      ///< Its first detector, or its protocol, is the setting.
+  Tolerance tolerance;              ///< Of stops.
+  std::optional<double> noticed_s;  ///< Simulated mean; nothing if no crash was noticed.
+  Duration back_after{};            ///< The product logs a node's return so much too late.
+};
+
+class Record {
+ public:
+  /// `product`: who judges; a log of alarms needs one. Throws Failure.
+  Record(std::shared_ptr<const Observed> observed, const std::optional<systems::System>& product,
+         const SaidExtent& said);
+
+  /// The false alarms that the setting would have made. `ran` is the setting that wrote a log of
+  /// alarms; other records ignore it. A setting that waits longer never has more.
+  [[nodiscard]] Count count(const Tried& setting, const Tried& ran) const;
+
+  /// A cautious estimate of the false alarms in so long a record, from the tail of the silences
+  /// that it shows. It serves where the record is too short for a proof, and it falls as the
+  /// setting waits longer. Nothing if the record has no tail to go by.
+  [[nodiscard]] std::optional<double> estimate(const Tried& setting, const Tried& ran) const;
+
+  /// How many false alarms the target allows in what was watched.
+  [[nodiscard]] double allowed(const scenario::Target& target) const;
+  /// How the count stands if the files are taken as they were read, and with the doubts about them.
+  [[nodiscard]] report::Standing as_read(const Count& count, const scenario::Target& target,
+                                         Bar bar) const;
+  [[nodiscard]] report::Standing standing(const Count& count, const scenario::Target& target,
+                                          Bar bar) const;
+
+  /// What the count of this setting hides, as short sentences: one node that has most of the false
+  /// alarms, or alarms that crowd into a few days.
+  [[nodiscard]] std::vector<std::string> cautions(const Tried& setting, const Tried& ran) const;
+
+  /// The longest time for which a node was not running or not heard; nothing for a log of alarms.
+  [[nodiscard]] std::optional<Duration> longest_silence() const;
+  /// Whether count() replays recorded heartbeats through this setting, and so shows their losses.
+  [[nodiscard]] bool replays(const Tried& setting) const;
+
+  [[nodiscard]] const Observed& observed() const;
+  [[nodiscard]] trace::Kind kind() const { return observed().kind(); }
+  /// `seconds` is the mean time for which each node was watched.
+  [[nodiscard]] const AlarmExtent& extent() const;
+  /// "a log of cassandra"
+  [[nodiscard]] const std::string& form() const;
+  [[nodiscard]] const std::vector<trace::Doubt>& doubts() const;
+  /// Sentences on how the files were taken.
+  [[nodiscard]] const std::vector<std::string>& notes() const;
+
+ private:
+  struct Parts;
+  std::shared_ptr<const Parts> parts_;
+};
+
+}  // namespace flatline::study

@@ -1,0 +1,59 @@
+#pragma once
+// Which silences of a healthy node a setting survives. The answer needs no assumption on how often
+// nodes pause.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/scenario/scenario.hpp"
+#include "flatline/sweep/execute.hpp"
+#include "flatline/systems/system.hpp"
+
+namespace flatline::study {
+
+enum class Interruption : std::uint8_t {
+  stop,  ///< The watched node does nothing for a while.
+  cut    ///< The node runs on, but no message reaches it or leaves it.
+};
+
+/// The chance of a false alarm, by the length of an interruption that begins at a random moment.
+struct Tolerance {
+  struct Point {
+    double length_s = 0;
+    double chance = 0;  ///< That the interrupted node is given up.
+    /// False alarms of one watched node, if each node that the scenario stops is interrupted once.
+    /// It differs from `chance` where a stop of a monitor makes false alarms too.
+    double alarms = 0;
+  };
+  /// Ascending in all three. The first has no alarms, and the last holds for all longer ones.
+  /// Straight lines join them. Empty if no interruption makes an alarm.
+  std::vector<Point> points;
+
+  /// The longest interruption that makes no false alarm in 99 of 100 cases. Nothing if `points` is
+  /// empty.
+  [[nodiscard]] std::optional<double> survives_s() const;
+  [[nodiscard]] double chance(double length_s) const;
+
+  /// False alarms a month of one watched node, from those faults of the scenario that
+  /// remove_stops() takes out. REQUIRES: this is the tolerance of stops, for the same nodes.
+  [[nodiscard]] double monthly(const scenario::Scenario& scenario) const;
+};
+
+/// Takes the stops that come at random out of the scenario, as far as Tolerance::monthly() covers
+/// them. Crashes, the network and all other faults stay.
+void remove_stops(scenario::Scenario& scenario);
+
+/// Simulates the first detector of the scenario, or its protocol, on a quiet network: with the
+/// scenario's usual delay, but without losses and faults. `state` is the row that counts; empty:
+/// the state that a cluster acts on. The result does not depend on the scenario's seed, faults or
+/// duration. Throws Failure(kInterrupted).
+Tolerance tolerance_of(const scenario::Scenario& scenario, const std::string& state,
+                       Interruption interruption, const sweep::ExecuteOptions& execute = {});
+
+/// The same for a product as it is set, by the state of its verdict.
+Tolerance tolerance_of(const systems::System& system, Interruption interruption,
+                       const sweep::ExecuteOptions& execute = {});
+
+}  // namespace flatline::study

@@ -1,0 +1,40 @@
+#pragma once
+// What all products share: silences whose lengths are documented, and the three kinds of machines
+// whose stops are assumed.
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "flatline/base/result.hpp"
+#include "flatline/base/time.hpp"
+
+namespace flatline::systems {
+
+/// A time in which a healthy node is not heard.
+struct Silence {
+  std::string name;  ///< "vmotion"; empty for a length that the user gave.
+  std::string what;  ///< Within a sentence, without the length: "a vMotion", "a pause".
+  Duration length{};
+  bool is_cut = false;  ///< The network is cut and the node runs on; else the node stops.
+  std::string source;
+};
+
+/// All named silences: the stops of a node, then the cuts. Each group ascends by length.
+const std::vector<Silence>& silences();
+
+/// As --survives takes it: a time, or the name of a silence.
+Result<Silence> parse_silence(std::string_view text);
+
+/// From the best to the worst.
+enum class Machines : std::uint8_t { calm, usual, rough };
+inline constexpr std::array kAllMachines{Machines::calm, Machines::usual, Machines::rough};
+
+/// "calm"
+std::string_view name_of(Machines machines);
+/// "hardware of its own"
+const std::string& meaning_of(Machines machines);
+
+}  // namespace flatline::systems
