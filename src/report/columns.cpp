@@ -43,6 +43,13 @@ bool are_numbers(const std::vector<std::string>& cells) {
   });
 }
 
+std::string bold_row(const std::vector<Column>& columns, std::size_t r) {
+  std::string out = "|";
+  for (const Column& column : columns)
+    out += column.values[r].empty() ? "  |" : " **" + as_cell(column.values[r]) + "** |";
+  return out + "\n";
+}
+
 void Layout::fit(const std::vector<Column>& columns) {
   widths_.resize(columns.size(), 0);
   for (std::size_t i = 0; i < columns.size(); ++i) {

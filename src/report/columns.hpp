@@ -25,6 +25,9 @@ using flatline::printable;
 /// Whether all of these cells read as numbers: they stand right.
 bool are_numbers(const std::vector<std::string>& cells);
 
+/// A row of a Markdown table in bold.
+std::string bold_row(const std::vector<Column>& columns, std::size_t r);
+
 /// Columns as wide as what they hold. A table may come in lots, all of which are fitted first;
 /// Markdown needs no fitting.
 class Layout {

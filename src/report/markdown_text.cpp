@@ -117,6 +117,13 @@ std::string markdown_paragraph(std::string_view text) {
   return out;
 }
 
+std::string markdown_inline_code(std::string_view text) {
+  std::string ticks = "`";
+  while (text.find(ticks) != std::string_view::npos) ticks += '`';
+  const std::string blank = ticks.size() > 1 ? " " : "";
+  return ticks + blank + printable(text) + blank + ticks;
+}
+
 std::string markdown_code(std::string_view text) {
   std::string fence = "```";
   while (text.find(fence) != std::string_view::npos) fence += '`';

@@ -13,6 +13,9 @@ std::string markdown_words(std::string_view text);
 /// Text that begins a paragraph or an item of a list.
 std::string markdown_paragraph(std::string_view text);
 
+/// Code within a line, between backticks that nothing in it can close.
+std::string markdown_inline_code(std::string_view text);
+
 /// A block of code, in a fence that nothing in it can close.
 std::string markdown_code(std::string_view text);
 

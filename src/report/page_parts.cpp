@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "answer_table.hpp"
 #include "columns.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/results/sha256.hpp"
@@ -96,6 +97,12 @@ std::string element(std::string_view name, std::string_view text) {
   return "<" + tag + ">" + with_whole_options(escaped(text)) + "</" + tag + ">\n";
 }
 
+std::pair<std::string, std::string> words_and_command(const std::string& sentence) {
+  const std::size_t gap = std::min(sentence.find("  "), sentence.size());
+  const std::size_t command = std::min(sentence.find_first_not_of(' ', gap), sentence.size());
+  return {sentence.substr(0, gap), printable(sentence.substr(command))};
+}
+
 std::string script_text(std::string_view text) {
   const std::string json = nlohmann::json(std::string(text))
                                .dump(-1, ' ', true, nlohmann::json::error_handler_t::replace);
@@ -181,9 +188,7 @@ std::string table_html(const PageTable& table, const std::string& id) {
   if (!table.note.empty()) out += "<caption>" + escaped(table.note) + "</caption>\n";
   out += "<thead>" + table_row(table.columns, numbers, true, false) + "</thead>\n<tbody>\n";
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
-    const bool is_marked =
-        std::find(table.marked.begin(), table.marked.end(), r) != table.marked.end();
-    out += table_row(table.rows[r], numbers, false, is_marked);
+    out += table_row(table.rows[r], numbers, false, is_marked(table, r));
   }
   return out + "</tbody></table></div>\n" + (is_folded ? "</details>" : "") + "</section>\n";
 }

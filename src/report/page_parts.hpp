@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "charts.hpp"
 #include "flatline/report/page_of_charts.hpp"
@@ -11,6 +12,9 @@ namespace flatline::report {
 
 /// <name>text</name> on a line of its own.
 std::string element(std::string_view name, std::string_view text);
+
+/// A sentence of ChartPage::closing, split at its two blanks. Either part may be empty.
+std::pair<std::string, std::string> words_and_command(const std::string& sentence);
 
 /// `text` as a string of JSON that is safe inside a script element.
 std::string script_text(std::string_view text);

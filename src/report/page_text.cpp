@@ -2,12 +2,14 @@
 
 #include <algorithm>
 
+#include "answer_table.hpp"
 #include "columns.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/base/layout.hpp"
 #include "flatline/report/page_of_charts.hpp"
 #include "markdown_text.hpp"
 #include "narrow_table.hpp"
+#include "page_parts.hpp"
 
 namespace flatline::report {
 namespace {
@@ -29,6 +31,14 @@ std::vector<Column> columns_of(const PageTable& table) {
   return columns;
 }
 
+// Where the group cannot stand above its columns, the first of them begins with the group.
+std::vector<Column> columns_with_group(const PageTable& table) {
+  std::vector<Column> columns = columns_of(table);
+  if (!table.group.empty() && table.grouped_from < columns.size())
+    columns[table.grouped_from].heading.insert(0, printable(table.group) + " ");
+  return columns;
+}
+
 std::string plain_table(const PageTable& table, std::size_t indent, std::size_t width) {
   const std::string margin(indent, ' ');
   std::string lead;
@@ -37,14 +47,31 @@ std::string plain_table(const PageTable& table, std::size_t indent, std::size_t 
   // At the edge stands a list: names and what they mean need no heading.
   const bool is_list = indent == 0 && table.columns.size() == 2;
   return (table.heading.empty() ? "" : layout::paragraph(table.heading, width) + "\n") + lead +
-         narrow_table(columns_of(table), !is_list, indent, width) +
+         narrow_table(columns_with_group(table), !is_list, indent, width) +
          layout::paragraph(table.note, width, margin);
 }
 
-std::string markdown_rows(const std::vector<Column>& columns) {
-  const Layout table(TableStyle::markdown);
-  std::string out = table.heading(columns);
-  for (std::size_t r = 0; r < columns.front().values.size(); ++r) out += table.row(columns, r);
+// The table that belongs to an answer spends no blank lines.
+std::string plain_answer_table(const PageTable& table, std::size_t width) {
+  const std::string margin(kIndent, ' ');
+  std::string out = layout::paragraph(table.heading, width);
+  for (const std::string& sentence : table.lead) out += layout::paragraph(sentence, width);
+  if (const auto text = answer_table(table, columns_of(table), width)) {
+    out += *text;
+  } else {
+    std::vector<Column> columns = columns_with_group(table);
+    for (const std::size_t row : table.marked) columns.front().values.at(row).insert(0, "> ");
+    out += narrow_table(columns, true, kIndent, width);
+  }
+  return out + layout::paragraph(table.note, width, margin);
+}
+
+std::string markdown_rows(const PageTable& table) {
+  const std::vector<Column> columns = columns_with_group(table);
+  const Layout rows(TableStyle::markdown);
+  std::string out = rows.heading(columns);
+  for (std::size_t r = 0; r < table.rows.size(); ++r)
+    out += table.is_early && is_marked(table, r) ? bold_row(columns, r) : rows.row(columns, r);
   return out;
 }
 
@@ -52,7 +79,7 @@ std::string markdown_table(const PageTable& table) {
   std::string lead;
   for (const std::string& sentence : table.lead) lead += markdown_paragraph(sentence) + "\n\n";
   return (table.heading.empty() ? "" : "### " + markdown_words(table.heading) + "\n\n") + lead +
-         markdown_rows(columns_of(table)) +
+         markdown_rows(table) +
          (table.note.empty() ? "" : "\n" + markdown_paragraph(table.note) + "\n");
 }
 
@@ -65,6 +92,27 @@ std::string indented(const std::string& text) {
     at = end + 1;
   }
   return out;
+}
+
+std::string plain_closing(const std::string& sentence, std::size_t width) {
+  const auto [words, command] = words_and_command(sentence);
+  std::string out = layout::paragraph(words, width);
+  if (command.empty()) return out;
+  const std::size_t needed = kIndent + width_of(command);
+  if (!out.empty() && width_of(layout::lines_of(words, width).back()) + needed <= width)
+    out.pop_back();
+  return out + std::string(kIndent, ' ') + command + "\n";
+}
+
+std::string markdown_closing(const std::string& sentence) {
+  const auto [words, command] = words_and_command(sentence);
+  return markdown_paragraph(words) + (words.empty() || command.empty() ? "" : " ") +
+         (command.empty() ? "" : markdown_inline_code(command)) + "\n";
+}
+
+// One blank line stands between two parts.
+void add_part(std::string& out, const std::string& part) {
+  if (!part.empty()) out += (out.empty() ? "" : "\n") + part;
 }
 
 std::string_view word_of(Verdict verdict) {
@@ -94,15 +142,40 @@ std::string plain_text(const ChartPage& page, std::size_t width) {
     out += layout::paragraph(check.what + ": " + check.found, width,
                              mark + std::string(7 - mark.size(), ' '));
   }
-  for (const CodeBlock& block : page.paste) {
-    out += "\n" + layout::paragraph(block.heading + ":", width) + "\n" +
-           (block.is_exact ? block.text : indented(block.text));
-  }
   // A table that is all there is stands at the edge.
-  const bool is_list = out.empty() && page.tables.size() == 1 && page.tables[0].heading.empty();
+  const bool is_list = out.empty() && page.paste.empty() && page.tables.size() == 1 &&
+                       page.tables[0].heading.empty();
+  const auto add_tables = [&](bool early) {
+    for (const PageTable& table : page.tables) {
+      if (table.is_aside || table.is_early != early) continue;
+      const bool is_answer =
+          early && !(page.closing.empty() && table.marked.empty() && table.group.empty());
+      add_part(out, is_answer ? plain_answer_table(table, width)
+                              : plain_table(table, is_list ? 0 : kIndent, width));
+    }
+  };
+  add_tables(true);
+  for (const CodeBlock& block : page.paste) {
+    add_part(out, layout::paragraph(block.heading + ":", width) +
+                      (page.closing.empty() ? "\n" : "") +
+                      (block.is_exact ? block.text : indented(block.text)));
+  }
+  add_tables(false);
+  std::string closing;
+  for (const std::string& sentence : page.closing) closing += plain_closing(sentence, width);
+  add_part(out, closing);
+  return out;
+}
+
+std::string plain_details(const ChartPage& page, std::size_t width) {
+  std::string out;
+  for (const TextSection& section : page.sections) {
+    out += "\n" + layout::paragraph(section.heading, width);
+    for (const std::string& text : section.paragraphs)
+      out += layout::paragraph(text, width, kDetail);
+  }
   for (const PageTable& table : page.tables) {
-    if (!table.is_aside)
-      out += (out.empty() ? "" : "\n") + plain_table(table, is_list ? 0 : kIndent, width);
+    if (table.is_aside) out += "\n" + plain_table(table, kIndent, width);
   }
   return out;
 }
@@ -120,10 +193,28 @@ std::string markdown(const ChartPage& page) {
   for (const Check& check : page.checks)
     out += "- **" + std::string(word_of(check.verdict)) + "** " +
            markdown_words(check.what + ": " + check.found) + "\n";
+  const auto add_tables = [&](bool early) {
+    for (const PageTable& table : page.tables) {
+      if (!table.is_aside && table.is_early == early) add_part(out, markdown_table(table));
+    }
+  };
+  add_tables(true);
   for (const CodeBlock& block : page.paste)
-    out += "\n" + markdown_paragraph(block.heading) + ":\n\n" + markdown_code(block.text);
+    add_part(out, markdown_paragraph(block.heading) + ":\n\n" + markdown_code(block.text));
+  add_tables(false);
+  for (const std::string& sentence : page.closing) add_part(out, markdown_closing(sentence));
+  return out;
+}
+
+std::string markdown_details(const ChartPage& page) {
+  std::string out;
+  for (const TextSection& section : page.sections) {
+    if (!section.heading.empty()) out += "\n### " + markdown_words(section.heading) + "\n";
+    for (const std::string& text : section.paragraphs)
+      out += "\n" + markdown_paragraph(text) + "\n";
+  }
   for (const PageTable& table : page.tables) {
-    if (!table.is_aside) out += (out.empty() ? "" : "\n") + markdown_table(table);
+    if (table.is_aside) out += "\n" + markdown_table(table);
   }
   return out;
 }

@@ -120,6 +120,8 @@ struct Slider {
     assumed    ///< Nothing: the rate rests on an assumption.
   };
   Spread spread = Spread::interval;
+  /// What Stop::monthly counts, if not false alarms per node: "needless elections a month".
+  std::string rate_name = {};
 };
 
 /// Heartbeats of some pairs, one by one, around the first false alarm.
@@ -134,6 +136,7 @@ struct TextSection {
   std::string heading;
   std::vector<std::string> paragraphs;
   bool is_question = false;  ///< Before the answer.
+  bool is_on_record = false;  ///< The one sheet of a record has it, too.
 };
 
 /// Text to copy as it stands.
@@ -143,6 +146,7 @@ struct CodeBlock {
   std::string text;
   bool is_folded = false;  ///< Waits behind a click, as all long ones do.
   bool is_exact = false;   ///< Plain text does not indent it: files such as YAML mind that.
+  bool is_on_record = false;  ///< As in TextSection; lines to paste always are.
 };
 
 /// A setting that deserves a sentence.
@@ -228,7 +232,8 @@ std::string plain_text(const ChartPage& page);
 std::string plain_text(const ChartPage& page, std::size_t width);
 std::string markdown(const ChartPage& page);
 
-/// What those leave out and --why adds: the sections, and the tables that stand aside.
+/// What those leave out and --why adds: the sections, and the tables that stand aside. Each
+/// begins with a blank line, so that the text can follow the answer directly.
 std::string plain_details(const ChartPage& page, std::size_t width);
 std::string markdown_details(const ChartPage& page);
 

@@ -81,3 +81,72 @@ TEST_CASE("a page as Markdown keeps each row in one line, whatever its cells hol
         std::string::npos);
   CHECK(text.find("word39 |\n| window | 7 | short |\n") != std::string::npos);
 }
+
+namespace {
+
+ChartPage answer(const std::vector<std::string>& settings) {
+  PageTable table;
+  table.is_early = true;
+  table.marked = {0};
+  table.group = "needless elections a month, on";
+  table.grouped_from = settings.size() + 2;
+  table.columns = settings;
+  table.columns.insert(table.columns.end(),
+                       {"notices within", "survives pauses of", "calm", "usual", "rough machines"});
+  table.rows = {{"1000, default", "1.8 s", "0.8 s", "0.1", "0.5", "200"},
+                {"2500", "4.6 s", "2.2 s", "0.04", "0.3", "50"}};
+  for (auto& row : table.rows) row.insert(row.begin() + 1, settings.size() - 1, "3");
+  ChartPage out;
+  out.summary = {"Keep it."};
+  out.tables = {table};
+  out.paste = {{"In etcd.conf", "", "a: 1\n"}};
+  out.closing = {"The rates are assumed.", "For your own figures:  journalctl | flatline tune -"};
+  return out;
+}
+
+}  // namespace
+
+TEST_CASE("an answer has its table, its lines to paste and its closing, in few lines") {
+  CHECK(plain_text(answer({"election-timeout"})) ==
+        "Keep it.\n\n"
+        "  election-timeout   notices   survives    needless elections a month, on\n"
+        "                     within    pauses of   calm   usual   rough machines\n"
+        "> 1000, default      1.8 s     0.8 s       0.1    0.5     200\n"
+        "  2500               4.6 s     2.2 s       0.04   0.3     50\n\n"
+        "In etcd.conf:\n  a: 1\n\n"
+        "The rates are assumed.\nFor your own figures:  journalctl | flatline tune -\n");
+  CHECK(plain_text(answer({"election-timeout"}), 40)
+            .ends_with("For your own figures:\n  journalctl | flatline tune -\n"));
+  const std::string text = markdown(answer({"election-timeout"}));
+  CHECK(text.find("| needless elections a month, on calm | usual |") != std::string::npos);
+  CHECK(text.find("| **1000, default** | **1.8 s** |") < text.find("In etcd.conf"));
+  CHECK(text.ends_with("\n\nFor your own figures: `journalctl | flatline tune -`\n"));
+}
+
+TEST_CASE("long names of settings cost an answer one more line at most") {
+  const std::string check = "cluster.fault_detection.follower_check.";
+  for (const std::vector<std::string>& settings : std::vector<std::vector<std::string>>{
+           {check + "timeout"},
+           {check + "timeout", check + "retry_count"},
+           {"periodSeconds", "failureThreshold"},
+           {"node-monitor-grace-period", "node-status-update-frequency"}}) {
+    const std::string text = plain_text(answer(settings));
+    INFO(text);
+    CHECK(std::count(text.begin(), text.end(), '\n') <= 13);
+    CHECK(text.find("\n> 1000, default") != std::string::npos);
+    for (std::size_t width = 32; width <= 100; ++width) {
+      std::istringstream lines(plain_text(answer(settings), width));
+      for (std::string line; std::getline(lines, line);)
+        CHECK((line.size() <= width || line.find(check) != std::string::npos));
+    }
+  }
+}
+
+TEST_CASE("the details are the sections and the tables that stand aside") {
+  ChartPage out = page();
+  CHECK(plain_details(answer({"timeout"}), 80).empty());
+  out.sections = {{"Sources", {"One.", "Two."}}};
+  CHECK(plain_details(out, 80).starts_with("\nSources\n  One.\n  Two.\n\nFor the page alone\n"));
+  CHECK(markdown_details(out).starts_with("\n### Sources\n\nOne.\n\nTwo.\n\n### For the page"));
+  CHECK(plain_details(out, 80).find("Settings") == std::string::npos);
+}
