@@ -111,7 +111,7 @@ std::string markdown_closing(const std::string& sentence) {
 }
 
 // One blank line stands between two parts.
-void add_part(std::string& out, const std::string& part) {
+void add_block(std::string& out, const std::string& part) {
   if (!part.empty()) out += (out.empty() ? "" : "\n") + part;
 }
 
@@ -150,20 +150,20 @@ std::string plain_text(const ChartPage& page, std::size_t width) {
       if (table.is_aside || table.is_early != early) continue;
       const bool is_answer =
           early && !(page.closing.empty() && table.marked.empty() && table.group.empty());
-      add_part(out, is_answer ? plain_answer_table(table, width)
+      add_block(out, is_answer ? plain_answer_table(table, width)
                               : plain_table(table, is_list ? 0 : kIndent, width));
     }
   };
   add_tables(true);
   for (const CodeBlock& block : page.paste) {
-    add_part(out, layout::paragraph(block.heading + ":", width) +
+    add_block(out, layout::paragraph(block.heading + ":", width) +
                       (page.closing.empty() ? "\n" : "") +
                       (block.is_exact ? block.text : indented(block.text)));
   }
   add_tables(false);
   std::string closing;
   for (const std::string& sentence : page.closing) closing += plain_closing(sentence, width);
-  add_part(out, closing);
+  add_block(out, closing);
   return out;
 }
 
@@ -195,14 +195,14 @@ std::string markdown(const ChartPage& page) {
            markdown_words(check.what + ": " + check.found) + "\n";
   const auto add_tables = [&](bool early) {
     for (const PageTable& table : page.tables) {
-      if (!table.is_aside && table.is_early == early) add_part(out, markdown_table(table));
+      if (!table.is_aside && table.is_early == early) add_block(out, markdown_table(table));
     }
   };
   add_tables(true);
   for (const CodeBlock& block : page.paste)
-    add_part(out, markdown_paragraph(block.heading) + ":\n\n" + markdown_code(block.text));
+    add_block(out, markdown_paragraph(block.heading) + ":\n\n" + markdown_code(block.text));
   add_tables(false);
-  for (const std::string& sentence : page.closing) add_part(out, markdown_closing(sentence));
+  for (const std::string& sentence : page.closing) add_block(out, markdown_closing(sentence));
   return out;
 }
 
