@@ -32,9 +32,8 @@ else()
   find_package(ZLIB REQUIRED)
   find_package(Boost 1.74 REQUIRED COMPONENTS program_options)
   find_package(Eigen3 3.4 REQUIRED NO_MODULE)
-    find_package(nlohmann_json 3.11 REQUIRED)
+  find_package(nlohmann_json 3.11 REQUIRED)
   find_package(fmt 9 REQUIRED)
-
 endif()
 
 include(cmake/FlatlineFlags.cmake)
