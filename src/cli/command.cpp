@@ -36,7 +36,9 @@ bool waits_for_others(const Command& command) {
 
 bool parse(const Command& command, const Arguments& arguments, po::options_description& visible,
            const std::vector<std::string>& positional, po::variables_map& values) {
-  visible.add_options()("help,h", "show this help");
+  visible.add_options()("help,h", command.short_help.options == nullptr
+                                      ? "show this help"
+                                      : "show the main options; with --all, show this help");
   po::options_description all;
   all.add(visible);
   po::options_description hidden;
@@ -51,6 +53,10 @@ bool parse(const Command& command, const Arguments& arguments, po::options_descr
       places.add(name.c_str(), 1);
     }
   }
+  const auto is_help = [](const std::string& word) { return word == "--help" || word == "-h"; };
+  if (std::any_of(arguments.begin(), arguments.end(), is_help) &&
+      visible.find_nothrow("all", false) == nullptr)
+    hidden.add_options()("all", "");
   all.add(hidden);
   const std::string hint = "\ntry: flatline help " + std::string(command.name);
   try {
@@ -71,7 +77,7 @@ bool parse(const Command& command, const Arguments& arguments, po::options_descr
     fail(kUsage, error.what() + hint);
   }
   if (values.contains("help")) {
-    give_help(command, visible);
+    give_help(command, visible, values.contains("all"));
     return false;
   }
   require_no_bare_setting(command, arguments, visible);

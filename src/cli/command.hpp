@@ -36,12 +36,20 @@ inline constexpr int kCannotTell = 12;
 
 using Arguments = std::vector<std::string>;
 
+/// What most people need of a command with many options. It fits one screen; --all shows the rest.
+struct ShortHelp {
+  const char* examples = nullptr;  // the full help has them before those of Command
+  const char* options =
+      nullptr;  // lines of a name and its meaning in short: "now   what runs today"
+};
+
 struct Command {
   const char* name;
   const char* summary;
   const char* usage;     // "run SCENARIO [options]"; completion reads it too (cli/completion.cpp)
   const char* examples;  // lines for --help
   int (*run)(const Command& command, const Arguments& arguments);
+  ShortHelp short_help = {};
 };
 
 /// Every command, in the order of the help. A new one is a line here and a file that defines

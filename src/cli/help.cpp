@@ -9,6 +9,7 @@
 
 #include "cli/guess.hpp"
 #include "cli/terminal.hpp"
+#include "flatline/base/check.hpp"
 #include "flatline/base/layout.hpp"
 
 namespace flatline::cli {
@@ -80,16 +81,31 @@ std::string examples_text(const std::string& examples, std::size_t width) {
   return out;
 }
 
-void print_help(const CommandHelp& help) {
-  constexpr std::size_t kIndent = 29;
+void print_help(const CommandHelp& help, std::size_t indent) {
   const std::size_t width = terminal_width();
   std::cout << layout::paragraph(help.command.summary, width) << "\n"
             << layout::paragraph("Usage: flatline " + std::string(help.command.usage), width);
-  if (*help.command.examples != '\0')
-    std::cout << "\nExamples:\n" << examples_text(help.command.examples, width);
+  if (!help.examples.empty()) std::cout << "\nExamples:\n" << examples_text(help.examples, width);
   std::cout << "\nOptions:\n";
   for (const OptionHelp& option : help.options)
-    std::cout << layout::entry("  " + head_of(option), meaning_of(option), kIndent, width);
+    std::cout << layout::entry("  " + head_of(option), meaning_of(option), indent, width);
+}
+
+void print_short_help(const CommandHelp& whole) {
+  const ShortHelp& chosen = whole.command.short_help;
+  CommandHelp help{whole.command, {}, chosen.examples};
+  std::size_t longest = 0;
+  std::istringstream lines(chosen.options);
+  for (std::string name, meaning; std::getline(lines >> name >> std::ws, meaning);) {
+    const auto option = std::find_if(whole.options.begin(), whole.options.end(),
+                                     [&](const OptionHelp& one) { return one.name == name; });
+    FLATLINE_CHECK(option != whole.options.end(), "a short help names options of its command");
+    help.options.push_back({name, option->letter, option->value, "", meaning});
+    longest = std::max(longest, head_of(*option).size());
+  }
+  print_help(help, longest + 4);
+  const std::string rest = "All options and more examples: flatline help ";
+  std::cout << "\n" << layout::paragraph(rest + whole.command.name + " --all", terminal_width());
 }
 
 }  // namespace
@@ -123,7 +139,8 @@ namespace {
 int help_command(const Command& self, const Arguments& arguments) {
   po::options_description options("Options");
   options.add_options()("format", takes(kHelpFormats)->default_value("text"),
-                        "text for a terminal, or the whole manual page for man");
+                        "text for a terminal, or the whole manual page for man")(
+      "all", "show every option of a command, not only the main ones");
   po::variables_map values;
   if (!parse(self, arguments, options, {"command"}, values)) return kOk;
   const std::string name = option_or(values, "command");
@@ -138,6 +155,7 @@ int help_command(const Command& self, const Arguments& arguments) {
   }
   Arguments meant = with_command({name});
   meant.emplace_back("--help");
+  if (values.contains("all")) meant.emplace_back("--all");
   const Command* command = find_command(meant.front());
   return command->run(*command, {meant.begin() + 1, meant.end()});
 }
@@ -172,13 +190,17 @@ CommandHelp help_of(const Command& command, const std::string& topic) {
   return std::move(help).value();
 }
 
-void give_help(const Command& command, const po::options_description& options) {
-  CommandHelp help{command, {}};
+void give_help(const Command& command, const po::options_description& options, bool in_full) {
+  constexpr std::size_t kIndent = 29;
+  CommandHelp help{command, {}, command.examples};
+  if (command.short_help.examples != nullptr) help.examples.insert(0, command.short_help.examples);
   for (const auto& option : options.options()) help.options.push_back(help_of(*option));
   if (wanted_help != nullptr) {
     *wanted_help = std::move(help);
+  } else if (!in_full && command.short_help.options != nullptr) {
+    print_short_help(help);
   } else {
-    print_help(help);
+    print_help(help, kIndent);
   }
 }
 
@@ -188,6 +210,7 @@ std::span<const ExitCode> exit_codes() {
 
 const Command commands::help{
     "help", "show this help, or the help of a command", "help [COMMAND] [options]",
-    "  flatline help tune\n  flatline help --format man | man -l -\n", help_command};
+    "  flatline help tune\n  flatline help tune --all\n  flatline help --format man | man -l -\n",
+    help_command};
 
 }  // namespace flatline::cli

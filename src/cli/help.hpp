@@ -26,6 +26,7 @@ std::string meaning_of(const OptionHelp& option);
 struct CommandHelp {
   Command command;
   std::vector<OptionHelp> options;
+  std::string examples;
 };
 
 /// Every command, in the order of the help.
@@ -36,8 +37,10 @@ const Command* find_command(const std::string& name);
 /// The help of a command; `topic` is one of kTopicsWithOptions, for `explain`.
 CommandHelp help_of(const Command& command, const std::string& topic = {});
 
-/// What --help does: prints the help, or gives it to help_of.
-void give_help(const Command& command, const boost::program_options::options_description& options);
+/// What --help does: prints the help, or gives it to help_of. Without `in_full`, a command that
+/// has a short help prints that.
+void give_help(const Command& command, const boost::program_options::options_description& options,
+               bool in_full);
 
 /// The help of the program as a whole.
 std::string overview(std::size_t width);

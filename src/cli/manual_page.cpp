@@ -51,8 +51,8 @@ std::string about(const CommandHelp& help, const std::string& name) {
   for (const OptionHelp& option : help.options) {
     if (option.name != "help") out += entry(head_of(option), meaning_of(option));
   }
-  if (*help.command.examples == '\0') return out;
-  return out + ".PP\nExamples:\n.PP\n.nf\n" + roff(help.command.examples) + ".fi\n";
+  if (help.examples.empty()) return out;
+  return out + ".PP\nExamples:\n.PP\n.nf\n" + roff(help.examples) + ".fi\n";
 }
 
 }  // namespace

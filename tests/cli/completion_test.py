@@ -44,7 +44,7 @@ class Completion(ProgramTest):
             self.assertIn(f"\n  {command} ", help_text)
             options = self.proposed(command, "--")[1]
             self.assertLessEqual({"--help", "--color"}, set(options))
-            own_help = self.succeed(command, "--help").out
+            own_help = self.succeed(command, "--help", "--all").out
             for option in options:
                 self.assertIn(option, own_help + "--color")
         self.assertEqual(self.proposed("ru")[1], ["run"])
@@ -78,7 +78,7 @@ class Completion(ProgramTest):
 
     def test_every_option_with_a_value_says_what_it_takes(self):
         for command in self.proposed("")[1]:
-            self.assertNotRegex(self.succeed(command, "--help").out, r"--[a-z-]+ arg\b", command)
+            self.assertNotRegex(self.succeed(command, "--help", "--all").out, r"--[a-z-]+ arg\b", command)
 
     def test_bash_offers_what_the_program_proposes(self):
         for line, expected in [

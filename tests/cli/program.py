@@ -80,7 +80,7 @@ class ProgramTest(unittest.TestCase):
         """The help of every command, and of the topics of explain that have options of their own."""
         listed = self.succeed("help").out.split("Commands:\n")[1].split("\n\n")[0]
         commands = [*re.findall(r"^  ([a-z]+) ", listed, re.MULTILINE), "explain causes", "explain lease"]
-        return {command: self.succeed(*command.split(), "--help").out for command in commands}
+        return {command: self.succeed(*command.split(), "--help", "--all").out for command in commands}
 
     def refuse(self, code, arguments, *fragments):
         """It ends with `code`, prints no data, says all `fragments` and leaves the folder as it was."""

@@ -63,7 +63,7 @@ class Terminal(ProgramTest):
         for command, text in self.helps().items():
             with self.subTest(command=command):
                 self.assertLessEqual(max(map(len, text.splitlines())), 80)
-                narrow = self.succeed(*command.split(), "--help", COLUMNS="60").out
+                narrow = self.succeed(*command.split(), "--help", "--all", COLUMNS="60").out
                 self.assert_fits(narrow.replace(" \\\n", "\n"), 60)
                 self.assertEqual(words(narrow), words(text))
 
