@@ -1,6 +1,7 @@
 #include "flatline/report/page_of_charts.hpp"
 
 #include <algorithm>
+#include <functional>
 
 #include "bar_chart.hpp"
 #include "flatline/base/check.hpp"
@@ -29,6 +30,11 @@ std::string lead(const std::vector<std::string>& summary, std::size_t heading) {
   return out;
 }
 
+// The page of an answer puts all that the terminal shows on its first screen.
+bool is_answer(const ChartPage& page) {
+  return page.leads_with_answer && (page.is_record || !page.closing.empty());
+}
+
 std::string header(const ChartPage& page) {
   std::string facts;
   for (const std::string& fact : page.facts) {
@@ -48,11 +54,12 @@ std::string header(const ChartPage& page) {
   return out + "</header>\n";
 }
 
-std::string sections(const ChartPage& page, bool questions) {
+template <typename Wanted>
+std::string sections(const ChartPage& page, Wanted is_wanted) {
   std::string out;
   for (std::size_t i = 0; i < page.sections.size(); ++i) {
     const TextSection& section = page.sections[i];
-    if (section.is_question != questions) continue;
+    if (!is_wanted(section)) continue;
     out += section_opening("text-" + std::to_string(i + 1), section.heading);
     for (const std::string& paragraph : section.paragraphs) out += element("p", paragraph);
     out += "</section>\n";
@@ -80,10 +87,23 @@ std::string tables(const ChartPage& page, bool early) {
   return out;
 }
 
-std::string codes(const std::vector<CodeBlock>& blocks, const std::string& id) {
+std::string codes(const std::vector<CodeBlock>& blocks, const std::string& id,
+                  std::optional<bool> on_record = {}) {
   std::string out;
-  for (std::size_t i = 0; i < blocks.size(); ++i)
-    out += code_html(blocks[i], id + "-" + std::to_string(i + 1));
+  for (std::size_t i = 0; i < blocks.size(); ++i) {
+    if (!on_record || blocks[i].is_on_record == *on_record)
+      out += code_html(blocks[i], id + "-" + std::to_string(i + 1));
+  }
+  return out;
+}
+
+std::string closing_html(const ChartPage& page) {
+  std::string out;
+  for (const std::string& sentence : page.closing) {
+    const auto [words, command] = words_and_command(sentence);
+    out += "<p class=\"closing\">" + escaped(words) +
+           (command.empty() ? "" : " <code>" + escaped(command) + "</code>") + "</p>\n";
+  }
   return out;
 }
 
@@ -111,18 +131,38 @@ std::vector<Chart> charts_of(const ChartPage& page) {
   return charts;
 }
 
+std::string last_parts(const ChartPage& page, const std::vector<Chart>& charts,
+                       std::optional<bool> on_record) {
+  const CodeBlock code{page.code_heading.empty() ? "As text" : page.code_heading, "", page.code};
+  return figures_html(charts) + tables(page, false) +
+         (page.code.empty() ? "" : code_html(code, "code")) + codes(page.codes, "code", on_record) +
+         notes_html(page, charts);
+}
+
+std::string answer_body(const ChartPage& page, const std::vector<Chart>& charts) {
+  const auto on_record = [&](const TextSection& one) { return page.is_record && one.is_on_record; };
+  const std::string record =
+      page.is_record ? sections(page, on_record) + codes(page.codes, "code", true) : "";
+  return "<div class=\"verdict\">\n" + header(page) + check_list_html(page.checks) +
+         tables(page, true) + codes(page.paste, "paste") + closing_html(page) + record +
+         (page.is_record ? "</div>\n<div class=\"off-record\">\n" : "</div>\n<div>\n") +
+         (page.slider ? slider_html(*page.slider) : "") + figures_html(early_charts_of(page)) +
+         sections(page, std::not_fn(on_record)) +
+         last_parts(page, charts, page.is_record ? std::optional(false) : std::nullopt) +
+         "</div>\n";
+}
+
+std::string plain_body(const ChartPage& page, const std::vector<Chart>& charts) {
+  const auto is_question = [](const TextSection& one) { return one.is_question; };
+  return header(page) + sections(page, is_question) + in_short(page) +
+         (page.slider ? slider_html(*page.slider) : "") + tables(page, true) + closing_html(page) +
+         figures_html(early_charts_of(page)) + sections(page, std::not_fn(is_question)) +
+         codes(page.paste, "paste") + last_parts(page, charts, std::nullopt);
+}
+
 std::string page_html(const ChartPage& page, const std::vector<Chart>& charts, bool has_files) {
-  const std::string body =
-      header(page) + sections(page, true) + in_short(page) +
-      (page.slider ? slider_html(*page.slider) : "") + tables(page, true) +
-      figures_html(early_charts_of(page)) + sections(page, false) + codes(page.paste, "paste") +
-      figures_html(charts) + tables(page, false) +
-      (page.code.empty() ? ""
-                         : code_html({page.code_heading.empty() ? "As text" : page.code_heading, "",
-                                      page.code, false},
-                                     "code")) +
-      codes(page.codes, "code") + notes_html(page, charts);
-  return whole_page(page, body, has_files && !charts.empty());
+  return whole_page(page, is_answer(page) ? answer_body(page, charts) : plain_body(page, charts),
+                    has_files && !charts.empty());
 }
 
 }  // namespace

@@ -64,6 +64,14 @@ std::string table_row(const std::vector<std::string>& cells, const std::vector<b
   return out + "</tr>\n";
 }
 
+std::string group_row(const PageTable& table) {
+  if (table.group.empty()) return "";
+  const std::string before = "<td colspan=\"" + std::to_string(table.grouped_from) + "\"></td>";
+  return "<tr class=\"group\">" + (table.grouped_from > 0 ? before : "") + "<th colspan=\"" +
+         std::to_string(table.columns.size() - table.grouped_from) + "\">" + escaped(table.group) +
+         "</th></tr>\n";
+}
+
 // A line never breaks within an option: "--now".
 std::string with_whole_options(std::string text) {
   const std::string opening = "<span class=\"whole\">";
@@ -186,7 +194,8 @@ std::string table_html(const PageTable& table, const std::string& id) {
     out += "<details><summary>Show " + std::to_string(table.rows.size()) + " rows</summary>\n";
   out += "<div class=\"wide\" tabindex=\"0\" role=\"region\" " + name + "><table>\n";
   if (!table.note.empty()) out += "<caption>" + escaped(table.note) + "</caption>\n";
-  out += "<thead>" + table_row(table.columns, numbers, true, false) + "</thead>\n<tbody>\n";
+  out += "<thead>" + group_row(table) + table_row(table.columns, numbers, true, false) +
+         "</thead>\n<tbody>\n";
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
     out += table_row(table.rows[r], numbers, false, is_marked(table, r));
   }

@@ -89,8 +89,8 @@ function size(text) {
   return parseFloat(found[1].replace(/,/g, "")) * (unit ? unit[1] : 1);
 }
 all(".wide table").forEach(function (table) {
-  var heads = all("thead th", table), body = table.tBodies[0];
-  if (body.rows.length < 3) return;
+  var heads = all("thead tr:last-child th", table), body = table.tBodies[0];
+  if (body.rows.length < 3 || table.closest(".verdict")) return;
   heads.forEach(function (head, column) {
     var button = document.createElement("button");
     button.type = "button";
@@ -117,22 +117,37 @@ all(".wide table").forEach(function (table) {
 var dial = byId("dial");
 if (!dial) return;
 var stops = JSON.parse(byId("stops").textContent), nodes = byId("nodes");
+var spread = byId("stops").dataset.spread;
+// A rate that rests on assumptions has one digit.
+function assumed(rate) { return rate < 0.001 ? "< 0.001" : number(+rate.toPrecision(1)); }
+function figures(mean, lo, hi) {
+  if (spread === "assumed") return [assumed(mean), "assumed"];
+  if (spread === "machines")
+    return [assumed(mean), "assumed for usual machines; calm: " + assumed(lo) + ", rough: " + assumed(hi)];
+  if (!mean) return ["none seen", hi ? "at most " + number(hi) : ""];
+  return [number(mean), hi ? number(lo) + " to " + number(hi) : ""];
+}
 function alarms(id, stop, factor) {
-  byId(id).textContent = stop[4] ? number(stop[4] * factor) : "none seen";
-  byId(id + "-more").textContent = !stop[4] ? (stop[6] ? "at most " + number(stop[6] * factor) : "")
-    : stop[6] === null ? "" : number(stop[5] * factor) + " to " + number(stop[6] * factor);
+  var texts = figures(stop[4] * factor, stop[5] * factor, stop[6] * factor);
+  byId(id).textContent = texts[0];
+  byId(id + "-more").textContent = texts[1];
+}
+function nearest() {
+  function off(stop) { return Math.abs(stop[0] - dial.value); }
+  return stops.reduce(function (a, b) { return off(b) < off(a) ? b : a; });
 }
 function move() {
-  function off(stop) { return Math.abs(stop[0] - dial.value); }
-  var stop = stops.reduce(function (a, b) { return off(b) < off(a) ? b : a; });
+  var stop = nearest();
   byId("setting").textContent = stop[1];
   dial.setAttribute("aria-valuetext", stop[1]);
   byId("within").textContent = time(stop[3]);
   byId("within-more").textContent = "in 99 % of cases; " + time(stop[2]) + " on average";
   alarms("alarms", stop, 1);
-  alarms("cluster", stop, Math.max(0, +nodes.value));
+  if (byId("survives")) byId("survives").textContent = stop[7];
+  if (nodes) alarms("cluster", stop, Math.max(0, +nodes.value));
   all(".slider svg.chart").forEach(function (svg) {
-    var plane = svg.querySelector(".plane"), here = svg.querySelector(".here"), rate = stop[4] || stop[6];
+    var plane = svg.querySelector(".plane"), here = svg.querySelector(".here"),
+      rate = spread ? Math.max(stop[4], 0.001) : stop[4] || stop[6];
     if (!here) {
       here = document.createElementNS("http://www.w3.org/2000/svg", "circle");
       here.setAttribute("class", "here");
@@ -145,8 +160,19 @@ function move() {
   });
 }
 all(".controls").forEach(function (controls) { controls.hidden = false; });
-nodes.readOnly = false;
-nodes.addEventListener("input", move);
+if (nodes) {
+  nodes.readOnly = false;
+  nodes.addEventListener("input", move);
+}
+// The settings lie unevenly, so an arrow key goes to the next one.
+dial.addEventListener("keydown", function (event) {
+  var by = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key];
+  var next = by && stops[stops.indexOf(nearest()) + by];
+  if (!next) return;
+  event.preventDefault();
+  dial.value = next[0];
+  move();
+});
 dial.addEventListener("input", move);
 move();
 })();)";

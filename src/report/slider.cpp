@@ -22,6 +22,26 @@ constexpr Paper kPhone{400, 360, "phone"};
 constexpr const char* kHeading = "What each second buys";
 constexpr double kLeast = 1.0 / 2;  // of the rarest rate seen: how far down the chart goes
 
+constexpr double kLeastAssumed = 0.001;  // a month; no assumption tells rarer rates apart
+
+bool is_assumed(const Slider& slider) {
+  return slider.spread != Slider::Spread::interval;
+}
+
+// The slider as its chart shows it: assumed rates end at kLeastAssumed.
+Slider as_drawn(Slider slider) {
+  for (Stop& stop : slider.stops) {
+    for (double* rate : {&stop.monthly.mean, &stop.monthly.lo, &stop.monthly.hi}) {
+      if (is_assumed(slider) && *rate < kLeastAssumed) *rate = kLeastAssumed;
+    }
+  }
+  return slider;
+}
+
+std::string rate_name(const Slider& slider) {
+  return slider.rate_name.empty() ? "false alarms per node and month" : slider.rate_name;
+}
+
 double drawn_rate(const Stop& stop) {
   return stop.monthly.mean > 0 ? stop.monthly.mean : stop.monthly.hi;
 }
@@ -43,6 +63,8 @@ SliderAxes axes_of(const Slider& slider, const Frame& f) {
     if (!can_be_drawn(stop)) continue;
     xs.push_back(stop.p99_s);
     ys.push_back(drawn_rate(stop));
+    if (slider.spread == Slider::Spread::machines)
+      ys.insert(ys.end(), {stop.monthly.lo, stop.monthly.hi});
     least = least == 0 ? drawn_rate(stop) : std::min(least, drawn_rate(stop));
   }
   ys.push_back(least * kLeast);
@@ -75,7 +97,7 @@ void draw_curve(Svg& svg, const Slider& slider, const SliderAxes& axes, const Fr
     }
   }
   band.insert(band.end(), lower.rbegin(), lower.rend());
-  svg.area(band, "band");
+  if (slider.spread != Slider::Spread::assumed) svg.area(band, "band");
   if (line.size() > 1) svg.polyline(line, "s0 curve");
 }
 
@@ -109,19 +131,26 @@ std::string caption_of(const Slider& slider) {
                     ": how soon it notices a crash, and how often it calls a healthy node dead. "
                     "Further down and further left is better";
   if (slider.within_s > 0 || slider.monthly > 0) out += "; the shaded corner is what was asked for";
-  out += ". The band holds the truth in 95 % of cases.";
+  if (slider.spread == Slider::Spread::assumed) return out + ". The rates rest on assumptions.";
+  if (slider.spread == Slider::Spread::machines)
+    return out +
+           ". The rates are assumed: the line is for usual machines, and the band reaches from "
+           "calm "
+           "to rough ones.";
+  out += ". The band is the 95 % interval of the rate.";
   return none ? out +
                     " A hollow point: no false alarm was seen, and the true rate is there or below."
               : out;
 }
 
-Svg draw(const Slider& slider, const Paper& paper) {
+Svg draw(const Slider& given, const Paper& paper) {
+  const Slider slider = as_drawn(given);
   const Frame f{72, 14, paper.width - 16, paper.height - 54};
   Svg svg(paper.width, paper.height, kHeading, caption_of(slider));
   const SliderAxes axes = axes_of(slider, f);
   draw_corner(svg, slider, axes, f);
   draw_axes(svg, f, axes.x, TickText::seconds, "99 % of crashes noticed within", axes.y,
-            TickText::number, "false alarms per node and month");
+            TickText::number, rate_name(slider));
   draw_curve(svg, slider, axes, f);
   draw_names(svg, slider, axes, f);
   return svg;
@@ -132,7 +161,18 @@ std::string short_json(double value) {
   return std::isfinite(value) ? format_number(value, kDigits) : "null";
 }
 
-// What the script shows, by stop: [value, name, mean, p99, alarms, least, most].
+bool tells_pauses(const Slider& slider) {
+  return std::any_of(slider.stops.begin(), slider.stops.end(),
+                     [](const Stop& stop) { return !std::isnan(stop.survives_s); });
+}
+
+std::string pause_text(const Stop& stop) {
+  if (std::isnan(stop.survives_s)) return "unknown";
+  return std::isinf(stop.survives_s) ? "any length" : readable_time(stop.survives_s);
+}
+
+// What the script shows, by stop: [value, name, mean, p99, alarms, least, most], and
+// the pause that it survives if that is known.
 std::string stops_json(const Slider& slider) {
   std::string out = "[";
   for (const Stop& stop : slider.stops) {
@@ -141,7 +181,7 @@ std::string stops_json(const Slider& slider) {
     for (const double number :
          {stop.mean_s, stop.p99_s, stop.monthly.mean, stop.monthly.lo, stop.monthly.hi})
       out += "," + short_json(number);
-    out += "]";
+    out += (tells_pauses(slider) ? "," + script_text(pause_text(stop)) : "") + "]";
   }
   return out + "]";
 }
@@ -153,14 +193,22 @@ std::string card(const std::string& above, const std::string& id, const std::str
          escaped(below) + "</p></div>\n";
 }
 
-// As the page's script writes them: see `show` there.
-std::string alarms_text(const Estimate& e) {
-  return e.mean > 0 ? plain_number(e.mean) : "none seen";
+std::string assumed_text(double rate) {
+  return rate >= kLeastAssumed ? plain_number(in_digits(rate, 1)) : "< 0.001";
 }
 
-std::string range_text(const Estimate& e) {
-  if (!(e.mean > 0)) return e.hi > 0 ? "at most " + plain_number(e.hi) : "";
-  return e.has_lo() && e.has_hi() ? plain_number(e.lo) + " to " + plain_number(e.hi) : "";
+// As the page's script writes them: see `figures` there.
+std::string rate_card(const std::string& above, const std::string& id, const Estimate& e,
+                      Slider::Spread spread) {
+  if (spread == Slider::Spread::assumed) return card(above, id, assumed_text(e.mean), "assumed");
+  if (spread == Slider::Spread::machines)
+    return card(above, id, assumed_text(e.mean),
+                "assumed for usual machines; calm: " + assumed_text(e.lo) +
+                    ", rough: " + assumed_text(e.hi));
+  if (!(e.mean > 0))
+    return card(above, id, "none seen", e.hi > 0 ? "at most " + plain_number(e.hi) : "");
+  return card(above, id, plain_number(e.mean),
+              e.has_lo() && e.has_hi() ? plain_number(e.lo) + " to " + plain_number(e.hi) : "");
 }
 
 Estimate times(const Estimate& e, double factor) {
@@ -200,19 +248,26 @@ std::string slider_html(const Slider& slider) {
          "\"></div>\n<div class=\"cards\" aria-live=\"polite\">\n";
   out += card("a crash is noticed within", "within", readable_time(stop.p99_s),
               "in 99 % of cases; " + readable_time(stop.mean_s) + " on average");
-  out += card("false alarms per node and month", "alarms", alarms_text(stop.monthly),
-              range_text(stop.monthly));
-  out += card(
-      "a month on <input type=\"number\" id=\"nodes\" aria-label=\"nodes\" min=\"1\" value=\"" +
-          nodes + "\" readonly> node" + (slider.nodes == 1 ? "" : "s"),
-      "cluster", alarms_text(all), range_text(all));
+  if (tells_pauses(slider))
+    out += card("it survives a pause of", "survives", pause_text(stop), "in 99 % of cases");
+  out += rate_card(escaped(rate_name(slider)), "alarms", stop.monthly, slider.spread);
+  if (slider.rate_name.empty()) {
+    out += rate_card(
+        "a month on <input type=\"number\" id=\"nodes\" aria-label=\"nodes\" min=\"1\" value=\"" +
+            nodes + "\" readonly> node" + (slider.nodes == 1 ? "" : "s"),
+        "cluster", all, slider.spread);
+  }
   out += "</div>\n<figure id=\"" + id_of(slider.file) + "\">\n";
   for (const Paper& paper : {kDesk, kPhone})
     out += "<div class=\"" + std::string(paper.css) + "\">" + draw(slider, paper).inline_text() +
            "</div>\n";
   out += "<figcaption>" + escaped(caption_of(slider)) + "</figcaption></figure>\n";
-  return out + "<script type=\"application/json\" id=\"stops\">" + stops_json(slider) +
-         "</script>\n</section>\n";
+  std::string spread;
+  if (is_assumed(slider))
+    spread = slider.spread == Slider::Spread::machines ? " data-spread=\"machines\""
+                                                       : " data-spread=\"assumed\"";
+  return out + "<script type=\"application/json\"" + spread + " id=\"stops\">" +
+         stops_json(slider) + "</script>\n</section>\n";
 }
 
 }  // namespace flatline::report

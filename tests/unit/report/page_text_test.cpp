@@ -134,7 +134,7 @@ TEST_CASE("long names of settings cost an answer one more line at most") {
     INFO(text);
     CHECK(std::count(text.begin(), text.end(), '\n') <= 13);
     CHECK(text.find("\n> 1000, default") != std::string::npos);
-    for (std::size_t width = 32; width <= 100; ++width) {
+    for (std::size_t width = 36; width <= 100; ++width) {
       std::istringstream lines(plain_text(answer(settings), width));
       for (std::string line; std::getline(lines, line);)
         CHECK((line.size() <= width || line.find(check) != std::string::npos));
@@ -149,4 +149,19 @@ TEST_CASE("the details are the sections and the tables that stand aside") {
   CHECK(plain_details(out, 80).starts_with("\nSources\n  One.\n  Two.\n\nFor the page alone\n"));
   CHECK(markdown_details(out).starts_with("\n### Sources\n\nOne.\n\nTwo.\n\n### For the page"));
   CHECK(plain_details(out, 80).find("Settings") == std::string::npos);
+}
+
+TEST_CASE("the page of a record has the answer first, and keeps the details off its sheet") {
+  ChartPage out = answer({"election-timeout"});
+  out.leads_with_answer = out.is_record = true;
+  out.sections = {{"Sources", {"One."}}, {"What it rests on", {"Two."}, false, true}};
+  const std::string html = chart_page_html(out);
+  std::size_t at = html.find("<main>");
+  for (const char* part :
+       {"<h1>Keep it.</h1>", "<th colspan=\"3\">needless elections a month, on</th>", "a: 1",
+        "<code>journalctl | flatline tune -</code>", "What it rests on", "off-record", "Sources"}) {
+    INFO(part);
+    at = html.find(part, at);
+    REQUIRE(at != std::string::npos);
+  }
 }

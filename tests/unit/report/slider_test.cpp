@@ -50,3 +50,23 @@ TEST_CASE("a slider's chart marks the chosen setting, the corner that was asked 
   CHECK(count(svg, "s0 hollow") == 1);
   CHECK(holds(svg, ">4.5 s<"));
 }
+
+TEST_CASE("assumed rates have one digit, and no band of theirs is called an interval") {
+  Slider slider = timeouts();
+  slider.stops[1].monthly = {1.25, 0.0004, 163};
+  slider.stops[1].survives_s = 3.5;
+  slider.stops[2].monthly = {0, 0, 2};
+  slider.spread = Slider::Spread::machines;
+  std::string html = slider_html(slider);
+  for (const std::string part : {"id=\"alarms\">1<", "calm: &lt; 0.001, rough: 200",
+                                 "id=\"cluster\">400<", "id=\"survives\">3.5 s<", "\"band\""}) {
+    INFO(part);
+    CHECK(holds(html, part));
+  }
+  for (const std::string part : {"95 %", "none seen", "hollow"}) CHECK(!holds(html, part));
+  slider.spread = Slider::Spread::assumed;
+  slider.rate_name = "needless elections a month";
+  html = slider_html(slider);
+  CHECK(holds(html, "needless elections a month"));
+  for (const std::string part : {"95 %", "band", "rough", "per node"}) CHECK(!holds(html, part));
+}
