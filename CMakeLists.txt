@@ -52,7 +52,7 @@ flatline_room(qos      USES base                                    PRIVATE Boos
 flatline_room(oracle   USES base                                    PRIVATE Boost::headers Eigen3::Eigen)
 flatline_room(scenario USES base random detect world protocol       PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(config   USES base)
-flatline_room(systems  USES base detect scenario config)
+flatline_room(systems  USES base detect scenario config             PRIVATE fmt::fmt-header-only)
 include(cmake/FlatlineSystems.cmake)
 flatline_room(trace    USES base random                             PRIVATE ZLIB::ZLIB nlohmann_json::nlohmann_json)
 include(cmake/FlatlineWords.cmake)

@@ -82,7 +82,7 @@ report::PageTable steps_table(const systems::System& system, const std::vector<C
   const std::size_t verdict = steps_to_verdict(chain);
   for (std::size_t i = 0; i < chain.size(); ++i) {
     const systems::Stage& stage = chain[i].stage;
-    add(stage.name, waiting_time(chain[i].median), chain[i].over,
+    add(stage.title, waiting_time(chain[i].median), chain[i].over,
         stage.meaning + " (" + stage.source + ")");
     if (i + 1 != verdict) continue;
     table.marked = {table.rows.size()};
@@ -105,7 +105,7 @@ report::Waterfall picture_of(const systems::System& system, const std::vector<Ch
       ". The vertical line is the verdict: " + system.verdict() + ".";
   for (const ChainStep& step : chain) {
     const double slowest = is_of_team(system) ? step.over.p99 : step.over.most;
-    picture.steps.push_back({step.stage.name, waiting_time(step.median),
+    picture.steps.push_back({step.stage.title, waiting_time(step.median),
                              step.over.p50 - step.median, step.over.p50, slowest});
   }
   picture.verdict_s = chain[steps_to_verdict(chain) - 1].over.p50;

@@ -124,7 +124,7 @@ systems::System as_meant(const systems::System& system, const std::vector<std::s
 
 systems::System with_settings(const systems::System& system, std::vector<std::string>& set) {
   std::vector<std::pair<std::string, std::string>> own;
-  std::vector<std::string> others;
+  std::vector<std::string> others, names;
   std::string source = "--set";
   for (const std::string& text : set) {
     auto setting = key_value(text, "--set");
@@ -134,13 +134,14 @@ systems::System with_settings(const systems::System& system, std::vector<std::st
       continue;
     }
     source = own.empty() ? "--set " + text : "--set";
+    names.push_back(setting.first);
     own.push_back(std::move(setting));
   }
   set = std::move(others);
   if (own.empty()) return system;
   systems::System out = value_or_blame(system.with(own), source);
   require_simulated(out, source);
-  return out;
+  return out.holding(names);
 }
 
 std::vector<std::string> setting_names(const systems::System& system) {
@@ -176,6 +177,7 @@ std::string assumptions(const systems::System& system, const std::vector<std::st
 }
 
 bool has_own_pauses(const systems::System& system) {
+  if (system.has("machines") && !system.machines()) return true;
   const std::vector<systems::Parameter> all = system.parameters();
   return std::any_of(all.begin(), all.end(), [](const systems::Parameter& one) {
     return one.name.starts_with("pause_") && one.value != one.usual;
@@ -299,7 +301,7 @@ std::string scenario_axis(const systems::System& system, const std::string& text
   };
   const auto places =
       name == "version" ? std::vector<systems::Place>{} : with(values.back()).places(name);
-  if (name != "version" && places.empty())
+  if (name != "version" && name != "machines" && places.empty())
     fail(kUsage, source + ": " + name + " matters only after the verdict; expected flatline tune " +
                      system.name() + " --axis " + name + "=... without a target");
   if (places.size() != 1 || places.front().value.starts_with('['))

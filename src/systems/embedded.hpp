@@ -1,5 +1,6 @@
 #pragma once
-// The files of scenarios/systems inside the program: cmake/FlatlineSystems.cmake puts them there.
+// The files of scenarios/systems and scenarios/troubles inside the program.
+// cmake/FlatlineSystems.cmake puts them there.
 
 #include <span>
 #include <string_view>
@@ -12,6 +13,7 @@ struct EmbeddedFile {
 };
 
 /// In order of their names.
-std::span<const EmbeddedFile> embedded_files();
+std::span<const EmbeddedFile> embedded_systems();
+std::span<const EmbeddedFile> embedded_troubles();
 
 }  // namespace flatline::systems

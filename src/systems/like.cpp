@@ -1,5 +1,6 @@
 #include "systems/like.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "systems/embedded.hpp"
@@ -25,6 +26,27 @@ void lay_over(scenario::Node& base, const scenario::Node& own, int depth) {
   }
 }
 
+// Removes what cannot hold for the file: the machines if it has a scenario of its own, and what is
+// known of good values if it has other settings.
+void drop_what_differs(scenario::Node& base, const scenario::Node& own) {
+  std::vector<std::string> keys{"system", "also", "formerly"};
+  const scenario::Node* parameters = own.find("parameters");
+  const auto is_setting = [](const scenario::Member& one) { return one.name != "nodes"; };
+  if (own.find("dial") != nullptr ||
+      (parameters != nullptr && std::ranges::any_of(parameters->members, is_setting)))
+    keys.insert(keys.end(), {"shipped", "turns"});
+  if (own.find("dial") != nullptr) keys.emplace_back("stand_in");
+  const bool has_own_troubles = own.find("scenario") != nullptr &&
+                                base.find("machines") != nullptr && own.find("machines") == nullptr;
+  if (has_own_troubles) keys.insert(keys.end(), {"machines", "assumed"});
+  std::erase_if(base.members, [&](const auto& one) { return std::ranges::count(keys, one.name); });
+  if (!has_own_troubles) return;
+  scenario::Member& assumed = base.members.emplace_back();
+  assumed.name = "assumed";
+  assumed.value.kind = scenario::Kind::text;
+  assumed.value.text = "Assumed, not measured: the faults of the scenario in the product's file.";
+}
+
 }  // namespace
 
 Description described_by(const scenario::Document& file, Reader& reader) {
@@ -33,14 +55,12 @@ Description described_by(const scenario::Document& file, Reader& reader) {
   if (!like) return {file.root(), file};
   const std::string name = reader.text(like);
   std::vector<std::string> names;
-  for (const EmbeddedFile& other : embedded_files()) {
+  for (const EmbeddedFile& other : embedded_systems()) {
     names.emplace_back(other.name.substr(0, other.name.rfind('.')));
     if (names.back() != name) continue;
     Description out = described_by(
         scenario::Document::parse(other.text, std::string(other.name)).value(), reader);
-    std::erase_if(out.root.members, [](const scenario::Member& one) {
-      return one.name == "system" || one.name == "also" || one.name == "formerly";
-    });
+    drop_what_differs(out.root, file.root());
     scenario::Node parameters;
     if (const scenario::Node* theirs = out.root.find("parameters")) parameters = *theirs;
     lay_over(out.root, file.root(), 0);

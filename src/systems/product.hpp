@@ -88,12 +88,32 @@ struct Snippet {
   std::vector<std::string> always;  ///< Settings that are written even with their default.
 };
 
+/// Which nodes of a product run on the three kinds of machines.
+struct OnMachines {
+  std::vector<std::string> groups;
+  std::string adds;                  ///< An addition of machines.json, or nothing.
+  std::optional<Silence> silence;    ///< That addition, if it is a named silence.
+  std::optional<std::size_t> place;  ///< Of the fact that chooses the kind.
+};
+
+struct Turn {
+  std::size_t fact = 0;
+  Quantity amount;
+};
+
+/// How operators make a product wait longer or shorter.
+struct Turns {
+  std::vector<Turn> longer, shorter;    ///< How far each setting goes, in order, before the dial.
+  std::vector<Turn> at_most, at_least;  ///< Sane limits, which the product itself need not have.
+};
+
 struct Product {
   std::string name, title, verdict, assumed, advice, record;
   std::string like, fixed, rollout;
   Cure cure;
   Former former;
-  std::string watched = "node";
+  std::string watched = "node", alarms_name = "false alarms";
+  std::optional<OnMachines> machines;  ///< Nothing: its scenario has all its troubles.
   std::vector<std::string> also;  ///< Other names.
   std::vector<Release> releases;  ///< The newest first; none: it has but one set of defaults.
   std::vector<Fact> facts;
@@ -101,6 +121,10 @@ struct Product {
   scenario::Document scenario;
   std::size_t dial_place = 0;  ///< Among the facts.
   Dial dial;
+  std::optional<std::size_t> stand_in;  ///< A count that users may give in place of the dial.
+  Turns turns;
+  Shipped shipped;                      ///< Without its values.
+  std::vector<double> shipped_amounts;  ///< Ascending; empty if its file does not say.
   /// Of a protocol: what dial.judge points to.
   std::optional<detect::DetectorInfo> verdicts = {};
   std::vector<Snippet> snippets;
@@ -137,6 +161,10 @@ double step_of(Unit unit);
 /// The nearest amount that the product can be given.
 double rounded(Unit unit, double amount);
 
+/// An amount of the dial in the terms of the parameter behind it, which may take less than the
+/// product does.
+Result<detect::Value> dial_value_of(const Product& product, double amount);
+
 /// The settings in force: those given, and defaults for all others.
 class Settings {
  public:
@@ -150,6 +178,7 @@ class Settings {
   [[nodiscard]] bool follows_profile(std::size_t fact) const {
     return product_.profile && product_.facts[fact].usual.size() > 1;
   }
+  [[nodiscard]] bool is_given(std::size_t fact) const { return given_[fact].has_value(); }
   [[nodiscard]] double asked(std::size_t fact) const;
   /// What the product makes of it.
   [[nodiscard]] double granted(std::size_t fact) const;
@@ -166,7 +195,15 @@ class Settings {
   /// The product's scenario with all of them. Fails only before the product was checked.
   [[nodiscard]] Result<scenario::Document> scenario() const;
 
+  /// Whether pause_every or pause_length is given.
+  [[nodiscard]] bool has_own_pauses() const;
+  /// REQUIRES: the product has machines.
+  [[nodiscard]] Machines machines() const;
+
  private:
+  /// The faults that the machines or the user's pauses add to the scenario, each as JSON.
+  [[nodiscard]] std::vector<std::string> stops() const;
+  [[nodiscard]] std::string first_nodes(std::size_t fact, const Target& target) const;
   [[nodiscard]] std::string text(const Fact& fact, const Quantity& quantity) const;
   [[nodiscard]] double worked_out(const Formula& formula) const;
   [[nodiscard]] std::string text_of(std::size_t fact, const Target& target) const;

@@ -16,8 +16,4 @@ void read_facts(Reader& reader, const Spot& whole, Product& out);
 Quantity read_quantity(Reader& reader, const Spot& spot, std::size_t known, const Fact& fact,
                        const Product& product);
 
-/// Adds pause_every, pause_length and pause_nodes for the first pauses of the product's scenario
-/// that have a median. A file that has a parameter of such a name keeps its own.
-void add_pause_facts(Product& product);
-
 }  // namespace flatline::systems

@@ -4,7 +4,9 @@
 
 #include "flatline/scenario/scenario.hpp"
 #include "systems/like.hpp"
+#include "systems/machines.hpp"
 #include "systems/product.hpp"
+#include "systems/read_advice.hpp"
 #include "systems/read_facts.hpp"
 #include "systems/read_ways.hpp"
 #include "systems/reader.hpp"
@@ -22,19 +24,21 @@ class ProductReader {
   void read(Product& out) {
     if (!reader_.object(
             whole_,
-            {"$schema",       "system",      "also",      "title",       "watched", "verdict",
-             "state",         "assumed",     "advice",    "releases",    "dial",    "hang",
-             "instead",       "parameters",  "scenario",  "snippet",     "chain",   "simulated",
-             "not_simulated", "corrections", "sources",   "log",         "record",  "like",
-             "formerly",      "fixed",       "cure",      "false_alarm", "rollout", "config",
-             "known_by",      "metrics",     "back_after"}))
+            {"$schema",       "system",      "also",       "title",       "watched", "verdict",
+             "state",         "assumed",     "advice",     "releases",    "dial",    "hang",
+             "instead",       "parameters",  "scenario",   "snippet",     "chain",   "simulated",
+             "not_simulated", "corrections", "sources",    "log",         "record",  "like",
+             "formerly",      "fixed",       "cure",       "false_alarm", "rollout", "config",
+             "known_by",      "metrics",     "back_after", "machines",    "shipped", "turns",
+             "stand_in",      "alarms"}))
       return;
     out.name = reader_.text(whole_, "system", true);
     out.also = reader_.texts(whole_, "also");
     out.title = reader_.text(whole_, "title", true);
     out.verdict = reader_.text(whole_, "verdict", true);
     if (const Spot watched = reader_.get(whole_, "watched")) out.watched = reader_.text(watched);
-    out.assumed = reader_.text(whole_, "assumed", true);
+    if (const Spot alarms = reader_.get(whole_, "alarms")) out.alarms_name = reader_.text(alarms);
+    out.assumed = reader_.text(whole_, "assumed", !reader_.get(whole_, "machines"));
     out.advice = reader_.text(whole_, "advice");
     out.record = reader_.text(whole_, "record");
     out.like = reader_.text(whole_, "like");
@@ -49,6 +53,8 @@ class ProductReader {
     read_releases(out);
     read_facts(reader_, whole_, out);
     read_dial(out);
+    read_advice(reader_, whole_, out);
+    read_machines(reader_, whole_, out);
     read_hang_and_instead(out);
     read_snippet(out);
     read_chain(out);
@@ -69,10 +75,12 @@ class ProductReader {
   void read_cure_and_former(Product& out) {
     out.cure.false_alarm = reader_.text(whole_, "false_alarm");
     const Spot cure = reader_.get(whole_, "cure");
-    if (cure && reader_.object(cure, {"cause", "helps", "sign"})) {
+    if (cure && reader_.object(cure, {"cause", "helps", "sign", "first_look"})) {
       out.cure.cause = reader_.text(cure, "cause", true);
       out.cure.helps = reader_.text(cure, "helps", true);
       out.cure.sign = reader_.text(cure, "sign", true);
+      out.cure.first_look = reader_.text(cure, "first_look");
+      if (out.cure.first_look.empty()) out.cure.first_look = "look for this sign: " + out.cure.sign;
       if (out.advice.empty()) out.advice = out.cure.helps;
     }
     const Spot former = reader_.get(whole_, "formerly");
@@ -162,10 +170,13 @@ class ProductReader {
 
   void read_chain(Product& out) {
     for (const Spot& spot : reader_.entries(reader_.get(whole_, "chain"))) {
-      if (!reader_.object(spot, {"stage", "meaning", "source", "without", "state", "takes"}))
+      if (!reader_.object(spot,
+                          {"stage", "title", "meaning", "source", "without", "state", "takes"}))
         continue;
       Step& step = out.chain.emplace_back();
       step.stage.name = kStages[reader_.word(reader_.get(spot, "stage", true), kStages)];
+      step.stage.title = reader_.text(spot, "title");
+      if (step.stage.title.empty()) step.stage.title = step.stage.name;
       step.stage.meaning = reader_.text(spot, "meaning", true);
       // Members that act on what they find are simulated while they do.
       const bool must_say = step.stage.name == "action" && out.dial.state.empty();

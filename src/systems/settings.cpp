@@ -1,5 +1,8 @@
 // The settings of a product worked out: defaults, ranges, and what they mean in the scenario.
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cmath>
 
@@ -106,6 +109,17 @@ Problems Settings::refusals() const {
     problem.expected = allowed(fact);
     (given_[i] ? problems : of_defaults).push_back(std::move(problem));
   }
+  const auto kind = product_.machines ? product_.machines->place : std::nullopt;
+  if (kind && is_given(*kind) && has_own_pauses()) {
+    problems.emplace_back().message = "pause_every and pause_length replace the machines";
+    problems.back().expected = "either machines, or pause_every and pause_length";
+  }
+  if (product_.stand_in && is_given(*product_.stand_in) && is_given(product_.dial_place)) {
+    const std::string& count = product_.facts[*product_.stand_in].name;
+    problems.emplace_back().message =
+        fmt::format("{} and {} both say how long to wait", product_.dial.name, count);
+    problems.back().expected = "only one of them";
+  }
   return problems.empty() ? of_defaults : problems;
 }
 
@@ -127,15 +141,7 @@ std::vector<std::string> Settings::remarks() const {
 }
 
 std::string Settings::text_of(std::size_t fact, const Target& target) const {
-  if (!target.first_of.empty()) {
-    std::vector<std::string> nodes = target.besides;
-    for (std::int64_t i = 0; i < std::llround(granted(fact)); ++i)
-      nodes.push_back(target.first_of + "/" + std::to_string(i));
-    std::string list;
-    for (const std::string& node : nodes)
-      list.append(list.empty() ? "[" : ",").append(scenario::in_quotes(node));
-    return list + "]";
-  }
+  if (!target.first_of.empty()) return first_nodes(fact, target);
   double value = (target.formula ? worked_out(*target.formula) : granted(fact)) * target.times;
   if (target.times_of) value *= granted(*target.times_of);
   if (target.plus) value += granted(*target.plus);
@@ -167,6 +173,14 @@ Result<scenario::Document> Settings::scenario() const {
     return {};
   };
   Problems problems = write({"/name", product_.name});
+  if (const std::vector<std::string> added = stops(); !added.empty()) {
+    std::string faults;
+    if (const scenario::Node* own = document.root().find("faults")) {
+      for (const scenario::Member& fault : own->members)
+        faults += scenario::json_of(fault.value) + ",";
+    }
+    problems = write({"/faults", fmt::format("[{}{}]", faults, fmt::join(added, ","))});
+  }
   for (std::size_t i = 0; i < product_.facts.size(); ++i) {
     // The profile in the scenario brings them, also where an axis changes it.
     if (follows_profile(i) && !given_[i]) continue;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "flatline/base/layout.hpp"
+#include "flatline/base/text.hpp"
 #include "systems/filled.hpp"
 #include "systems/product.hpp"
 
@@ -39,21 +40,32 @@ std::vector<Lines> System::lines_to_paste(const std::vector<std::string>& commen
     if (place) untouched[*place] = values_[*place];
   }
   const Settings usual(*product_, release_, untouched);
+  const std::vector<std::string> turning = turned();
+  const auto is_wanted = [&](const Snippet& snippet, std::size_t place) {
+    const Fact& fact = product_->facts[place];
+    // Of the dial and its stand-in, only one may be written.
+    if (place == product_->dial_place || place == product_->stand_in)
+      return std::ranges::count(turning, fact.name) > 0;
+    return values_[place] || fact.follows || settings.granted(place) != usual.granted(place) ||
+           std::ranges::count(turning, fact.name) + std::ranges::count(snippet.always, fact.name) >
+               0;
+  };
   std::vector<Lines> out;
   for (const Snippet& snippet : product_->snippets) {
     bool has_news = false;
     const auto value_of_setting = [&](const std::string& name) -> Piece {
-      const auto place = product_->place_of(name);
+      constexpr std::string_view kInSeconds = " in s";
+      const bool in_seconds = name.ends_with(kInSeconds);
+      const auto place =
+          product_->place_of(name.substr(0, name.size() - (in_seconds ? kInSeconds.size() : 0)));
       if (!place) return {name == "name" ? called_ : "{" + name + "}", false, false};
-      const std::string value = format_amount(product_->facts[*place], settings.granted(*place));
+      const double amount = settings.granted(*place);
+      const std::string value = in_seconds ? format_number(amount / step_of(Unit::s))
+                                           : format_amount(product_->facts[*place], amount);
       // It says where the others go, which is needed with any of them.
       if (place == product_->profile) return {value, false, false};
-      const bool is_wanted =
-          *place == product_->dial_place || settings.granted(*place) != usual.granted(*place) ||
-          !settings.is_usual(*place) ||
-          std::find(snippet.always.begin(), snippet.always.end(), name) != snippet.always.end();
-      has_news = has_news || is_wanted;
-      return {value, true, is_wanted};
+      has_news = has_news || is_wanted(snippet, *place);
+      return {value, true, is_wanted(snippet, *place)};
     };
     std::string lines;
     for (const std::string& part : snippet.parts) {

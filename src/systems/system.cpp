@@ -1,7 +1,6 @@
 #include "flatline/systems/system.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <iterator>
 #include <mutex>
@@ -25,10 +24,10 @@ const std::shared_ptr<const Product>& known_at(std::size_t number) {
     std::once_flag is_read;
     std::shared_ptr<const Product> product;
   };
-  static std::vector<Entry> all(embedded_files().size());
+  static std::vector<Entry> all(embedded_systems().size());
   Entry& entry = all[number];
   std::call_once(entry.is_read, [&] {
-    const EmbeddedFile& file = embedded_files()[number];
+    const EmbeddedFile& file = embedded_systems()[number];
     auto read = read_product(file.text, "scenarios/systems/" + std::string(file.name));
     FLATLINE_CHECK(read.ok(), "flatline's own products are read without a problem");
     entry.product = std::move(read).value();
@@ -38,15 +37,15 @@ const std::shared_ptr<const Product>& known_at(std::size_t number) {
 
 Known known() {
   Known out;
-  for (std::size_t i = 0; i < embedded_files().size(); ++i) out.push_back(known_at(i));
+  for (std::size_t i = 0; i < embedded_systems().size(); ++i) out.push_back(known_at(i));
   return out;
 }
 
 std::shared_ptr<const Product> known_as(const std::string& name) {
   const std::string in_quotes = '"' + name + '"';
-  for (std::size_t i = 0; i < embedded_files().size(); ++i) {
+  for (std::size_t i = 0; i < embedded_systems().size(); ++i) {
     // A product's own text names it.
-    if (embedded_files()[i].text.find(in_quotes) == std::string_view::npos) continue;
+    if (embedded_systems()[i].text.find(in_quotes) == std::string_view::npos) continue;
     const auto& product = known_at(i);
     const auto& also = product->also;
     if (product->name == name || std::find(also.begin(), also.end(), name) != also.end())
@@ -90,16 +89,6 @@ Result<std::size_t> release_of(const Product& product, const std::string& text) 
   return problem_of(
       "version " + text + " of " + product.name + " is not known",
       "one from " + product.releases.back().from + " on, such as " + product.releases.front().from);
-}
-
-// "once an hour", or else "every " and `text`.
-std::string how_often(double every_ns, const std::string& text) {
-  constexpr std::array<std::pair<int, const char*>, 4> kWords{
-      {{1, "once an hour"}, {24, "once a day"}, {168, "once a week"}, {720, "once a month"}}};
-  for (const auto& [count, words] : kWords) {
-    if (every_ns == static_cast<double>(hours(count).ns)) return words;
-  }
-  return "every " + text;
 }
 
 }  // namespace
@@ -169,33 +158,8 @@ const std::string& System::verdict() const {
 const std::string& System::watched() const {
   return product_->watched;
 }
-std::string System::assumed() const {
-  const Settings settings(*product_, release_, values_);
-  std::vector<std::string> told;
-  const auto said = [&](const std::string& word) -> Piece {
-    const bool is_frequency = word == "pause_often";
-    const auto place = product_->place_of(told.emplace_back(is_frequency ? "pause_every" : word));
-    if (!place) return {"{" + word + "}", false, false};
-    const double amount = settings.granted(*place);
-    // As people write it: "45 s".
-    std::string text = format_amount(product_->facts[*place], amount);
-    const std::size_t unit = text.find_first_not_of("0123456789.");
-    if (unit != std::string::npos) text.insert(unit, " ");
-    return {is_frequency ? how_often(amount, text) : text, true, true};
-  };
-  std::string out = fill(product_->assumed, said).text;
-  for (const char* name : {"pause_every", "pause_length", "pause_nodes"}) {
-    const auto place = product_->place_of(name);
-    if (!place || settings.is_usual(*place) || std::count(told.begin(), told.end(), name) > 0)
-      continue;
-    out.append(" You set ").append(name).append(" to ").append(said(name).text).append(".");
-  }
-  if (const auto few = product_->place_of("pause_nodes"); few && !settings.is_usual(*few)) {
-    const double times = settings.granted(*product_->place_of("nodes")) / settings.granted(*few);
-    out += " A rate for one node is the mean of all: those that pause have up to " +
-           std::to_string(std::llround(std::ceil(times))) + " times as many false alarms.";
-  }
-  return out;
+const std::string& System::alarms_name() const {
+  return product_->alarms_name;
 }
 const Cure& System::cure() const {
   return product_->cure;
@@ -254,11 +218,17 @@ std::vector<Parameter> System::parameters() const {
     bool has_line = false;
     for (const Snippet& snippet : product_->snippets) {
       for (const std::string& part : snippet.parts)
-        has_line = has_line || part.find("{" + fact.name + "}") != std::string::npos;
+        has_line = has_line || part.find("{" + fact.name + "}") != std::string::npos ||
+                   part.find("{" + fact.name + " in s}") != std::string::npos;
     }
     out.push_back({fact.name, format_amount(fact, settings.granted(i)),
                    format_amount(fact, settings.usual(i)), settings.range(i), fact.meaning,
                    has_line, format_amount(fact, settings.asked(i))});
+  }
+  if (const std::size_t dial = product_->dial_place; product_->stand_in && values_[dial]) {
+    Parameter& count = out[*product_->stand_in];
+    const double one = settings.usual(dial) / settings.usual(*product_->stand_in);
+    count.value = count.asked = format_number(settings.granted(dial) / one, 3);
   }
   return out;
 }
@@ -287,6 +257,13 @@ Result<System> System::with(
     const std::vector<std::pair<std::string, std::string>>& settings) const {
   System changed = *this;
   Problems problems;
+  // The dial replaces an earlier value of its stand-in, and the other way round.
+  for (const auto& setting : settings) {
+    const auto place = product_->place_of(setting.first);
+    if (!product_->stand_in || (place != product_->stand_in && place != product_->dial_place))
+      continue;
+    changed.values_[*product_->stand_in] = changed.values_[product_->dial_place] = std::nullopt;
+  }
   for (const auto& [name, value] : settings) {
     if (name == "version" && !product_->releases.empty()) {
       const auto release = release_of(*product_, value);
@@ -342,17 +319,17 @@ System System::with_world(Place place) const {
   return out;
 }
 
-namespace {
-
-// In the terms of the parameter behind it, which may take less than the product does.
-Result<detect::Value> value_of(const Dial& dial, const Fact& fact, double amount) {
-  for (const detect::ParameterInfo& parameter : dial.judge->parameters) {
-    if (parameter.name == dial.parameter)
-      return detect::parse_value(parameter, scenario_text(fact, amount));
+Result<detect::Value> dial_value_of(const Product& product, double amount) {
+  for (const detect::ParameterInfo& parameter : product.dial.judge->parameters) {
+    if (parameter.name == product.dial.parameter)
+      return detect::parse_value(parameter,
+                                 scenario_text(product.facts[product.dial_place], amount));
   }
   FLATLINE_CHECK(false, "the scenario was read, so the detector has the parameter");
   return detect::Value{};
 }
+
+namespace {
 
 // Settings that belong to the dial follow it, unless the user has set them.
 void move_with_dial(const Product& product, std::size_t release,
@@ -381,10 +358,13 @@ std::optional<System> System::dialled(const detect::Value& value) const {
   if (out.values_[at] != Settings(*product_, release_, values_).asked(at)) {
     if (!product_->fixed.empty()) return std::nullopt;
     move_with_dial(*product_, release_, out.values_);
+  } else if (product_->stand_in && values_[*product_->stand_in]) {
+    return *this;
   }
+  if (product_->stand_in) out.values_[*product_->stand_in].reset();
   const Settings settings(*product_, release_, out.values_);
   const bool is_taken = settings.refusals().empty() && settings.granted(at) == settings.asked(at) &&
-                        value_of(product_->dial, product_->facts[at], settings.granted(at)).ok();
+                        dial_value_of(*product_, settings.granted(at)).ok();
   if (!is_taken) return std::nullopt;
   // Left to the profile, as where nobody ever set it.
   if (settings.follows_profile(at) && settings.is_usual(at)) out.values_[at].reset();
@@ -393,16 +373,22 @@ std::optional<System> System::dialled(const detect::Value& value) const {
 
 detect::Value System::dial_value() const {
   const std::size_t at = product_->dial_place;
-  return value_of(product_->dial, product_->facts[at],
-                  Settings(*product_, release_, values_).granted(at))
-      .value();
+  return dial_value_of(*product_, Settings(*product_, release_, values_).granted(at)).value();
 }
 
 detect::Value System::usual_dial_value() const {
   const std::size_t at = product_->dial_place;
-  return value_of(product_->dial, product_->facts[at],
-                  Settings(*product_, release_, values_).usual(at))
-      .value();
+  return dial_value_of(*product_, Settings(*product_, release_, values_).usual(at)).value();
+}
+
+std::optional<Shipped> System::shipped() const {
+  Shipped out = product_->shipped;
+  for (const double amount : product_->shipped_amounts) {
+    if (const auto value = dial_value_of(*product_, amount); value.ok())
+      out.values.push_back(value.value());
+  }
+  if (out.values.empty()) return std::nullopt;
+  return out;
 }
 
 std::vector<System::Default> System::dial_defaults() const {
@@ -412,8 +398,7 @@ std::vector<System::Default> System::dial_defaults() const {
   std::vector<Default> out;
   for (std::size_t r = 0; r < std::max<std::size_t>(1, product_->releases.size()); ++r) {
     const detect::Value value =
-        value_of(product_->dial, product_->facts[at], Settings(*product_, r, none).usual(at))
-            .value();
+        dial_value_of(*product_, Settings(*product_, r, none).usual(at)).value();
     const bool is_new = std::none_of(out.begin(), out.end(),
                                      [&](const Default& one) { return one.value == value; });
     if (!is_new) continue;

@@ -51,6 +51,7 @@ struct Stage {
   std::vector<std::string> without;
   std::string state;  ///< Of a protocol: the row of its results that ends it; empty: the verdict.
   Duration least{}, most{};  ///< After the verdict: how long it takes.
+  std::string title = {};    ///< What a table calls it: "eviction". Else its name.
 };
 
 /// A line of the product's log that tells of a node.
@@ -223,6 +224,9 @@ class System {
   /// longer than the one before. This product, as it is set, is among them; so are the defaults and
   /// the shipped values of the dial.
   [[nodiscard]] std::vector<System> steps() const;
+  /// A copy whose steps() leave these settings as they are: the user has asked for their values.
+  /// The dial is turned all the same.
+  [[nodiscard]] System holding(const std::vector<std::string>& settings) const;
 
   /// Lines to paste, in the product's syntax: the dial, the turned settings, and whatever was set
   /// or differs from the default, under `comment`. One block for each file.
@@ -270,6 +274,7 @@ class System {
   std::vector<std::optional<double>> values_;  ///< One per parameter; nothing: its default.
   std::vector<Place> world_;                   ///< Written into the scenario last.
   std::vector<std::string> notes_;             ///< Remarks that no setting explains.
+  std::vector<std::string> held_;              ///< Settings that steps() do not turn.
 };
 
 }  // namespace flatline::systems

@@ -1,0 +1,316 @@
+#include "systems/machines.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <cmath>
+#include <utility>
+
+#include "flatline/base/check.hpp"
+#include "flatline/base/words.hpp"
+#include "systems/filled.hpp"
+
+namespace flatline::systems {
+namespace {
+
+using scenario::Node;
+
+const Node* below(const Node* node, std::initializer_list<std::string_view> keys) {
+  for (const std::string_view key : keys) node = node == nullptr ? nullptr : node->find(key);
+  return node;
+}
+
+double nanoseconds_of(const Node* time) {
+  return static_cast<double>(parse_duration(time->text).value().ns);
+}
+
+std::string list_of(const std::vector<std::string>& names) {
+  std::string list;
+  for (const std::string& name : names)
+    list.append(list.empty() ? "" : ",").append(scenario::in_quotes(name));
+  return "[" + list + "]";
+}
+
+// A stop of machines.json as a fault of a scenario.
+std::string stall_of(const Node& stop, const std::string& nodes, std::string length = {}) {
+  if (length.empty())
+    length = fmt::format(R"({{"lognormal":{{"median":"{}","sigma":{}}}}})",
+                         stop.find("median")->text, stop.find("sigma")->text);
+  return fmt::format(R"({{"stall":{{"nodes":{},"mean_time_between":"{}","length":{}}}}})", nodes,
+                     stop.find("every")->text, length);
+}
+
+Fact trouble_fact(std::string name, const std::string& meaning, std::string pointer) {
+  Fact fact;
+  fact.name = std::move(name);
+  fact.meaning = "Not a setting: " + meaning;
+  fact.only_if_set = true;
+  if (!pointer.empty()) fact.sets.emplace_back().pointer = std::move(pointer);
+  return fact;
+}
+
+void add_time(Product& product, Fact fact, const Node* usual) {
+  fact.unit = Unit::time;
+  const auto amount = parse_amount(fact, usual == nullptr ? "" : usual->text);
+  if (!amount.ok() || product.place_of(fact.name)) return;
+  fact.usual.emplace_back().value = amount.value();
+  fact.bounds.push_back({{}, false, false});
+  product.facts.push_back(std::move(fact));
+}
+
+// Of the watched group only the first nodes pause; other groups that pause go on doing so.
+void add_count(Product& product, Fact fact, std::vector<std::string> groups) {
+  const std::size_t nodes = *product.place_of("nodes");
+  const std::vector<Target>& places = product.facts[nodes].sets;
+  if (places.empty() || product.place_of(fact.name)) return;
+  Target& target = fact.sets.front();
+  target.first_of = places.front().pointer.substr(places.front().pointer.rfind('/') + 1);
+  target.besides = std::move(groups);
+  if (std::erase(target.besides, target.first_of) == 0) return;
+  Quantity one, all;
+  one.value = all.value = 1;
+  all.of = nodes;
+  fact.usual = {all};
+  fact.bounds = {{one, false, true}, {all, true, true}};
+  product.facts.push_back(std::move(fact));
+}
+
+// The three names for the stall that stands at `index` among the faults.
+void add_pauses(Product& product, std::size_t index, const Node* every, const Node* median,
+                std::vector<std::string> groups) {
+  const std::string at = scenario::child("/faults", index) + "/stall";
+  const std::string when =
+      product.machines ? " Unused until you set pause_every or pause_length in place of machines."
+                       : "";
+  add_time(product,
+           trouble_fact("pause_every", "the average time between two pauses of one node." + when,
+                        at + "/mean_time_between"),
+           every);
+  add_time(product,
+           trouble_fact("pause_length",
+                        "the median length of these pauses. A few last many times as long." + when,
+                        at + "/length/lognormal/median"),
+           median);
+  add_count(product, trouble_fact("pause_nodes", "the number of nodes that pause.", at + "/nodes"),
+            std::move(groups));
+}
+
+void add_kinds(Product& product) {
+  if (product.place_of("machines")) return;
+  Fact fact = trouble_fact("machines", "how the nodes are assumed to stop.", "");
+  fact.unit = Unit::word;
+  for (const Machines kind : kAllMachines) {
+    fact.words.emplace_back(name_of(kind));
+    fact.meaning += fmt::format(" {}: {}.", name_of(kind), meaning_of(kind));
+  }
+  fact.usual.emplace_back().value = static_cast<int>(Machines::usual);
+  product.machines->place = product.facts.size();
+  product.facts.push_back(std::move(fact));
+}
+
+// "45 s", "60 days"
+std::string spoken_time(double ns) {
+  constexpr std::array<std::pair<double, const char*>, 3> kUnits{
+      {{86400e9, "days"}, {3600e9, "h"}, {1e9, "s"}}};
+  for (const auto& [size, unit] : kUnits) {
+    const bool is_one_day = ns == kUnits.front().first && size == ns;
+    if (std::fmod(ns, size) == 0 && !is_one_day) return fmt::format("{:.0f} {}", ns / size, unit);
+  }
+  return fmt::format("{:.0f} ms", ns / 1e6);
+}
+
+std::string how_often(double every_ns) {
+  constexpr std::array<std::pair<int, const char*>, 5> kWords{
+      {{1, "an hour"}, {24, "a day"}, {168, "a week"}, {720, "a month"}, {8760, "a year"}}};
+  for (const auto& [count, words] : kWords) {
+    if (every_ns == static_cast<double>(hours(count).ns)) return fmt::format("once {}", words);
+  }
+  return "every " + spoken_time(every_ns);
+}
+
+std::string spoken_stop(const Node& stop, double length_ns = 0) {
+  return fmt::format("{} for {}", how_often(nanoseconds_of(stop.find("every"))),
+                     spoken_time(length_ns > 0 ? length_ns : nanoseconds_of(stop.find("median"))));
+}
+
+// The sentences on the stops of a product that runs on the three kinds of machines.
+std::string assumed_stops(const Product& product, const Settings& settings,
+                          const std::optional<Silence>& own) {
+  const std::string_view kind = name_of(settings.machines());
+  std::string out;
+  if (settings.has_own_pauses()) {
+    const std::size_t every = *product.place_of("pause_every");
+    const std::size_t length = *product.place_of("pause_length");
+    out = fmt::format(
+        "Assumed, not measured: {} a node stops for {} in the median, and a few stops last many "
+        "times as long.",
+        how_often(settings.granted(every)), spoken_time(settings.granted(length)));
+    for (const std::size_t place : {every, length}) {
+      if (!settings.is_given(place))
+        out += fmt::format(" You did not set {}.", product.facts[place].name);
+    }
+  } else {
+    std::vector<std::string> stops;
+    for (const auto& stop : below(&machines_file(), {"machines", kind, "stops"})->members)
+      stops.push_back(spoken_stop(stop.value));
+    out = fmt::format("Assumed, not measured: {} machines ({}). A node stops {} in the median.",
+                      kind, meaning_of(settings.machines()), joined(stops, " and "));
+  }
+  const Node* added = below(&machines_file(), {"additions", product.machines->adds});
+  if (added == nullptr || (settings.has_own_pauses() && !own)) return out;
+  return fmt::format(
+      "{} {} {}.", out, added->find("happens")->text,
+      spoken_stop(*added->find(kind), own ? static_cast<double>(own->length.ns) : 0));
+}
+
+}  // namespace
+
+void read_machines(Reader& reader, const Spot& whole, Product& out) {
+  const Spot spot = reader.get(whole, "machines");
+  if (!spot || !reader.object(spot, {"nodes", "adds"})) return;
+  OnMachines& machines = out.machines.emplace();
+  machines.groups = reader.texts(spot, "nodes", true);
+  machines.adds = reader.text(spot, "adds");
+  for (const auto& source : machines_file().find("sources")->members)
+    out.sources.push_back(source.value.text);
+  if (machines.adds.empty()) return;
+  std::vector<std::string> known;
+  for (const scenario::Member& one : machines_file().find("additions")->members) {
+    known.push_back(one.name);
+    if (one.name != machines.adds) continue;
+    out.sources.push_back(one.value.find("source")->text);
+    if (const auto silence = parse_silence(one.name); silence.ok())
+      machines.silence = silence.value();
+    return;
+  }
+  reader.add(reader.get(spot, "adds"), scenario::in_quotes(machines.adds) + " is no known trouble",
+             joined(known, " or "));
+}
+
+void add_pause_facts(Product& product) {
+  const Node* faults = product.scenario.root().find("faults");
+  const std::size_t count = faults == nullptr ? 0 : faults->members.size();
+  if (product.machines) {
+    const Node* own = machines_file().find("own_pauses");
+    add_kinds(product);
+    return add_pauses(product, count + (product.machines->silence ? 1 : 0), own->find("every"),
+                      own->find("median"), product.machines->groups);
+  }
+  for (std::size_t i = 0; i < count; ++i) {
+    const Node* stall = faults->members[i].value.find("stall");
+    const Node* median = below(stall, {"length", "lognormal", "median"});
+    if (median == nullptr) continue;
+    std::vector<std::string> groups;
+    if (const Node* struck = stall->find("nodes")) {
+      if (struck->kind == scenario::Kind::text) groups.push_back(struck->text);
+      for (const scenario::Member& group : struck->members) groups.push_back(group.value.text);
+    }
+    return add_pauses(product, i, stall->find("mean_time_between"), median, std::move(groups));
+  }
+}
+
+bool Settings::has_own_pauses() const {
+  const auto is_set = [&](const char* name) {
+    const auto place = product_.place_of(name);
+    return place && is_given(*place);
+  };
+  return is_set("pause_every") || is_set("pause_length");
+}
+
+Machines Settings::machines() const {
+  const auto& place = product_.machines->place;
+  return place ? static_cast<Machines>(std::lround(granted(*place))) : Machines::usual;
+}
+
+std::vector<std::string> Settings::stops() const {
+  if (!product_.machines) return {};
+  const OnMachines& on = *product_.machines;
+  const std::string_view kind = name_of(machines());
+  std::string nodes =
+      on.groups.size() == 1 ? scenario::in_quotes(on.groups[0]) : list_of(on.groups);
+  const Node* added = below(&machines_file(), {"additions", on.adds, kind});
+  std::vector<std::string> out;
+  if (on.silence)
+    out.push_back(
+        stall_of(*added, nodes, scenario::in_quotes(format_duration(on.silence->length))));
+  if (const auto few = product_.place_of("pause_nodes"); few && is_given(*few)) {
+    for (const Target& target : product_.facts[*few].sets) {
+      if (!target.first_of.empty()) nodes = first_nodes(*few, target);
+    }
+  }
+  if (has_own_pauses()) {
+    out.push_back(stall_of(*machines_file().find("own_pauses"), nodes));
+    return out;
+  }
+  for (const auto& stop : below(&machines_file(), {"machines", kind, "stops"})->members)
+    out.push_back(stall_of(stop.value, nodes));
+  if (added != nullptr && !on.silence) out.push_back(stall_of(*added, nodes));
+  return out;
+}
+
+std::string Settings::first_nodes(std::size_t fact, const Target& target) const {
+  std::vector<std::string> nodes = target.besides;
+  for (std::int64_t i = 0; i < std::llround(granted(fact)); ++i)
+    nodes.push_back(target.first_of + "/" + std::to_string(i));
+  return list_of(nodes);
+}
+
+std::optional<Machines> System::machines() const {
+  const Settings settings(*product_, release_, values_);
+  if (!product_->machines || !product_->machines->place || settings.has_own_pauses())
+    return std::nullopt;
+  return settings.machines();
+}
+
+System System::on(Machines machines) const {
+  FLATLINE_CHECK(this->machines().has_value(), "the product runs on the three kinds of machines");
+  System out = *this;
+  out.values_[*product_->machines->place] = static_cast<int>(machines);
+  return out;
+}
+
+std::optional<Silence> System::own_silence() const {
+  if (!product_->machines) return std::nullopt;
+  std::optional<Silence> out = product_->machines->silence;
+  if (const auto hang = product_->place_of(product_->hang); out && hang)
+    out->length = {std::llround(Settings(*product_, release_, values_).granted(*hang))};
+  return out;
+}
+
+std::string System::assumed() const {
+  const Settings settings(*product_, release_, values_);
+  std::vector<std::string> told;
+  const auto said = [&](const std::string& word) -> Piece {
+    const bool is_frequency = word == "pause_often";
+    const auto place = product_->place_of(told.emplace_back(is_frequency ? "pause_every" : word));
+    if (!place) return {"{" + word + "}", false, false};
+    const Fact& fact = product_->facts[*place];
+    const double amount = settings.granted(*place);
+    return {is_frequency              ? how_often(amount)
+            : fact.unit == Unit::time ? spoken_time(amount)
+                                      : format_amount(fact, amount),
+            true, true};
+  };
+  std::string out = fill(product_->assumed, said).text;
+  if (product_->machines) {
+    // A file that is "like" a product may still describe the pauses that the product once had.
+    if (std::ranges::count(told, "pause_every") + std::ranges::count(told, "pause_length") > 0)
+      out.clear();
+    out = assumed_stops(*product_, settings, own_silence()) + (out.empty() ? "" : " ") + out;
+    told = {"pause_every", "pause_length"};
+  }
+  for (const char* name : {"pause_every", "pause_length", "pause_nodes"}) {
+    const auto place = product_->place_of(name);
+    if (place && !settings.is_usual(*place) && std::ranges::count(told, name) == 0)
+      out += fmt::format(" You set {} to {}.", name, said(name).text);
+  }
+  if (const auto few = product_->place_of("pause_nodes"); few && !settings.is_usual(*few)) {
+    out += fmt::format(
+        " A rate for one node is the mean of all: those that pause have up to {:.0f} times as many "
+        "false alarms.",
+        std::ceil(settings.granted(*product_->place_of("nodes")) / settings.granted(*few)));
+  }
+  return out;
+}
+
+}  // namespace flatline::systems

@@ -1,0 +1,68 @@
+#include "systems/read_advice.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "systems/read_facts.hpp"
+
+namespace flatline::systems {
+namespace {
+
+void read_shipped(Reader& reader, const Spot& spot, Product& out) {
+  constexpr std::array<std::string_view, 4> kBases{"shipped", "advice", "example", "default only"};
+  if (!spot || !reader.object(spot, {"values", "basis", "note", "sources"})) return;
+  out.shipped.basis = kBases[reader.word(reader.get(spot, "basis", true), kBases)];
+  out.shipped.note = reader.text(spot, "note");
+  out.shipped.sources = reader.texts(spot, "sources", true);
+  const Spot values = reader.get(spot, "values", true);
+  for (const Spot& one : reader.entries(values)) {
+    const auto amount = parse_amount(out.facts[out.dial_place], one.node->text);
+    if (!amount.ok()) reader.add(one, amount.problems().front());
+    if (amount.ok()) out.shipped_amounts.push_back(amount.value());
+  }
+  if (values && reader.entries(values).empty())
+    reader.add(values, "the list is empty", "at least one value of " + out.dial.name);
+  std::ranges::sort(out.shipped_amounts);
+}
+
+// An object of settings with their amounts, or a list of such objects.
+std::vector<Turn> turns_of(Reader& reader, const Spot& list, const Product& product) {
+  std::vector<Turn> out;
+  for (const Spot& spot : reader.entries(list)) {
+    if (!reader.object(spot, product.names())) continue;
+    for (const scenario::Member& member : spot.node->members) {
+      const auto fact = product.place_of(member.name);
+      if (!fact) continue;
+      const Spot amount = reader.get(spot, member.name);
+      if (product.facts[*fact].unit == Unit::word) {
+        reader.add(amount, member.name + " is a word", "a setting that is a time or a number");
+        continue;
+      }
+      out.push_back({*fact, read_quantity(reader, amount, product.facts.size(),
+                                          product.facts[*fact], product)});
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+void read_advice(Reader& reader, const Spot& whole, Product& out) {
+  if (!reader.problems().empty()) return;  // The dial and the parameters may be missing.
+  read_shipped(reader, reader.get(whole, "shipped"), out);
+  if (const Spot stand_in = reader.get(whole, "stand_in")) {
+    out.stand_in = out.place_of(reader.text(stand_in));
+    if (!out.stand_in || out.stand_in == out.dial_place ||
+        out.facts[*out.stand_in].unit != Unit::count)
+      reader.add(stand_in, scenario::describe(*stand_in.node) + " stands here",
+                 "the name of a count that the default of the dial is a multiple of");
+  }
+  const Spot turns = reader.get(whole, "turns");
+  if (!turns || !reader.object(turns, {"longer", "shorter", "at_most", "at_least"})) return;
+  out.turns = {turns_of(reader, reader.get(turns, "longer"), out),
+               turns_of(reader, reader.get(turns, "shorter"), out),
+               turns_of(reader, reader.get(turns, "at_most"), out),
+               turns_of(reader, reader.get(turns, "at_least"), out)};
+}
+
+}  // namespace flatline::systems
