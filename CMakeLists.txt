@@ -66,7 +66,7 @@ flatline_room(sweep    USES base random detect engine world protocol qos scenari
               PRIVATE nlohmann_json::nlohmann_json Threads::Threads)
 flatline_room(report   USES base qos results                        PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(study    USES base random detect world qos oracle scenario systems trace sim results sweep report
-              PRIVATE nlohmann_json::nlohmann_json)
+              PRIVATE nlohmann_json::nlohmann_json fmt::fmt-header-only)
 include(cmake/FlatlineCommit.cmake)
 # What users ask, a room for each kind of question.
 flatline_room(recordings USES base detect qos scenario systems trace fit sim results sweep report study

@@ -41,6 +41,8 @@ class EventEngine final : private protocol::Context {
   /// The same, but the listener hears only what happens before `until`. REQUIRES: a team, whose
   /// verdicts are told at once; `until` is not after the end.
   bool run_heard_until(SimInstant until, const std::atomic<bool>* stop);
+  /// REQUIRES: a team.
+  [[nodiscard]] const Ledger& ledger() const { return *ledger_; }
 
  private:
   // Order of events at one instant: class, then node (by name), then sender or timer, then index.

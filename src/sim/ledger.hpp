@@ -48,6 +48,8 @@ class Ledger {
     delivered_ += delivered ? 1 : 0;
   }
   void drop_listener() { listener_ = nullptr; }
+  /// The member that leads in the latest term.
+  [[nodiscard]] std::optional<NodeId> leader() const;
   /// What has no end yet ends here.
   void finish(SimInstant end);
 

@@ -28,6 +28,14 @@ void Ledger::lead(Member& member, const protocol::Fact& fact, SimInstant now) {
   find_replaced(now, member.id);
 }
 
+std::optional<NodeId> Ledger::leader() const {
+  const Member* latest = nullptr;
+  for (const Member& each : members_) {
+    if (each.leads && (latest == nullptr || each.term > latest->term)) latest = &each;
+  }
+  return latest != nullptr ? std::optional(latest->id) : std::nullopt;
+}
+
 void Ledger::act(Member& by, Member& about, bool holds, SimInstant now) {
   Held& acted = held(about, State::acted);
   if (acted.holds == holds) return;

@@ -5,8 +5,8 @@
 
 #include "flatline/random/part.hpp"
 #include "flatline/sim/run.hpp"
+#include "flatline/study/few_nodes.hpp"
 #include "flatline/world/fault_list.hpp"
-#include "tune/few_nodes.hpp"
 #include "tune/occurrences.hpp"
 #include "tune/quiet_bound.hpp"
 

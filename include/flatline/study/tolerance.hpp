@@ -31,6 +31,16 @@ struct Tolerance {
   /// Straight lines join them. Empty if no interruption makes an alarm.
   std::vector<Point> points;
 
+  /// Nodes whose stops have the same effect. A node may play several roles.
+  struct Role {
+    enum class When : std::uint8_t { always, leading, following };
+    std::vector<NodeId> nodes;  ///< Ascending.
+    When when = When::always;
+    std::vector<Point> points = {};  ///< `alarms` is the share of one stop of one of these nodes.
+  };
+  /// The parts of which `alarms` is the sum. The first role is that of the watched node.
+  std::vector<Role> roles = {};
+
   /// The longest interruption that makes no false alarm in 99 of 100 cases. Nothing if `points` is
   /// empty.
   [[nodiscard]] std::optional<double> survives_s() const;
@@ -47,8 +57,8 @@ void remove_stops(scenario::Scenario& scenario);
 
 /// Simulates the first detector of the scenario, or its protocol, on a quiet network: with the
 /// scenario's usual delay, but without losses and faults. `state` is the row that counts; empty:
-/// the state that a cluster acts on. The result does not depend on the scenario's seed, faults or
-/// duration. Throws Failure(kInterrupted).
+/// the state that a cluster acts on. The chances do not depend on the scenario's seed, faults or
+/// duration. Throws Failure(kInterrupted), or Failure(kInvalid) if there is no such state.
 Tolerance tolerance_of(const scenario::Scenario& scenario, const std::string& state,
                        Interruption interruption, const sweep::ExecuteOptions& execute = {});
 

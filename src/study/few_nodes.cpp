@@ -1,4 +1,4 @@
-#include "tune/few_nodes.hpp"
+#include "flatline/study/few_nodes.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -50,6 +50,13 @@ bool kept_in(world::Model& model, const Nodes& all, std::size_t most) {
   return true;
 }
 
+template <typename Settings>
+void set_team(scenario::Scenario& scenario, Settings team) {
+  scenario.push.from = scenario.push.to = team.members;
+  scenario.team = std::make_shared<Settings>(team);
+  scenario.watch = std::move(team);
+}
+
 // How a member fares is decided by those that probe it, as many in a small team as in a large one.
 // What depends on their number is told to them.
 void keep_sample(scenario::Scenario& scenario) {
@@ -61,9 +68,7 @@ void keep_sample(scenario::Scenario& scenario) {
   protocol::MemberlistSettings sample = *all;
   sample.out_of = static_cast<std::uint32_t>(sample.members.size());
   sample.members.resize(kSample);
-  scenario.push.from = scenario.push.to = sample.members;
-  scenario.team = std::make_shared<protocol::MemberlistSettings>(sample);
-  scenario.watch = std::move(sample);
+  set_team(scenario, std::move(sample));
 }
 
 }  // namespace
@@ -76,6 +81,30 @@ void keep_few(scenario::Scenario& scenario, std::size_t most) {
   if (std::any_of(all.begin(), all.end(), [&](NodeId node) { return holds(push.to, node); }))
     return;
   if (kept_in(scenario.world, all, most)) push.from.resize(most);
+}
+
+void keep_few_of_team(scenario::Scenario& scenario) {
+  constexpr std::size_t kWatched = 6, kVoters = 15;
+  const auto cut = [&](Nodes& nodes, std::size_t most) {
+    if (nodes.size() <= most || !kept_in(scenario.world, Nodes(nodes), most)) return false;
+    nodes.resize(most);
+    return true;
+  };
+  if (const auto* sessions = std::get_if<protocol::SessionSettings>(&scenario.watch)) {
+    protocol::SessionSettings sample = *sessions;
+    if (!cut(sample.watched, std::max(kWatched, sample.servers.size()))) return;
+    sample.gather_members();
+    return set_team(scenario, std::move(sample));
+  }
+  const auto* quorum = std::get_if<protocol::QuorumSettings>(&scenario.watch);
+  if (quorum == nullptr) return keep_sample(scenario);
+  protocol::QuorumSettings sample = *quorum;
+  const bool all_vote = sample.monitors == sample.of;
+  const auto needed = static_cast<std::size_t>(std::max(sample.probed, sample.votes.value_or(0)));
+  if (!cut(sample.of, all_vote ? std::max(kVoters, needed + 1) : kWatched)) return;
+  if (all_vote) sample.monitors = sample.of;
+  sample.gather_members();
+  set_team(scenario, std::move(sample));
 }
 
 }  // namespace flatline::study

@@ -1,4 +1,4 @@
-#include "tune/few_nodes.hpp"
+#include "flatline/study/few_nodes.hpp"
 
 #include "flatline/qos/measures.hpp"
 #include "flatline/sim/knowledge.hpp"

@@ -1,0 +1,28 @@
+#pragma once
+// The named silences that a setting survives, and the words for them.
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/study/tolerance.hpp"
+#include "flatline/systems/troubles.hpp"
+
+namespace flatline::study {
+
+struct Survival {
+  std::vector<systems::Silence> survived;  ///< Ascending by length.
+  std::optional<systems::Silence> next;    ///< The shortest silence that is not survived.
+};
+
+/// Calls `cuts` at most once, and only if a named cut could be survived.
+Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& cuts);
+
+/// "That is enough for a vMotion (0.5 s), but not for a snapshot of the machine (4 s)."
+std::string survival_sentence(const Survival& survival);
+
+/// Two digits, rounded down: "0.8 s", "40 s", "9 min 30 s". Nothing is "any length".
+std::string survives_text(std::optional<double> survives_s);
+
+}  // namespace flatline::study

@@ -1,0 +1,73 @@
+#include "flatline/study/survival.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+namespace flatline::study {
+namespace {
+
+std::string with_length(const systems::Silence& silence) {
+  return fmt::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
+}
+
+}  // namespace
+
+Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& cuts) {
+  std::vector<systems::Silence> all = systems::silences();
+  std::stable_sort(all.begin(), all.end(),
+                   [](const auto& a, const auto& b) { return a.length < b.length; });
+  const auto outlasts = [](const systems::Silence& silence, const Tolerance& tolerance) {
+    const std::optional<double> survived = tolerance.survives_s();
+    return survived && silence.length.seconds() > *survived;
+  };
+  Survival survival;
+  std::optional<Tolerance> of_cuts;
+  for (const systems::Silence& silence : all) {
+    // A node that is cut off is silent for at least as long as one that stops.
+    bool is_fatal = outlasts(silence, stops);
+    if (silence.is_cut && !is_fatal) {
+      if (!of_cuts) of_cuts = cuts();
+      is_fatal = outlasts(silence, *of_cuts);
+    }
+    if (!is_fatal) survival.survived.push_back(silence);
+    if (is_fatal && !survival.next) survival.next = silence;
+  }
+  return survival;
+}
+
+std::string survival_sentence(const Survival& survival) {
+  const auto& [survived, next] = survival;
+  if (survived.empty())
+    return next ? fmt::format("That is not enough even for {}.", with_length(*next)) : "";
+  if (!next) return fmt::format("That is enough even for {}.", with_length(survived.back()));
+  // The figure before this sentence is about stops, so a shorter cut needs its reason.
+  const auto stop = std::find_if(survived.rbegin(), survived.rend(),
+                                 [](const auto& silence) { return !silence.is_cut; });
+  const systems::Silence& longest =
+      next->length < survived.back().length && stop != survived.rend() ? *stop : survived.back();
+  return fmt::format("That is enough for {}, but not for {}.", with_length(longest),
+                     with_length(*next));
+}
+
+std::string survives_text(std::optional<double> survives_s) {
+  constexpr std::int64_t kSecond = 1'000'000, kMinute = 60 * kSecond, kHour = 60 * kMinute;
+  if (!survives_s) return "any length";
+  const auto us = static_cast<std::int64_t>(std::floor(*survives_s * 1e6 + 1e-3));
+  if (us >= 100 * kMinute) {
+    const std::int64_t tens = us % kHour / (10 * kMinute);
+    return fmt::format("{} h", us / kHour) + (tens > 0 ? fmt::format(" {}0 min", tens) : "");
+  }
+  if (us >= 2 * kMinute) {
+    const std::int64_t tens = us >= 10 * kMinute ? 0 : us % kMinute / (10 * kSecond);
+    return fmt::format("{} min", us / kMinute) + (tens > 0 ? fmt::format(" {}0 s", tens) : "");
+  }
+  std::int64_t unit = 1;
+  while (us / unit >= 100) unit *= 10;
+  const std::int64_t kept = us / unit * unit;
+  if (kept > 0 && kept < kSecond / 10) return fmt::format("{} ms", static_cast<double>(kept) / 1e3);
+  return fmt::format("{} s", static_cast<double>(kept) / 1e6);
+}
+
+}  // namespace flatline::study

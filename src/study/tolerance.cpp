@@ -1,0 +1,225 @@
+// Finds the curve. Each trial is bisected for the lengths at which its outcome changes. Many more
+// trials then fill in the foot of the curve, where one run tells that most of them survive.
+
+#include "flatline/study/tolerance.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/study/load.hpp"
+#include "study/tolerance_curve.hpp"
+#include "study/tolerance_trials.hpp"
+
+namespace flatline::study {
+namespace {
+
+using Point = Tolerance::Point;
+using Victim = InterruptionTrials::Victim;
+
+constexpr double kSurvivedChance = 0.01;
+constexpr std::uint32_t kFewestTrials = 16;
+
+// The rises of single trials, in any order.
+using Rises = std::vector<Point>;
+
+// About the longest time from the begin of an interruption to the verdict. Nothing if no
+// interruption makes an alarm.
+std::optional<double> patience_in(InterruptionTrials& trials) {
+  constexpr double kLeastIntervals = 4, kMostIntervals = 1 << 23, kMostOfAll = 1 << 17;
+  constexpr std::uint32_t kErring = 4, kLooks = 8;
+  const double interval = trials.interval_s();
+  const double most = std::min(interval * (trials.is_of_all() ? kMostOfAll : kMostIntervals),
+                               (kLongestTime / 32).seconds());
+  std::optional<double> onset;
+  std::uint32_t trial = 0, erring = 0;
+  bool errs = false;
+  for (double length = std::min(most, kLeastIntervals * interval); !onset && length <= most;) {
+    trials.prepare(length, length);
+    const auto outcome = trials.run(Victim::watched, trial, length);
+    errs = outcome.errs;
+    // An alarm that comes without the interruption tells nothing, unless the setting keeps erring.
+    if (outcome.onset_s && (!trials.run(Victim::watched, trial, 0).errs || ++erring == kErring))
+      onset = std::min(length, *outcome.onset_s);
+    if (++trial % 2 == 0 || !trials.is_of_all()) length *= 2;
+  }
+  if (!onset) return errs ? std::optional(interval) : std::nullopt;
+  double patience = std::max(interval, *onset);
+  const double length = std::max(3 * patience, kLeastIntervals * interval);
+  trials.prepare(patience, length);
+  for (trial = 0; trial < kLooks; ++trial) {
+    const auto outcome = trials.run(Victim::watched, trial, length);
+    patience = std::max(patience, std::min(length, outcome.onset_s.value_or(0)));
+  }
+  return patience;
+}
+
+// Finds the lengths at which the outcome of one trial changes.
+struct Bisection {
+  struct End {
+    double length_s = 0;
+    InterruptionTrials::Outcome outcome = {};
+  };
+
+  InterruptionTrials& trials;
+  Victim victim;
+  double precision;  // a share of the length
+  double nothing_s;  // a shorter length counts as none
+  Rises rises = {};
+  std::uint32_t done = 0;
+
+  // Adds trials until there are `most`, or the work reaches `until_s`.
+  void add_trials(double longest_s, std::uint32_t least, std::uint32_t most, double until_s) {
+    for (; done < least || (done < most && trials.spent_s() < until_s); ++done)
+      between({}, at(longest_s));
+  }
+
+  [[nodiscard]] End at(double length_s) { return {length_s, trials.run(victim, done, length_s)}; }
+
+  void between(const End& low, const End& high) {
+    constexpr double kOfFurtherAlarms = 0.1;
+    const int errs = static_cast<int>(high.outcome.errs) - static_cast<int>(low.outcome.errs);
+    const auto alarms = static_cast<double>(high.outcome.alarms - low.outcome.alarms);
+    if (errs == 0 && alarms == 0) return;
+    const double width = (high.length_s - low.length_s) / high.length_s;
+    if (width <= (errs != 0 ? precision : kOfFurtherAlarms) || high.length_s <= nothing_s) {
+      const double length = low.length_s == 0 ? 0 : (low.length_s + high.length_s) / 2;
+      return rises.push_back({length, static_cast<double>(errs), alarms});
+    }
+    const End middle = split(low, high);
+    between(low, middle);
+    between(middle, high);
+  }
+
+  // Mostly the shortest fatal interruption ends just before the alarm of a longer one.
+  [[nodiscard]] End split(const End& low, const End& high) {
+    constexpr double kJustBefore = 0.002, kFurther = 7;
+    const double half = (low.length_s + high.length_s) / 2;
+    const double onset = high.outcome.onset_s.value_or(0);
+    if (low.outcome.errs || onset <= low.length_s) return at(half);
+    if (onset < high.length_s * (1 - kJustBefore)) {
+      const double until = onset * (1 + kJustBefore / 4);
+      return high.outcome.alarms == 1 ? End{until, high.outcome} : at(until);
+    }
+    const double back = std::max(kJustBefore * high.length_s, kFurther * (onset - high.length_s));
+    return at(std::max(half, high.length_s - back));
+  }
+};
+
+void sort_rises(Rises& rises) {
+  std::stable_sort(rises.begin(), rises.end(),
+                   [](const Point& a, const Point& b) { return a.length_s < b.length_s; });
+}
+
+// Adds the rises up. The curve passes through the top of each, so it errs on the safe side.
+std::vector<Point> summed(Rises rises, double share) {
+  constexpr std::size_t kNear = 4;
+  constexpr double kRounding = 1e-9;
+  if (rises.empty()) return {};
+  sort_rises(rises);
+  // The curve begins as far before the first rise as the first rises lie apart.
+  const std::size_t near = std::min(kNear, rises.size() - 1);
+  const double first = rises.front().length_s;
+  const double apart = near == 0 ? 0 : (rises[near].length_s - first) / static_cast<double>(near);
+  std::vector<Point> points{{std::max(first / 2, first - apart), 0, 0}};
+  Point sum;
+  for (const Point& rise : rises) {
+    sum = {rise.length_s, sum.chance + rise.chance, sum.alarms + rise.alarms * share};
+    const Point last = points.back();
+    points.push_back({sum.length_s,
+                      sum.chance > 1 - kRounding ? 1 : std::max(last.chance, sum.chance),
+                      std::max(last.alarms, sum.alarms)});
+  }
+  return points;
+}
+
+// The curve of one role, for about so much work.
+std::vector<Point> curve_of(InterruptionTrials& trials, Victim victim, double patience_s,
+                            double work_s) {
+  constexpr double kOfBody = 0.02, kOfFoot = 0.004, kNothing = 1e-3, kBodyWork = 0.45;
+  constexpr std::uint32_t kMostOfBody = 256, kMostOfFoot = 2048, kFootOneIn = 10;
+  const double begun = trials.spent_s(), longest = 2 * patience_s;
+  trials.prepare(patience_s, longest);
+  Bisection body{trials, victim, kOfBody, kNothing * trials.interval_s()};
+  body.add_trials(longest, kFewestTrials, kFewestTrials, 0);
+  if (body.rises.empty() && victim != Victim::watched) return {};
+  body.add_trials(longest, 0, kMostOfBody, begun + kBodyWork * work_s);
+  sort_rises(body.rises);
+  // The foot ends just before the length that a tenth of the trials do not survive.
+  double foot_s = 0, erred = 0;
+  for (const Point& rise : body.rises) {
+    foot_s = rise.length_s * (1 - kOfFoot);
+    if ((erred += rise.chance) * kFootOneIn > body.done) break;
+  }
+  Bisection foot{trials, victim, kOfFoot, body.nothing_s};
+  if (foot_s > 0) foot.add_trials(foot_s, body.done, kMostOfFoot, begun + work_s);
+  // The trials of the body that survive the foot share the chance that the foot leaves.
+  Rises rises;
+  double left = 1, survivors = body.done;
+  for (const Point& rise : foot.rises) {
+    rises.push_back({rise.length_s, rise.chance / foot.done, rise.alarms / foot.done});
+    left -= rises.back().chance;
+  }
+  for (const Point& rise : body.rises) survivors -= rise.length_s < foot_s ? rise.chance : 0;
+  const double each = left / std::max(1.0, survivors);
+  for (const Point& rise : body.rises) {
+    if (rise.length_s >= foot_s)
+      rises.push_back({rise.length_s, rise.chance * each, rise.alarms * each});
+  }
+  return summed(std::move(rises), trials.share_of(victim));
+}
+
+}  // namespace
+
+Point point_at(const std::vector<Point>& points, double length_s) {
+  const auto next = std::partition_point(points.begin(), points.end(),
+                                         [&](const Point& p) { return p.length_s <= length_s; });
+  if (next == points.begin()) return {length_s, 0, 0};
+  const Point& last = *(next - 1);
+  if (next == points.end()) return {length_s, last.chance, last.alarms};
+  const double part = (length_s - last.length_s) / (next->length_s - last.length_s);
+  return {length_s, last.chance + part * (next->chance - last.chance),
+          last.alarms + part * (next->alarms - last.alarms)};
+}
+
+double Tolerance::chance(double length_s) const {
+  return point_at(points, length_s).chance;
+}
+
+std::optional<double> Tolerance::survives_s() const {
+  if (points.empty()) return std::nullopt;
+  for (std::size_t i = 1; i < points.size(); ++i) {
+    const Point &low = points[i - 1], &high = points[i];
+    if (high.chance <= kSurvivedChance) continue;
+    const double part = (kSurvivedChance - low.chance) / (high.chance - low.chance);
+    return low.length_s + part * (high.length_s - low.length_s);
+  }
+  return points.back().length_s;
+}
+
+Tolerance tolerance_of(const scenario::Scenario& scenario, const std::string& state,
+                       Interruption interruption, const sweep::ExecuteOptions& execute) {
+  constexpr double kWorkOfPairs = 0.035, kWorkOfAll = 0.35, kOfOtherRole = 0.3;
+  InterruptionTrials trials(scenario, state, interruption, execute.stop);
+  const std::optional<double> patience = patience_in(trials);
+  if (!patience) return {};
+  const double work = trials.is_of_all() ? kWorkOfAll : kWorkOfPairs;
+  Tolerance tolerance;
+  for (const Victim victim : {Victim::watched, Victim::candidate, Victim::monitor}) {
+    const bool is_watched = victim == Victim::watched;
+    Tolerance::Role role = trials.role_of(victim);
+    if (role.nodes.empty() || (!is_watched && interruption == Interruption::cut)) continue;
+    role.points = curve_of(trials, victim, *patience, is_watched ? work : kOfOtherRole * work);
+    if (is_watched && role.points.empty()) return {};
+    if (!role.points.empty()) tolerance.roles.push_back(std::move(role));
+  }
+  tolerance.points = all_roles_together(tolerance.roles, scenario);
+  return tolerance;
+}
+
+Tolerance tolerance_of(const systems::System& system, Interruption interruption,
+                       const sweep::ExecuteOptions& execute) {
+  const Loaded loaded = load_text(system.scenario(), system.name(), {}, {});
+  return tolerance_of(loaded.scenario, system.dial().state, interruption, execute);
+}
+
+}  // namespace flatline::study

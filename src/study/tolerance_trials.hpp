@@ -1,0 +1,86 @@
+#pragma once
+// Short runs on a quiet network. Each run interrupts one node once.
+
+#include <atomic>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "flatline/sim/run.hpp"
+#include "flatline/study/tolerance.hpp"
+
+namespace flatline::study {
+
+/// A trial is a number. It fixes the world, the node and the moment, so only the length varies.
+class InterruptionTrials {
+ public:
+  /// The node that a trial interrupts.
+  enum class Victim : std::uint8_t {
+    watched,    ///< A watched node, or the leader.
+    candidate,  ///< A member that could lead, but does not.
+    monitor     ///< A node that watches or serves the others.
+  };
+  struct Outcome {
+    /// The victim was given up. If it is not the watched node: any node was.
+    bool errs = false;
+    std::int64_t alarms = 0;        ///< About all nodes.
+    std::optional<double> onset_s;  ///< From the begin of the interruption to the alarm.
+  };
+
+  InterruptionTrials(const scenario::Scenario& scenario, const std::string& state,
+                     Interruption interruption, const std::atomic<bool>* stop);
+
+  /// The nodes that can be such a victim, and the share that one alarm of a trial has in the rate
+  /// of one watched node.
+  [[nodiscard]] Tolerance::Role role_of(Victim victim) const;
+  [[nodiscard]] double share_of(Victim victim) const;
+  /// Whether all nodes run together, which makes a trial expensive.
+  [[nodiscard]] bool is_of_all() const { return quiet_.team || quiet_.push.gossips; }
+  [[nodiscard]] double interval_s() const { return quiet_.push.interval.seconds(); }
+
+  /// Makes the runs long enough for a verdict after `patience_s` and interruptions of `longest_s`.
+  void prepare(double patience_s, double longest_s);
+  /// REQUIRES: prepare() was called, and the role has nodes. Throws Failure(kInterrupted).
+  Outcome run(Victim victim, std::uint32_t trial, double length_s);
+  /// The work so far, in about the seconds that it takes. It is counted, not timed.
+  [[nodiscard]] double spent_s() const { return spent_s_; }
+
+ private:
+  /// The world in which one node is interrupted.
+  struct Cast {
+    scenario::Scenario scenario;
+    std::optional<sim::PreparedWorld> world;
+    std::size_t row = 0;
+  };
+  struct Choice {
+    NodeId victim{};
+    std::size_t sender = 0;  ///< Among push.from. Not read if is_of_all().
+    std::uint32_t replication = 0;
+  };
+
+  [[nodiscard]] bool has_leader() const;
+  [[nodiscard]] std::vector<NodeId> monitors_of(std::size_t sender) const;
+  std::optional<Choice> choose(Victim victim, std::uint32_t trial);
+  std::optional<Choice> choose_by_leader(Victim victim, std::uint32_t trial);
+  Cast& cast_of(const Choice& choice);
+  [[nodiscard]] Outcome outcome_of(const qos::Tally& tally, const Cast& cast, Victim victim,
+                                   const Choice& choice, Duration begin) const;
+  void count_work(const Cast& cast, const qos::Tally& tally);
+
+  const scenario::Scenario& whole_;
+  scenario::Scenario quiet_;
+  std::vector<sim::JudgedSetting> judged_;
+  State state_ = State::suspected;
+  Interruption interruption_;
+  const std::atomic<bool>* stop_;
+  std::vector<std::size_t> senders_;  // a few of those that have a monitor
+  Duration warm_up_{}, phases_{};
+  std::map<std::pair<std::uint32_t, std::size_t>, Cast> casts_;  // by victim and sender
+  std::map<std::uint32_t, std::optional<NodeId>> leaders_;       // by replication
+  double spent_s_ = 0, last_run_s_ = 0;
+};
+
+}  // namespace flatline::study
