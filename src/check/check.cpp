@@ -14,6 +14,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/recordings/alarm_causes.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/study/input_file.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 
@@ -61,17 +62,18 @@ CheckJson finite(const std::optional<double>& value) {
   return value && std::isfinite(*value) ? CheckJson(*value) : CheckJson(nullptr);
 }
 
-CheckJson evidence_json(const Record& record, const Counted& counted) {
+CheckJson evidence_json(const Record& record, const Count& counted) {
   const AlarmExtent& extent = record.extent();
-  const bool is_told =
-      !record.is_of_alarms() || record.counts_leaders() || tells_fates(record.observed().alarms());
-  return {{"form", record.form()},
-          {"record_s", extent.seconds},
-          {"nodes", extent.knows_nodes ? CheckJson(extent.nodes) : CheckJson(nullptr)},
-          {"false_alarms", is_told ? CheckJson(counted.alarms.count) : CheckJson(nullptr)},
-          {"at_most", counted.alarms.most},
-          {"kind", trace::name_of(record.observed().kind())},
-          {"files", record.observed().files().size()}};
+  const bool is_told = record.kind() != trace::Kind::alarms || counts_leaders(record) ||
+                       tells_fates(record.observed().alarms());
+  return {
+      {"form", record.form()},
+      {"record_s", extent.seconds},
+      {"nodes", extent.knows_nodes ? CheckJson(extent.nodes) : CheckJson(nullptr)},
+      {"false_alarms", is_told ? CheckJson(std::llround(counted.expected)) : CheckJson(nullptr)},
+      {"at_most", std::llround(counted.most)},
+      {"kind", trace::name_of(record.observed().kind())},
+      {"files", record.observed().files().size()}};
 }
 
 class CheckAnswer {
@@ -127,8 +129,9 @@ class CheckAnswer {
     if (record_)
       return "False alarms are counted in " + record_->form() + ": " +
              (record_->extent().is_of_leader || !record_->extent().knows_nodes
-                  ? long_time(record_->seconds())
-                  : watched_for(static_cast<double>(record_->extent().nodes), record_->seconds())) +
+                  ? long_time(record_->extent().seconds)
+                  : watched_for(static_cast<double>(record_->extent().nodes),
+                                record_->extent().seconds)) +
              ".";
     const bool knows_trouble = !configuration_.besides.empty() || has_own_pauses(setup_.system);
     return knows_trouble ? assumptions(setup_.system, configuration_.besides)
@@ -150,22 +153,23 @@ class CheckAnswer {
   }
 
   [[nodiscard]] std::optional<AlarmCauses> causes() const {
-    if (!record_ || !record_->is_of_alarms()) return std::nullopt;
+    if (!record_ || record_->kind() != trace::Kind::alarms) return std::nullopt;
     return alarm_causes(record_->observed().alarms(), record_->observed().found().pauses);
   }
 
   // The command that finds a better setting, from the same evidence.
   [[nodiscard]] std::string tune_command() const {
     const systems::System& system = setup_.system;
-    const bool takes_evidence = record_ && !request_.evidence.arguments.empty() &&
-                                (record_->is_of_alarms() || !system.dial().judge->of_team());
+    const bool takes_evidence =
+        record_ && !request_.evidence.arguments.empty() &&
+        (record_->kind() == trace::Kind::alarms || !system.dial().judge->of_team());
     if (!takes_evidence) return "flatline tune " + system.name();
     std::string out = "flatline tune " + request_.evidence.arguments + " --system " + system.name();
     // A log of alarms was written with the setting before the change.
     const Setup& ran = weakest_.before ? *weakest_.before->setup : setup_;
     for (const systems::Parameter& one : ran.system.parameters()) {
       if (one.name == system.dial().name) {
-        if (record_->is_of_alarms()) out += " --now " + one.name + "=" + one.value;
+        if (record_->kind() == trace::Kind::alarms) out += " --now " + one.name + "=" + one.value;
       } else if (one.is_setting ? one.value != one.usual : is_set(request_, one.name)) {
         out += " --set " + one.name + "=" + one.value;
       }
@@ -244,9 +248,8 @@ class CheckAnswer {
       const bool is_counted = target.is_rate() && record_ && standings.counted;
       if (is_counted) {
         const double unit = target.most / record_->allowed(target);
-        const AlarmsLeft& alarms = standings.counted->alarms;
-        figure = {static_cast<double>(alarms.most) * unit, alarms.bounds.lo * unit,
-                  alarms.bounds.hi * unit};
+        const Count& alarms = *standings.counted;
+        figure = {alarms.most * unit, alarms.bounds.lo * unit, alarms.bounds.hi * unit};
       }
       out.push_back({{"target", target.text},
                      {"value", finite(figure.mean)},
@@ -353,6 +356,19 @@ std::optional<std::int64_t> nodes_as_set(const std::vector<std::string>& set) {
   return out;
 }
 
+std::shared_ptr<const Observed> observed_evidence(const EvidenceInput& input,
+                                                  const systems::System& product) {
+  const auto is_empty = [](const TraceInput& file) { return is_empty_file(file.path); };
+  if (!input.time && std::all_of(input.files.begin(), input.files.end(), is_empty))
+    fail(kInvalid,
+         input.files.front().path +
+             ": is empty; expected a log, or --in with the time in which there was no alarm");
+  AlarmInput alarms = input.alarms;
+  alarms.system = product;
+  alarms.may_be_quiet = true;
+  return std::make_shared<const Observed>(input.files, alarms);
+}
+
 }  // namespace
 
 Checked check(const CheckRequest& request) {
@@ -360,7 +376,9 @@ Checked check(const CheckRequest& request) {
   const std::optional<Configuration> before = former_configuration(request, now.product, now.notes);
   std::optional<Record> record;
   if (!request.evidence.files.empty())
-    record.emplace(request.evidence, now.product, nodes_as_set(request.set));
+    record.emplace(
+        observed_evidence(request.evidence, now.product), now.product,
+        SaidExtent{request.evidence.time, request.evidence.nodes, nodes_as_set(request.set)});
   const std::vector<Finding> findings = findings_of(request, now, before, record);
   return CheckAnswer(request, now, record, findings).write();
 }

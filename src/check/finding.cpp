@@ -61,8 +61,11 @@ class Judge {
     return known->second = assess(asked);
   }
 
-  Wait wait(const systems::System& system) {
-    return wait_of(system, besides_, simulated(system).detection_mean.mean);
+  Tried tried(const systems::System& system) {
+    const bool needs_tolerance = record_ && record_->kind() != trace::Kind::alarms;
+    return {load(system, {besides_, {}, request_.seed, {}}).scenario,
+            needs_tolerance ? tolerance_of(system, Interruption::stop) : Tolerance{},
+            simulated(system).detection_mean.mean, system.back_after()};
   }
 
   // `running`: the setup that wrote the evidence.
@@ -72,11 +75,12 @@ class Judge {
     out.simulated = simulated(setup.system);
     out.each = out.simulated.standings;
     if (!record_) return out;
-    const Counted counted = record_->count(wait(setup.system), wait(running.system));
+    const Count counted = record_->count(tried(setup.system), tried(running.system));
     out.counted = counted;
     for (std::size_t t = 0; t < out.each.size(); ++t) {
-      if (request_.targets[t].is_rate())
-        out.each[t] = record_->standing(counted, request_.targets[t]);
+      if (!request_.targets[t].is_rate()) continue;
+      const Standing standing = record_->standing(counted, request_.targets[t], Bar::count);
+      out.each[t] = standing == Standing::undecided ? Standing::beyond_evidence : standing;
     }
     return out;
   }
@@ -128,6 +132,10 @@ const Setup* former_of(const Setup& setup, const Configuration& now, const Confi
 }
 
 }  // namespace
+
+bool counts_leaders(const Record& record) {
+  return record.kind() == trace::Kind::alarms && record.observed().alarms().leader_changes;
+}
 
 std::vector<std::string> differences(const Setup& a, const Setup& b) {
   std::vector<std::string> out;

@@ -7,7 +7,8 @@
 #include <vector>
 
 #include "check/configuration.hpp"
-#include "check/record.hpp"
+#include "flatline/check/check.hpp"
+#include "flatline/recordings/record.hpp"
 #include "flatline/tune/tune.hpp"
 
 namespace flatline::study {
@@ -16,7 +17,7 @@ namespace flatline::study {
 struct Standings {
   const Setup* setup = nullptr;
   Assessment simulated;            ///< Empty if the setup has an unknown value.
-  std::optional<Counted> counted;  ///< In the evidence, which then judges the rates.
+  std::optional<Count> counted;    ///< In the evidence, which then judges the rates.
   std::vector<Standing> each;      ///< By target.
 };
 
@@ -29,6 +30,10 @@ struct Finding {
   bool is_changed = true;
   bool is_excused = false;  ///< It does not meet the target, but the change is not to blame.
 };
+
+/// Whether the record counts every change of the leader, because it does not tell which were
+/// needless.
+bool counts_leaders(const Record& record);
 
 /// One for each setup. REQUIRES: all arguments outlive the result.
 std::vector<Finding> findings_of(const CheckRequest& request, const Configuration& now,

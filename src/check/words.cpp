@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 #include "flatline/base/words.hpp"
 #include "flatline/report/units.hpp"
@@ -35,19 +36,18 @@ std::string rate_clause(const systems::System& system, const scenario::Target& t
          (target.of_cluster() ? often(rate, Period::week) + " in the cluster" : often(rate));
 }
 
-std::string counted_clause(const Record& record, const Counted& counted,
+std::string counted_clause(const Record& record, const Count& counted,
                            const scenario::Target& target) {
-  const AlarmsLeft& alarms = counted.alarms;
-  const std::string what = record.counts_leaders()
-                               ? so_many(alarms.most, "change") + " of the leader"
-                               : false_alarms_text(alarms.most);
-  const bool is_exact = alarms.least == alarms.most;
-  const std::string from = counted.may_be_more ? (is_exact && alarms.most > 0 ? "at least " : "")
-                           : is_exact          ? ""
-                           : alarms.least == 0 ? "at most "
-                                               : std::to_string(alarms.least) + " to ";
-  return "the evidence " + std::string(record.is_of_alarms() ? "has " : "would make ") + from +
-         what + " in " + long_time(record.seconds()) + "; the limit for that time is " +
+  const std::int64_t least = std::llround(counted.least), most = std::llround(counted.most);
+  const std::string what =
+      counts_leaders(record) ? so_many(most, "change") + " of the leader" : false_alarms_text(most);
+  const std::string from = counted.may_be_more ? (least == most && most > 0 ? "at least " : "")
+                           : least == most     ? ""
+                           : least == 0        ? "at most "
+                                               : std::to_string(least) + " to ";
+  return "the evidence " +
+         std::string(record.kind() == trace::Kind::alarms ? "has " : "would make ") + from + what +
+         " in " + long_time(record.extent().seconds) + "; the limit for that time is " +
          rounded(record.allowed(target)) +
          (record.extent().may_allow_more(target) ? " for each node" : "");
 }
@@ -98,18 +98,18 @@ std::string why_unsure(const CheckRequest& request, const Finding& finding,
   if (finding.now.each[finding.target] == Standing::missed)
     return ", and the change may have made that worse";
   if (!target.is_rate() || !record || !finding.now.counted) return ", which is too close to tell";
-  const Counted& counted = *finding.now.counted;
-  if (record->as_read(counted, target) != Standing::beyond_evidence)
+  const Count& counted = *finding.now.counted;
+  const Standing read = record->as_read(counted, target, Bar::count);
+  if (read == Standing::met || read == Standing::missed)
     return ", but there is a doubt about the evidence";
   if (record->extent().may_allow_more(target)) return ", and the number of nodes is not known";
   if (counted.may_be_more) return ", and it cannot show how many more this setting makes";
-  if (static_cast<double>(counted.alarms.most) <= std::max(1.0, record->allowed(target)) &&
-      record->allowed(target) < 1)
+  if (counted.most <= std::max(1.0, record->allowed(target)) && record->allowed(target) < 1)
     return ", so it takes " +
-           long_time(record->seconds() / std::max(record->allowed(target), 1e-12)) + " to tell";
-  return counted.alarms.least < counted.alarms.most
-             ? ", and it does not show how many of them were false"
-             : ", which chance can still explain";
+           long_time(record->extent().seconds / std::max(record->allowed(target), 1e-12)) +
+           " to tell";
+  return counted.least < counted.most ? ", and it does not show how many of them were false"
+                                      : ", which chance can still explain";
 }
 
 }  // namespace

@@ -114,7 +114,8 @@ class CauseFinder {
     by_hour();
     by_event();
     by_zone();
-    return {sentences_, json_.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)};
+    return {sentences_, json_.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace),
+            blames_a_node_};
   }
 
  private:
@@ -128,8 +129,11 @@ class CauseFinder {
     const bool is_telling =
         stands_out(count, all_, 1.0 / static_cast<double>(std::max<std::int64_t>(log_.nodes, 2)));
     json_["node"] = {{"name", node}, {"alarms", count}, {"stands_out", is_telling}};
+    blames_a_node_ = is_telling &&
+                     is_to_blame(static_cast<double>(count), static_cast<double>(all_), log_.nodes);
     if (is_telling)
-      sentences_.push_back(of_all(count, all_) + " are of " + node_text(log_, node) +
+      sentences_.push_back(of_all(count, all_) + (blames_a_node_ ? " false alarms" : "") +
+                           " are of " + node_text(log_, node) +
                            ". Mend or replace that node first: its CPU, disk and network.");
   }
 
@@ -237,6 +241,7 @@ class CauseFinder {
   std::vector<const trace::Alarm*> alarms_;  // that are false, or may be
   std::map<std::size_t, std::vector<const trace::Alarm*>> events_;
   std::int64_t all_ = 0;
+  bool blames_a_node_ = false;
   std::vector<std::string> sentences_;
   nlohmann::ordered_json json_;
 };
@@ -245,6 +250,13 @@ class CauseFinder {
 
 AlarmCauses alarm_causes(const trace::AlarmLog& log, const std::vector<trace::HostPauses>& pauses) {
   return CauseFinder(log).find(pauses);
+}
+
+bool is_to_blame(double alarms, double all, std::int64_t nodes) {
+  constexpr double kByChance = 0.01;
+  if (nodes < 2 || 2 * alarms <= all) return false;
+  const double share = 1 / static_cast<double>(nodes);
+  return qos::clopper_pearson(std::min(alarms, all), all, 1 - 2 * kByChance * share).lo > share;
 }
 
 std::vector<std::string> causes_in(const trace::AlarmLog& log) {

@@ -1,9 +1,8 @@
 #include "flatline/recordings/alarm_count.hpp"
 
 #include <algorithm>
-#include <map>
+#include <cmath>
 
-#include "flatline/study/event_bounds.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
@@ -30,31 +29,57 @@ std::int64_t beyond_timeout_in(const trace::AlarmLog& log) {
   });
 }
 
-AlarmsLeft alarms_left(const trace::AlarmLog& log, Duration spared) {
-  AlarmsLeft out;
-  if (log.leader_changes) {
-    out.count = out.most =
-        alarms_in(log) - log.count(trace::Fate::planned) - log.count(trace::Fate::crashed);
-    out.least = spared.ns > 0 ? 0 : out.count;
-    out.bounds = {qos::garwood(out.least, 1).lo, qos::garwood(out.most, 1).hi};
-    return out;
-  }
-  std::map<std::size_t, double> sure, possible;  // alarms by event
+std::vector<const trace::Alarm*> alarms_beyond(const trace::AlarmLog& log, Duration spared) {
+  std::vector<const trace::Alarm*> out;
   for (const trace::Alarm& alarm : log.alarms) {
     if (alarm.fate == trace::Fate::crashed || alarm.fate == trace::Fate::planned) continue;
-    const bool is_false = alarm.fate == trace::Fate::alive;
-    const bool always_stays = spared.ns <= 0 || alarm.beyond_timeout;
-    if (is_false && !always_stays && alarm.length_ns <= spared.ns) continue;
-    ++out.most;
-    ++possible[alarm.event];
-    if (!is_false) continue;
-    ++out.count;
-    if (!always_stays && !alarm.has_length) continue;
-    ++out.least;
-    ++sure[alarm.event];
+    const bool is_spared = spared.ns > 0 && alarm.fate == trace::Fate::alive &&
+                           !alarm.beyond_timeout && alarm.length_ns <= spared.ns;
+    if (!is_spared) out.push_back(&alarm);
   }
-  out.bounds = {bounds_of_events(sure).lo, bounds_of_events(possible).hi};
   return out;
+}
+
+AlarmTally tally_of(const trace::AlarmLog& log, const std::vector<const trace::Alarm*>& alarms) {
+  AlarmTally out;
+  const trace::Alarm* first = nullptr;  // of its event
+  for (const trace::Alarm* alarm : alarms) {
+    if (first == nullptr || first->event != alarm->event) first = alarm;
+    const Duration at{first->at_ns - log.from_ns};
+    out.add(at, at + nanoseconds(1));
+  }
+  return out;
+}
+
+WatchedDays days_of(const trace::AlarmLog& log) {
+  WatchedDays out;
+  out.add({}, {log.span_ns});
+  return out;
+}
+
+Count count_beyond(const trace::AlarmLog& log, Duration spared) {
+  if (log.leader_changes) {
+    Count out = plain_count(alarms_in(log) - log.count(trace::Fate::planned) -
+                            log.count(trace::Fate::crashed));
+    if (spared.ns > 0) out.least = out.bounds.lo = 0;
+    return out;
+  }
+  const WatchedDays days = days_of(log);
+  std::vector<const trace::Alarm*> left = alarms_beyond(log, spared);
+  const Count possible = tally_of(log, left).count(days);
+  std::erase_if(left, [](const trace::Alarm* alarm) { return alarm->fate != trace::Fate::alive; });
+  const auto expected = static_cast<double>(left.size());
+  std::erase_if(left, [&](const trace::Alarm* alarm) {
+    return spared.ns > 0 && !alarm->beyond_timeout && !alarm->has_length;
+  });
+  const Count sure = tally_of(log, left).count(days);
+  return {sure.least, expected, possible.most, {sure.bounds.lo, possible.bounds.hi}};
+}
+
+AlarmsLeft alarms_left(const trace::AlarmLog& log, Duration spared) {
+  const Count count = count_beyond(log, spared);
+  return {std::llround(count.least), std::llround(count.expected), std::llround(count.most),
+          count.bounds};
 }
 
 void require_extent(const SaidExtent& said, double seconds, std::int64_t nodes) {

@@ -12,10 +12,16 @@ namespace flatline::study {
 struct AlarmCauses {
   std::vector<std::string> sentences;  ///< The most telling first.
   std::string json;                    ///< An object: `causes` in docs/RESULTS.md.
+  /// One node has most of the false alarms, far beyond chance. The first sentence then says so.
+  bool blames_a_node = false;
 };
 
 /// `pauses`: what the same files tell of pauses.
 AlarmCauses alarm_causes(const trace::AlarmLog& log, const std::vector<trace::HostPauses>& pauses);
+
+/// Whether one of so many nodes has most of the alarms, and chance gives that to any of them in
+/// fewer than 1 of 100 records.
+bool is_to_blame(double alarms, double all, std::int64_t nodes);
 
 /// A node as people are told it: a long id is shortened, and gets the name of the node's own log.
 std::string node_text(const trace::AlarmLog& log, const std::string& node);

@@ -10,6 +10,7 @@
 #include "flatline/base/time.hpp"
 #include "flatline/qos/intervals.hpp"
 #include "flatline/scenario/target.hpp"
+#include "flatline/study/limit.hpp"
 #include "flatline/systems/system.hpp"
 #include "flatline/trace/alarms.hpp"
 
@@ -23,6 +24,15 @@ bool tells_fates(const trace::AlarmLog& log);
 bool tells_lengths(const trace::AlarmLog& log);
 /// False alarms that no timeout spares.
 std::int64_t beyond_timeout_in(const trace::AlarmLog& log);
+
+/// The alarms that may be false and are left if those up to this length are spared; 0 spares none.
+std::vector<const trace::Alarm*> alarms_beyond(const trace::AlarmLog& log, Duration spared);
+/// REQUIRES: the alarms are of this log, in its order.
+AlarmTally tally_of(const trace::AlarmLog& log, const std::vector<const trace::Alarm*>& alarms);
+WatchedDays days_of(const trace::AlarmLog& log);
+/// The count of alarms_beyond(). Where a log tells only when the leader changed, every change
+/// counts as a false alarm.
+Count count_beyond(const trace::AlarmLog& log, Duration spared);
 
 /// The false alarms that a setting leaves.
 struct AlarmsLeft {

@@ -47,8 +47,11 @@ class Record {
                                           Bar bar) const;
 
   /// What the count of this setting hides, as short sentences: one node that has most of the false
-  /// alarms, or alarms that crowd into a few days.
-  [[nodiscard]] std::vector<std::string> cautions(const Tried& setting, const Tried& ran) const;
+  /// alarms, or alarms that crowd into a few days. With `targets` it also tells if that node alone
+  /// breaks a limit of one node.
+  [[nodiscard]] std::vector<std::string> cautions(
+      const Tried& setting, const Tried& ran,
+      const std::vector<scenario::Target>& targets = {}) const;
 
   /// The longest time for which a node was not running or not heard; nothing for a log of alarms.
   [[nodiscard]] std::optional<Duration> longest_silence() const;

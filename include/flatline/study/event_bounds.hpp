@@ -11,12 +11,8 @@
 namespace flatline::study {
 
 /// Garwood's bounds on a count of alarms, for as many independent ones as their events are worth.
-/// `squares`: the sum over all events of the square of their alarms.
-inline qos::Bounds bounds_of_events(double alarms, double squares) {
-  if (alarms == 0) return qos::garwood(0, 1);
-  const std::int64_t worth = std::llround(alarms * alarms / squares);
-  return qos::garwood(worth, static_cast<double>(worth) / alarms);
-}
+/// `squares`: the sum over all events of the square of their alarms. Neither need be whole.
+qos::Bounds bounds_of_events(double alarms, double squares);
 
 /// The same from the number of alarms in each event.
 inline qos::Bounds bounds_of_events(const std::map<std::size_t, double>& events) {

@@ -1,0 +1,353 @@
+#include "flatline/recordings/record.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <map>
+#include <mutex>
+
+#include "flatline/recordings/alarm_causes.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "recordings/silences.hpp"
+
+namespace flatline::study {
+namespace {
+
+// A node that stops is given up after the same wait as one that crashes. This is the mean wait by
+// the detector itself; nothing where members decide together.
+std::optional<double> exact_wait_s(const scenario::Scenario& scenario) {
+  if (scenario.team) return std::nullopt;
+  const scenario::JudgedSetting& judged = scenario.detectors.front();
+  const auto silence = OrdinaryLink(scenario).silences(*judged.info, {judged.setting}).front();
+  if (!silence) return std::nullopt;
+  // The silence began with the last heartbeat, half an interval before the node stopped.
+  return (*silence - scenario.push.interval / 2 + judged.check_every.value_or(Duration{}) / 2 +
+          judged.dead_after.value_or(Duration{}))
+      .seconds();
+}
+
+// A setting that waits longer by some time spares each alarm whose node came back within that time.
+struct LongerWait {
+  LongerWait(const Tried& setting, const Tried& ran) {
+    const auto own = exact_wait_s(setting.scenario), theirs = exact_wait_s(ran.scenario);
+    ran_s = theirs.value_or(ran.noticed_s.value_or(0));
+    const double most = kLongestTime.seconds();
+    if (own && theirs) {
+      by_s = *own - *theirs;
+    } else if (setting.noticed_s && ran.noticed_s) {
+      // Simulated means of one setting differ by about a hundredth.
+      by_s = *setting.noticed_s - *ran.noticed_s;
+      if (std::abs(by_s) <= *ran.noticed_s / 100) by_s = 0;
+    } else {
+      // A setting that noticed no simulated crash waits longer than any other.
+      by_s = own || setting.noticed_s ? -most : ran_s > 0 ? most : 0;
+    }
+    if (by_s > 0) spared = Duration{std::llround(std::min(by_s, most) * 1e9)} + ran.back_after;
+  }
+
+  double ran_s = 0, by_s = 0;
+  Duration spared{};  // the longest alarm
+};
+
+// The false alarms that a longer wait can spare: the longest of them, in the order of the log.
+// `threshold` becomes the length of the next one.
+std::vector<const trace::Alarm*> longest_alarms(const trace::AlarmLog& log, Duration& threshold) {
+  std::vector<const trace::Alarm*> out = alarms_beyond(log, {});
+  std::erase_if(out, [](const trace::Alarm* alarm) {
+    return alarm->fate != trace::Fate::alive || alarm->beyond_timeout || !alarm->has_length;
+  });
+  if (out.size() <= kSilencesOfTail) return out;
+  std::stable_sort(out.begin(), out.end(), [](const trace::Alarm* a, const trace::Alarm* b) {
+    return a->length_ns > b->length_ns;
+  });
+  threshold = {out[kSilencesOfTail]->length_ns};
+  out.resize(kSilencesOfTail);
+  std::sort(out.begin(), out.end(), std::less<>());
+  return out;
+}
+
+std::optional<double> estimate_of_alarms(const trace::AlarmLog& log, const LongerWait& wait) {
+  Duration threshold{};
+  const std::vector<const trace::Alarm*> longest = longest_alarms(log, threshold);
+  if (!tells_lengths(log) || longest.empty() || wait.ran_s <= 0 || wait.by_s < 0)
+    return std::nullopt;
+  Tail tail{wait.ran_s + threshold.seconds(), {}, tally_of(log, longest).lump(days_of(log))};
+  for (const trace::Alarm* alarm : longest)
+    tail.lengths.push_back(wait.ran_s + Duration{alarm->length_ns}.seconds());
+  return static_cast<double>(beyond_timeout_in(log)) +
+         cautious_count(tail, {{wait.ran_s + wait.spared.seconds(), 1}});
+}
+
+// The tolerance as a few steps.
+std::vector<Hurdle> hurdles_of(const Tolerance& tolerance) {
+  constexpr double kSteps = 16;
+  std::vector<Hurdle> out;
+  for (std::size_t i = 1; i < tolerance.points.size(); ++i) {
+    const Tolerance::Point &from = tolerance.points[i - 1], &to = tolerance.points[i];
+    const double rise = to.chance - from.chance, steps = std::ceil(rise * kSteps);
+    for (int step = 0; step < steps; ++step)
+      out.push_back({std::lerp(from.length_s, to.length_s, (step + 0.5) / steps), rise / steps});
+  }
+  return out;
+}
+
+using ByNode = std::map<std::string, double>;
+
+// The node that has far more than its share, with its alarms and with those of all nodes.
+struct Blamed {
+  std::string name;
+  double alarms = 0, all = 0;
+};
+
+std::optional<Blamed> blamed_in(const ByNode& by_node, std::int64_t nodes) {
+  constexpr std::size_t kLongestName = 30;
+  Blamed out;
+  for (const auto& [name, alarms] : by_node) {
+    out.all += alarms;
+    if (alarms > out.alarms) out = {name, alarms, out.all};
+  }
+  if (out.name.empty() || !is_to_blame(out.alarms, out.all, nodes)) return std::nullopt;
+  if (out.name.size() <= kLongestName) return out;
+  // The end of a path tells more than its beginning. A character of UTF-8 stays whole.
+  std::size_t from = out.name.size() - (kLongestName - 3);
+  while (from < out.name.size() && (out.name[from] & 0xC0) == 0x80) ++from;
+  out.name.replace(0, from, "...");
+  return out;
+}
+
+std::string bad_days_text(const AlarmTally& tally) {
+  std::vector<double> days;
+  for (const auto& [day, alarms] : tally.by_day()) days.push_back(alarms);
+  std::sort(days.begin(), days.end(), std::greater<>());
+  std::int64_t worst = 0;
+  double sum = 0;
+  while (3 * sum < 2 * tally.alarms()) sum += days[static_cast<std::size_t>(worst++)];
+  return fmt::format(
+      "{:.0f} of the {:.0f} false alarms fall on {}. The interval is wider for that, but worse "
+      "days may come.",
+      sum, tally.alarms(), so_many(worst, "day"));
+}
+
+}  // namespace
+
+struct Record::Parts {
+  void take_alarms(const systems::System& product, const SaidExtent& said) {
+    const trace::AlarmLog& log = observed->alarms();
+    // Another product's log would pass for a quiet month.
+    if (is_foreign(log, product))
+      fail(kInvalid, fmt::format("{}: this is {}; expected one of {}",
+                                 observed->files().front().path, log.form, product.name()));
+    form = log.form;
+    days = days_of(log);
+    extent = extent_of(log, product, said);
+    cluster = extent.nodes;
+    for (const std::string& remark : remarks_on(log))
+      notes.push_back(capital(remark) + (remark.ends_with('.') ? "" : "."));
+    if (log.leader_changes) {
+      notes.emplace_back("Every change of the leader counts, also after a restart or a crash.");
+    } else if (log.alarms.empty()) {
+      notes.push_back(fmt::format(
+          "No line of the log tells of an alarm. Make sure that {} writes its alarms there.",
+          product.name()));
+    }
+    if (!extent.knows_nodes) {
+      notes.emplace_back(
+          "The log names sessions, not nodes. Say with --on how many nodes you have.");
+    } else if (!extent.is_of_leader && !extent.is_said) {
+      notes.push_back(fmt::format("The log names {}; if you have more, say so with --on.",
+                                  so_many(log.nodes, "node")));
+    }
+    if (!said.time)
+      notes.emplace_back(
+          "Time counts from the log's first line to its last; if you watched longer, say so with "
+          "--in.");
+  }
+
+  void take_silences(bool watches_leader, const SaidExtent& said) {
+    const Silences& read = silences.emplace(*observed);
+    form = read.form();
+    days = read.days();
+    extent.nodes = std::ssize(read.nodes());
+    for (const Silences::Node& node : read.nodes()) extent.seconds += node.watched.seconds();
+    extent.seconds /= static_cast<double>(std::max<std::int64_t>(1, extent.nodes));
+    require_extent(said, extent.seconds, extent.nodes);
+    cluster =
+        watches_leader ? 1 : std::max(extent.nodes, said.nodes.value_or(said.cluster.value_or(1)));
+    if (observed->kind() == trace::Kind::pauses)
+      notes.emplace_back(
+          "A log of pauses knows nothing of the network, which can cause false alarms too.");
+    if (watches_leader)
+      notes.emplace_back(
+          "Only the leader is watched, so each node counts as if it had led all the time.");
+    // Heartbeats and pauses that nobody recorded are not known to have been calm.
+    if (said.time || said.nodes)
+      notes.emplace_back(
+          "--in and --on are for logs of alarms; a recording shows itself how much was watched.");
+  }
+
+  // A replay through a detector reads every heartbeat, so it is made once.
+  const std::optional<Silences::Alarming>& replayed(const Silences& read,
+                                                    const scenario::Scenario& scenario) const {
+    const std::lock_guard lock(mutex);
+    const auto [known, is_new] = replays.try_emplace(scenario::resolved_json(scenario));
+    if (is_new) known->second = read.replayed(scenario);
+    return known->second;
+  }
+
+  Silences::Alarming alarming(const Silences& read, const Tried& setting) const {
+    const auto& exact = replayed(read, setting.scenario);
+    return exact ? *exact : read.as_stops(setting.tolerance);
+  }
+
+  std::shared_ptr<const Observed> observed;
+  std::optional<Silences> silences;  // unless it is a log of alarms
+  std::string form;
+  AlarmExtent extent;
+  WatchedDays days;
+  std::int64_t cluster = 1;  // the nodes that are watched at once
+  std::vector<trace::Doubt> doubts;
+  std::vector<std::string> notes;
+  mutable std::mutex mutex;
+  mutable std::map<std::string, std::optional<Silences::Alarming>> replays;  // by scenario
+};
+
+Record::Record(std::shared_ptr<const Observed> observed,
+               const std::optional<systems::System>& product, const SaidExtent& said) {
+  observed->require_times();
+  const auto parts = std::make_shared<Parts>();
+  const trace::Kind of = observed->kind();
+  parts->doubts = observed->found().doubts_on(of);
+  parts->notes = observed->left_aside(of);
+  parts->observed = std::move(observed);
+  if (of != trace::Kind::alarms) {
+    parts->take_silences(product && product->watched() == "leader", said);
+  } else if (product) {
+    parts->take_alarms(*product, said);
+  } else {
+    fail(kUsage, parts->observed->files().front().path +
+                     ": a log of alarms does not say who raised them; expected --system NAME");
+  }
+  parts_ = parts;
+}
+
+Count Record::count(const Tried& setting, const Tried& ran) const {
+  if (!parts_->silences) {
+    const LongerWait wait(setting, ran);
+    Count out = count_beyond(observed().alarms(), wait.spared);
+    out.may_be_more = wait.by_s < 0;
+    return out;
+  }
+  const Silences& read = *parts_->silences;
+  const Silences::Alarming alarming = parts_->alarming(read, setting);
+  Count out = tally_of(alarming.silences).count(parts_->days);
+  out.bounds = {out.bounds.lo / alarming.judged, out.bounds.hi / alarming.judged};
+  out.may_be_more = read.coarsest().ns > 0 && !replays(setting) &&
+                    setting.tolerance.chance(read.coarsest().seconds()) > 0.5;
+  return out;
+}
+
+std::optional<double> Record::estimate(const Tried& setting, const Tried& ran) const {
+  std::optional<double> out;
+  if (!parts_->silences) {
+    out = estimate_of_alarms(observed().alarms(), LongerWait(setting, ran));
+  } else if (const std::optional<Tail> tail = parts_->silences->tail()) {
+    out = cautious_count(*tail, hurdles_of(setting.tolerance));
+  }
+  return out ? std::optional(std::max(*out, count(setting, ran).expected)) : std::nullopt;
+}
+
+double Record::allowed(const scenario::Target& target) const {
+  return target.most * monthly_per(target, static_cast<std::size_t>(parts_->cluster)) *
+         static_cast<double>(extent().nodes) * extent().seconds / kMonth;
+}
+
+report::Standing Record::as_read(const Count& count, const scenario::Target& target,
+                                 Bar bar) const {
+  const report::Standing held = hold(count, allowed(target), bar);
+  return held == report::Standing::missed && extent().may_allow_more(target)
+             ? report::Standing::beyond_evidence
+             : held;
+}
+
+report::Standing Record::standing(const Count& count, const scenario::Target& target,
+                                  Bar bar) const {
+  const report::Standing read = as_read(count, target, bar);
+  const bool is_doubted =
+      read == report::Standing::met ? may_be_more(doubts()) : may_be_fewer(doubts());
+  return is_doubted ? report::Standing::beyond_evidence : read;
+}
+
+std::vector<std::string> Record::cautions(const Tried& setting, const Tried& ran,
+                                          const std::vector<scenario::Target>& targets) const {
+  ByNode left, longest;
+  AlarmTally tally;
+  if (parts_->silences) {
+    const Silences& read = *parts_->silences;
+    const std::vector<Silence> alarming = parts_->alarming(read, setting).silences;
+    for (const Silence& one : alarming) left[read.nodes()[one.node].name] += one.chance;
+    for (const Silence& one : read.longest()) ++longest[read.nodes()[one.node].name];
+    tally = tally_of(alarming);
+  } else {
+    const trace::AlarmLog& log = observed().alarms();
+    const auto alarms = alarms_beyond(log, LongerWait(setting, ran).spared);
+    tally = tally_of(log, alarms);
+    for (const trace::Alarm* alarm : alarms) ++left[node_text(log, alarm->node)];
+    Duration threshold{};
+    for (const trace::Alarm* alarm : longest_alarms(log, threshold))
+      ++longest[node_text(log, alarm->node)];
+  }
+  std::vector<std::string> out;
+  const auto by_count = blamed_in(left, extent().nodes);
+  if (const auto node = by_count ? by_count : blamed_in(longest, extent().nodes)) {
+    // The mean of all nodes may keep a limit that this node breaks.
+    const double own =
+        node->alarms / node->all * tally.alarms() * static_cast<double>(extent().nodes);
+    const bool breaks = std::any_of(targets.begin(), targets.end(), [&](const auto& target) {
+      return target.is_rate() && !target.of_cluster() && own > allowed(target);
+    });
+    out.push_back(fmt::format("{} has {:.0f} of the {:.0f} {}. {}", node->name, node->alarms,
+                              node->all, by_count ? "false alarms" : "longest silences",
+                              breaks ? "That node breaks the limit, whatever the mean does."
+                                     : "Its own rate is far above the mean of all nodes."));
+  }
+  if (tally.has_bad_days(parts_->days)) out.push_back(bad_days_text(tally));
+  return out;
+}
+
+std::optional<Duration> Record::longest_silence() const {
+  if (!parts_->silences) return std::nullopt;
+  Duration out = parts_->silences->coarsest();
+  for (const Silence& one : parts_->silences->longest()) out = std::max(out, one.to - one.from);
+  return out;
+}
+
+bool Record::replays(const Tried& setting) const {
+  return parts_->silences && parts_->replayed(*parts_->silences, setting.scenario);
+}
+
+const Observed& Record::observed() const {
+  return *parts_->observed;
+}
+
+const AlarmExtent& Record::extent() const {
+  return parts_->extent;
+}
+
+const std::string& Record::form() const {
+  return parts_->form;
+}
+
+const std::vector<trace::Doubt>& Record::doubts() const {
+  return parts_->doubts;
+}
+
+const std::vector<std::string>& Record::notes() const {
+  return parts_->notes;
+}
+
+}  // namespace flatline::study

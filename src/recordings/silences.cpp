@@ -1,0 +1,187 @@
+#include "recordings/silences.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "flatline/sim/shadow.hpp"
+
+namespace flatline::study {
+namespace {
+
+// A gap between heartbeats up to this length is ordinary.
+Duration ordinary_gap(Duration interval) {
+  return interval + interval / 10;
+}
+
+void sort_by_end(std::vector<Silence>& silences) {
+  std::sort(silences.begin(), silences.end(), [](const Silence& a, const Silence& b) {
+    return std::tie(a.to, a.from, a.node) < std::tie(b.to, b.from, b.node);
+  });
+}
+
+// The gap beyond which the detector raises an alarm, if nothing else matters to it.
+std::optional<Duration> plain_timeout(const scenario::JudgedSetting& judged) {
+  if (judged.info->name != "fixed_timeout" || judged.check_every || judged.guard ||
+      judged.trust_after > 1 || judged.setting.back() != detect::Value(std::string("any")))
+    return std::nullopt;
+  const std::optional<detect::Value>& timeout = judged.setting.front();
+  if (!timeout) return std::nullopt;
+  return std::get<Duration>(*timeout) + judged.dead_after.value_or(Duration{});
+}
+
+}  // namespace
+
+AlarmTally tally_of(const std::vector<Silence>& silences) {
+  AlarmTally out;
+  for (const Silence& one : silences) out.add(one.from, one.to, one.chance);
+  return out;
+}
+
+Silences::Silences(const Observed& observed) {
+  if (observed.kind() == trace::Kind::pauses) {
+    take_pauses(observed);
+  } else {
+    take_heartbeats(observed);
+  }
+  sort_by_end(all_);
+  longest_.resize(std::min(all_.size(), kSilencesOfTail + 1));
+  std::partial_sort_copy(all_.begin(), all_.end(), longest_.begin(), longest_.end(),
+                         [&](const Silence& a, const Silence& b) {
+                           return std::tuple(-stop_s(a), a.to, a.node) <
+                                  std::tuple(-stop_s(b), b.to, b.node);
+                         });
+  if (longest_.size() > kSilencesOfTail || (senders_.empty() && longest_.size() > 1)) {
+    threshold_s_ = stop_s(longest_.back());
+    longest_.pop_back();
+  } else {
+    threshold_s_ = (ordinary_gap(coarsest_) - coarsest_ / 2).seconds();
+  }
+  sort_by_end(longest_);
+}
+
+void Silences::take_pauses(const Observed& observed) {
+  const std::vector<trace::HostPauses>& hosts = observed.found().pauses;
+  for (const trace::HostPauses& host : hosts) {
+    if (host.log.pauses.empty()) continue;
+    zero_ = std::min(zero_, {host.log.pauses.front().at_ns + host.log.since_1970.value_or(0)});
+  }
+  for (const trace::HostPauses& host : hosts) {
+    const trace::PauseLog& log = host.log;
+    const std::size_t first = all_.size();
+    for (const trace::Pause& pause : log.pauses) {
+      const Duration from{pause.at_ns + log.since_1970.value_or(0) - zero_.ns};
+      if (pause.length_ns > 0)
+        all_.push_back({from, from + Duration{pause.length_ns}, nodes_.size()});
+    }
+    if (all_.size() > first) days_.add(all_[first].from, all_.back().to);
+    nodes_.push_back({host.paths.front(), log.watched});
+    form_ = log.format;
+  }
+}
+
+void Silences::take_heartbeats(const Observed& observed) {
+  for (const TraceInput& file : observed.traces(trace::Kind::heartbeats)) {
+    for (const TraceInput& sender : senders_of(file)) {
+      const TraceScan& scanned = senders_.emplace_back(sender, scan(sender)).second;
+      expect_silences(sender, scanned);
+      zero_ = std::min(zero_, scanned.first);
+    }
+  }
+  for (const auto& [sender, scanned] : senders_) {
+    Node node{name_of(sender), scanned.last - scanned.first, scanned.mean_interval()};
+    days_.add(scanned.first - zero_, scanned.last - zero_);
+    Duration last = scanned.first - zero_;
+    for_each_arrival(sender, [&](const trace::Arrival& arrival, std::int64_t) {
+      const Duration now = arrival.at - zero_;
+      if (now - last > trace::kLongestAbsence) {
+        // The node had crashed, or nobody was recording.
+        node.watched -= now - last;
+        days_.add(last, now, -1);
+      } else if (now - last > ordinary_gap(node.interval)) {
+        all_.push_back({last, now, nodes_.size()});
+      }
+      last = std::max(last, now);
+    });
+    form_ = trace::name_of(scanned.facts.format);
+    coarsest_ = std::max(coarsest_, node.interval);
+    nodes_.push_back(std::move(node));
+  }
+}
+
+// A stop begins half an interval after the last heartbeat, on average.
+double Silences::stop_s(const Silence& silence) const {
+  return (silence.to - silence.from - nodes_[silence.node].interval / 2).seconds();
+}
+
+std::optional<Silences::Alarming> Silences::replayed(const scenario::Scenario& scenario) const {
+  const Duration interval = scenario.push.interval;
+  // Clocks differ, and lost heartbeats without numbers stretch the mean gap.
+  const auto is_other = [&](const Node& node) {
+    return std::abs((node.interval - interval).ns) > interval.ns / 20;
+  };
+  if (senders_.empty() || scenario.team || scenario.push.asks || scenario.push.gossips ||
+      std::any_of(nodes_.begin(), nodes_.end(), is_other))
+    return std::nullopt;
+  const std::optional<Duration> timeout = plain_timeout(scenario.detectors.front());
+  if (!timeout || *timeout < ordinary_gap(coarsest_))
+    return shadowed(scenario.detectors.front(), interval);
+  Alarming out;
+  std::copy_if(all_.begin(), all_.end(), std::back_inserter(out.silences),
+               [&](const Silence& one) { return one.to - one.from > *timeout; });
+  return out;
+}
+
+std::optional<Silences::Alarming> Silences::shadowed(const scenario::JudgedSetting& judged,
+                                                     Duration interval) const {
+  const std::size_t acted_on = sim::rows_of({judged}, false).size() - 1;
+  sim::Shadow shadow({judged}, interval);
+  Alarming out;
+  double warm_s = 0, all_s = 0;
+  for (std::size_t node = 0; node < senders_.size(); ++node) {
+    const TraceScan& scanned = senders_[node].second;
+    if (judged.info->needs_sent_at && !scanned.has_sent) return std::nullopt;
+    std::int64_t row = 0;
+    Duration last = scanned.first - zero_, warm{};
+    for_each_arrival(senders_[node].first, [&](const trace::Arrival& arrival, std::int64_t) {
+      const Duration now = std::max(last, arrival.at - zero_);
+      const bool counts = row > 0 && shadow.is_warm(node) && now - last <= trace::kLongestAbsence;
+      const sim::Arrival beat{zero_ + now, arrival.seq.value_or(row),
+                              arrival.sent.value_or(arrival.at)};
+      for (const std::size_t suspects : shadow.arrive(node, beat)) {
+        if (counts && suspects == acted_on) out.silences.push_back({last, now, node});
+      }
+      if (counts) warm += now - last;
+      last = now;
+      ++row;
+    });
+    warm_s += warm.seconds();
+    all_s += nodes_[node].watched.seconds();
+  }
+  if (2 * warm_s <= all_s) return std::nullopt;
+  out.judged = warm_s / all_s;
+  sort_by_end(out.silences);
+  return out;
+}
+
+Silences::Alarming Silences::as_stops(const Tolerance& tolerance) const {
+  Alarming out;
+  if (tolerance.points.empty()) return out;
+  for (Silence one : all_) {
+    // Jitter explains a gap of up to one and a half intervals.
+    const double length = stop_s(one);
+    if (length <= std::max(tolerance.points.front().length_s, nodes_[one.node].interval.seconds()))
+      continue;
+    one.chance = tolerance.chance(length);
+    if (one.chance > 0) out.silences.push_back(one);
+  }
+  return out;
+}
+
+std::optional<Tail> Silences::tail() const {
+  if (longest_.empty() || threshold_s_ <= 0) return std::nullopt;
+  Tail out{threshold_s_, {}, tally_of(longest_).lump(days_)};
+  for (const Silence& one : longest_) out.lengths.push_back(std::max(threshold_s_, stop_s(one)));
+  return out;
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,76 @@
+#pragma once
+// The times in which recorded nodes were not running or not heard, and which of them would have
+// made a false alarm.
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/recordings/observed.hpp"
+#include "flatline/study/limit.hpp"
+#include "flatline/study/tolerance.hpp"
+#include "recordings/tail.hpp"
+
+namespace flatline::study {
+
+/// Times count from the record's beginning.
+struct Silence {
+  Duration from{}, to{};
+  std::size_t node = 0;
+  double chance = 1;  ///< That it makes a false alarm.
+};
+
+/// REQUIRES: they are in the order of their ends.
+AlarmTally tally_of(const std::vector<Silence>& silences);
+
+class Silences {
+ public:
+  struct Node {
+    std::string name;
+    Duration watched{};
+    Duration interval{};  ///< Of its heartbeats; 0 in a log of pauses.
+  };
+  /// The silences that make false alarms.
+  struct Alarming {
+    std::vector<Silence> silences;
+    double judged = 1;  ///< The share of the record in which the detector was warm.
+  };
+
+  /// Throws Failure. REQUIRES: the files hold pauses or heartbeats.
+  explicit Silences(const Observed& observed);
+
+  /// What the scenario's first detector does with the recorded heartbeats. Nothing if these are not
+  /// the scenario's heartbeats, or too few for the detector.
+  [[nodiscard]] std::optional<Alarming> replayed(const scenario::Scenario& scenario) const;
+  /// The same if each silence was a stop of its node.
+  [[nodiscard]] Alarming as_stops(const Tolerance& tolerance) const;
+  /// The longest silences, in the order of their ends.
+  [[nodiscard]] const std::vector<Silence>& longest() const { return longest_; }
+  /// The same as stops. Nothing if there are too few.
+  [[nodiscard]] std::optional<Tail> tail() const;
+
+  [[nodiscard]] const std::vector<Node>& nodes() const { return nodes_; }
+  [[nodiscard]] const WatchedDays& days() const { return days_; }
+  [[nodiscard]] const std::string& form() const { return form_; }
+  /// Shorter stops need not show in the recorded heartbeats.
+  [[nodiscard]] Duration coarsest() const { return coarsest_; }
+
+ private:
+  void take_pauses(const Observed& observed);
+  void take_heartbeats(const Observed& observed);
+  [[nodiscard]] double stop_s(const Silence& silence) const;
+  [[nodiscard]] std::optional<Alarming> shadowed(const scenario::JudgedSetting& judged,
+                                                 Duration interval) const;
+
+  std::vector<Node> nodes_;
+  std::vector<std::pair<TraceInput, TraceScan>> senders_;  // by node
+  LocalInstant zero_ = LocalInstant::never();
+  std::vector<Silence> all_, longest_;  // `all_` lacks the ordinary gaps between heartbeats
+  double threshold_s_ = 0;              // the longest stop that is not among `longest_`
+  WatchedDays days_;
+  std::string form_;
+  Duration coarsest_{};
+};
+
+}  // namespace flatline::study

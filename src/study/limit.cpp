@@ -1,0 +1,111 @@
+#include "flatline/study/limit.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/portable.hpp"
+#include "flatline/study/event_bounds.hpp"
+#include "flatline/study/months.hpp"
+
+namespace flatline::study {
+namespace {
+
+// The variance of the alarms in blocks of so many days over their mean. It is 0 if events of the
+// size `lump` explain that variance. The test is the likelihood ratio, because Pearson's would take
+// two alarms on one day of a month for a bad day.
+double dispersion_in_blocks(const std::map<std::int64_t, double>& by_day, const WatchedDays& days,
+                            std::size_t days_in_block, double lump) {
+  constexpr double kOneInThousand = 3.09;  // of the normal law
+  struct Block {
+    double watched = 0, alarms = 0;
+  };
+  const std::vector<double>& watched = days.node_seconds();
+  std::vector<Block> blocks(watched.size() / days_in_block + 1);
+  for (std::size_t day = 0; day < watched.size(); ++day)
+    blocks[day / days_in_block].watched += watched[day];
+  for (const auto& [day, alarms] : by_day)
+    blocks[std::min(static_cast<std::size_t>(day) / days_in_block, blocks.size() - 1)].alarms +=
+        alarms;
+  std::erase_if(blocks, [](const Block& block) { return block.watched < 1; });
+  Block all;
+  for (const Block& block : blocks) all = {all.watched + block.watched, all.alarms + block.alarms};
+  if (blocks.size() < 3 || all.alarms == 0) return 0;
+  double deviance = 0, squares = 0;
+  for (const Block& block : blocks) {
+    const double even = all.alarms * block.watched / all.watched;
+    if (block.alarms > 0) deviance += 2 * block.alarms * portable::log(block.alarms / even);
+    squares += (block.alarms - even) * (block.alarms - even);
+  }
+  // Wilson and Hilferty's quantile of the chi-squared law.
+  const auto freedom = static_cast<double>(blocks.size() - 1);
+  const double root = 1 - 2 / (9 * freedom) + kOneInThousand * std::sqrt(2 / (9 * freedom));
+  if (deviance / lump <= freedom * root * root * root) return 0;
+  return std::min(all.alarms, squares / all.alarms * (freedom + 1) / freedom);
+}
+
+}  // namespace
+
+qos::Bounds bounds_of_events(double alarms, double squares) {
+  const double lump = alarms > 0 ? std::max(1.0, squares / alarms) : 1;
+  const double events = alarms / lump, part = events - std::floor(events);
+  const qos::Bounds below = qos::garwood(static_cast<std::int64_t>(events), 1),
+                    above = qos::garwood(static_cast<std::int64_t>(events) + 1, 1);
+  return {lump * (below.lo + part * (above.lo - below.lo)),
+          lump * (below.hi + part * (above.hi - below.hi))};
+}
+
+void WatchedDays::add(Duration from, Duration to, double nodes) {
+  constexpr Duration kOneDay = days(1);
+  for (std::int64_t day = std::max<std::int64_t>(0, from.ns / kOneDay.ns);
+       day <= to.ns / kOneDay.ns; ++day) {
+    const auto place = static_cast<std::size_t>(day);
+    if (node_seconds_.size() <= place) node_seconds_.resize(place + 1);
+    const Duration begin = kOneDay * day;
+    node_seconds_[place] +=
+        nodes * (std::min(to - begin, kOneDay) - std::max(from - begin, Duration{})).seconds();
+  }
+}
+
+void AlarmTally::add(Duration from, Duration to, double chance) {
+  if (from >= event_until_) in_event_ = 0;
+  squares_ += chance * (2 * in_event_ + 1);
+  in_event_ += chance;
+  alarms_ += chance;
+  event_until_ = std::max(event_until_, to);
+  by_day_[std::max<std::int64_t>(0, to.ns / days(1).ns)] += chance;
+}
+
+double AlarmTally::lump(const WatchedDays& days) const {
+  constexpr std::size_t kDaysOfWeek = 7;
+  if (alarms_ == 0) return 1;
+  const double of_events = squares_ / alarms_;
+  return std::max({of_events, dispersion_in_blocks(by_day_, days, 1, of_events),
+                   dispersion_in_blocks(by_day_, days, kDaysOfWeek, of_events)});
+}
+
+bool AlarmTally::has_bad_days(const WatchedDays& days) const {
+  return alarms_ > 0 && lump(days) > squares_ / alarms_;
+}
+
+Count AlarmTally::count(const WatchedDays& days) const {
+  return {alarms_, alarms_, alarms_, bounds_of_events(alarms_, alarms_ * lump(days))};
+}
+
+report::Standing hold(const Count& count, double allowed, Bar bar) {
+  // A log of 30 days that lacks its last minutes is still one of a month.
+  constexpr double kRounding = 1.001;
+  const bool is_proof = bar == Bar::proof;
+  const double most = is_proof ? allowed : allowed * kRounding;
+  if (count.bounds.lo > most) return report::Standing::missed;
+  if (count.may_be_more || most < (is_proof ? kNoneSeen : 1))
+    return report::Standing::beyond_evidence;
+  return (is_proof ? count.bounds.hi : count.most) <= most ? report::Standing::met
+                                                           : report::Standing::undecided;
+}
+
+Count plain_count(std::int64_t alarms) {
+  const auto all = static_cast<double>(alarms);
+  return {all, all, all, bounds_of_events(all, all)};
+}
+
+}  // namespace flatline::study
