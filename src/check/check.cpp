@@ -366,7 +366,12 @@ std::shared_ptr<const Observed> observed_evidence(const EvidenceInput& input,
   AlarmInput alarms = input.alarms;
   alarms.system = product;
   alarms.may_be_quiet = true;
-  return std::make_shared<const Observed>(input.files, alarms);
+  auto out = std::make_shared<const Observed>(input.files, alarms);
+  // Another product's log would pass for a quiet month.
+  if (out->kind() == trace::Kind::alarms && is_foreign(out->alarms(), product))
+    fail(kInvalid, input.files.front().path + ": this is " + out->alarms().form +
+                       "; expected one of " + product.name());
+  return out;
 }
 
 }  // namespace

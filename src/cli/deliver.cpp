@@ -17,13 +17,20 @@ std::string json_of(const study::Answer& answer) {
   return answer.json.empty() ? results::to_json(answer.rows) : answer.json;
 }
 
-std::string text_of(const study::Answer& answer, const std::string& format) {
+std::string text_of(const study::Answer& answer, const Delivery& delivery) {
+  const std::string& format = delivery.format;
   if (format == "json") return json_of(answer);
   if (format == "ndjson")
     return answer.ndjson.empty() ? results::to_ndjson(answer.rows) : answer.ndjson;
   if (format == "csv") return results::write_csv(answer.rows);
-  return format == "markdown" ? report::markdown(answer.page)
-                              : report::plain_text(answer.page, terminal_width());
+  if (format == "markdown")
+    return report::markdown(answer.page) +
+           (delivery.tells_why ? report::markdown_details(answer.page) : "");
+  const std::string text = report::plain_text(answer.page, terminal_width());
+  if (delivery.tells_why) return text + report::plain_details(answer.page, terminal_width());
+  return delivery.has_why && !answer.page.sections.empty() && !delivery.quiet
+             ? text + "--why tells the rest.\n"
+             : text;
 }
 
 }  // namespace
@@ -36,10 +43,29 @@ void add_delivery_options(po::options_description& options) {
       "quiet,q", "print only the answer: no progress, no remarks");
 }
 
+void add_advice_options(po::options_description& options) {
+  options.add_options()("survives", takes_many("SILENCE"),
+                        "a pause that must make no false alarm: 10s, or a name of flatline list "
+                        "silences; repeatable")(
+      "why", "add the details: assumptions, the steps after a crash, rollout and sources");
+}
+
+std::vector<systems::Silence> silences_of(const po::variables_map& values) {
+  std::vector<systems::Silence> out;
+  for (const std::string& text : texts_of(values, "survives")) {
+    auto silence = systems::parse_silence(text);
+    if (!silence.ok())
+      fail(kUsage, "--survives " + text + ": " + silence.problems().front().text());
+    out.push_back(std::move(silence).value());
+  }
+  return out;
+}
+
 Delivery delivery_of(const po::variables_map& values, std::vector<std::string> side_files) {
   Delivery delivery;
   delivery.format = format_of(values);
   delivery.quiet = values.contains("quiet");
+  delivery.tells_why = values.contains("why");
   delivery.html = option_or(values, "html");
   delivery.out = option_or(values, "out");
   delivery.side_files = std::move(side_files);
@@ -59,12 +85,14 @@ int deliver(const study::Answer& answer, const Delivery& delivery) {
   }
   const std::string replaced =
       delivery.out.empty() ? "" : write_answer_folder(answer, json_of(answer), delivery);
-  print_as(delivery.format, text_of(answer, delivery.format));
+  print_as(delivery.format, text_of(answer, delivery));
   std::cout << std::flush;
   if (!delivery.quiet) {
     // Who sends the data elsewhere still reads what it says.
-    if (delivery.format != "table" && delivery.format != "markdown")
+    if (delivery.format != "table" && delivery.format != "markdown") {
       for (const std::string& sentence : answer.page.summary) print_remark(sentence);
+      for (const std::string& sentence : answer.page.closing) print_remark(sentence);
+    }
     for (const std::string& remark : answer.remarks) print_remark(remark);
     if (!delivery.html.empty()) print_remark("page in " + delivery.html);
     if (!replaced.empty()) print_remark("replaced in " + delivery.out + ": " + replaced);

@@ -14,6 +14,7 @@
 #include "cli/simulation.hpp"
 #include "cli/trace_input.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/recordings/record.hpp"
 #include "flatline/shards/shared_work.hpp"
 #include "flatline/shards/submit.hpp"
 #include "flatline/study/input_file.hpp"
@@ -36,6 +37,7 @@ constexpr const char* kSearches = "interval|detector|window";
 
 void add_options(po::options_description& options) {
   add_targets(options);
+  add_advice_options(options);
   options.add_options()("prefer", takes(kPreferences),
                         "which of the suitable settings to recommend: fast (notices crashes "
                         "soonest), quiet (fewest false alarms) or cheap (longest interval)")(
@@ -46,8 +48,9 @@ void add_options(po::options_description& options) {
       "how often one node crashes (1/90d): recommends the setting that loses the least time")(
       "seen", takes("RATE"),
       "false alarms that you count today, written as for --at-most, and how long they last if you "
-      "know it: \"20/week: 30s to 2m\"; with --now")("now", takes("KEY=VALUE"),
-                                                     "the setting that you run today: timeout=40s")(
+      "know it: \"20/week: 30s to 2m\"; with --now")(
+      "now", takes_many("KEY=VALUE"),
+      "the setting that you run today, to compare it with the proposal: timeout=40s; repeatable")(
       "system", takes("SYSTEM"),
       "the product that judges, by name or file (see flatline list systems); with traces, it runs "
       "on the recorded network")(
@@ -107,17 +110,12 @@ std::optional<study::Losses> losses_of(const po::variables_map& values) {
 
 std::optional<study::Seen> seen_of(const po::variables_map& values) {
   const std::string seen = option_or(values, "seen");
-  const std::string now = option_or(values, "now");
-  if (seen.empty() && now.empty()) return std::nullopt;
-  if (seen.empty() || now.empty())
+  const Texts now = texts_of(values, "now");
+  if (seen.empty()) return std::nullopt;
+  if (now.empty())
     fail(kUsage,
-         "--seen and --now belong together: the number of false alarms, and the setting that makes "
-         "them." +
-             (now.find('=') == std::string::npos
-                  ? ""
-                  : " To see what that setting does without a count, replace --now by --axis " +
-                        study::for_shell(now)));
-  auto read = study::parse_seen(seen, now);
+         "--seen needs --now: the setting that makes these false alarms, such as timeout=40s");
+  auto read = study::parse_seen(seen, now.front());
   if (!read.ok()) fail(kUsage, "--seen " + seen + ": " + text_of(read.problems()));
   return std::move(read).value();
 }
@@ -126,23 +124,21 @@ std::optional<study::Seen> seen_of(const po::variables_map& values) {
 void remark_on_search(const Texts& set, const study::Loaded& loaded, study::TuneRequest& request) {
   for (const std::string& text : set) {
     const std::string key = text.substr(0, text.find('='));
-    if (!study::is_dial(loaded, key) || (loaded.system && !loaded.system->fixed().empty()))
-      continue;
+    if (loaded.system || !study::is_dial(loaded, key)) continue;
     request.origin.remarks.push_back(
         "tune searches " + key + " itself, so --set " + text +
-        " is ignored. To see what that value does: flatline run, or --axis " + text +
-        " without a target.");
+        " is ignored. To compare that value with the proposal: --now " + text);
   }
 }
 
 void take_scenario(const std::string& input, study::Overrides overrides,
                    const std::vector<scenario::Target>& given, study::TuneRequest& request) {
   const bool searches = request.search_interval || request.search_detector || request.search_window;
-  if (given.empty() && !request.losses && !searches)
+  const bool has_wish = !given.empty() || request.losses || !request.survives.empty();
+  if (has_wish) request.dial_values = study::dial_values_of(input, overrides);
+  if (!searches)
     request.choices =
-        study::choices_of(input, overrides, request.seen ? request.seen->now : std::string());
-  if (!given.empty() || request.losses)
-    request.dial_values = study::dial_values_of(input, overrides);
+        study::choices_of(input, overrides, request.now.empty() ? "" : request.now.front());
   study::Loaded loaded = study::load(input, overrides);
   request.plans = {study::plan_of(loaded, true)};
   request.targets = study::with_given(loaded.scenario.targets, given);
@@ -152,23 +148,10 @@ void take_scenario(const std::string& input, study::Overrides overrides,
   request.set_besides = study::set_besides(*request.system, overrides.set);
 }
 
-// Most people count for the whole cluster.
-void remark_on_rates(const Texts& rates, study::TuneRequest& request) {
-  constexpr std::size_t kMany = 10;
-  if (request.nodes() < kMany) return;
-  for (const std::string& rate : rates) {
-    const auto target = scenario::parse_at_most(rate);
-    if (!target.ok() || target.value().says_whose || !target.value().state.empty()) continue;
-    request.origin.remarks.push_back(rate + " is read as the limit of each node; for all " +
-                                     std::to_string(request.nodes()) +
-                                     " together write --at-most \"" + rate + " per cluster\"");
-  }
-}
-
 // The input of the command line: a scenario or product, or what users' files hold.
 struct TuneInput {
   std::string scenario;
-  std::optional<study::Observed> observed;
+  std::shared_ptr<const study::Observed> observed;
 };
 
 TuneInput input_of(const po::variables_map& values, const Command& command) {
@@ -201,69 +184,104 @@ TuneInput input_of(const po::variables_map& values, const Command& command) {
   study::AlarmInput alarms = alarms_of(values);
   // Who says how long a log was watched expects that it may be quiet.
   alarms.may_be_quiet = values.contains("in");
-  return {"", study::Observed(std::move(traces), alarms)};
+  return {"", std::make_shared<const study::Observed>(std::move(traces), alarms)};
 }
 
-void take_traces(const po::variables_map& values, const study::Observed& observed,
-                 study::Overrides overrides, study::TuneRequest& request) {
-  observed.require_times();
-  std::vector<study::FitRequest> traces;
-  for (const study::TraceInput& file : observed.traces(observed.kind())) {
-    for (const study::TraceInput& sender : study::senders_of(file))
-      traces.push_back({sender, {}, {}, {}, {}, false});
-  }
-  Texts detectors = texts_of(values, "detector");
-  if (detectors.empty()) detectors = {"fixed_timeout"};
+// Whether --set describes another network than the recorded one.
+bool changes_network(const Texts& set) {
+  return std::ranges::any_of(set, [](const std::string& text) {
+    const std::string key = text.substr(0, text.find('='));
+    return key == "loss" || key == "delay" || key.starts_with("pause_") ||
+           key.starts_with("partition_") || key.starts_with("/link") || key.starts_with("/faults");
+  });
+}
+
+void take_traces(const po::variables_map& values,
+                 const std::shared_ptr<const study::Observed>& observed, study::Overrides overrides,
+                 study::TuneRequest& request) {
+  observed->require_times();
+  const trace::Kind kind = observed->kind();
+  const std::optional<systems::System> system = alarms_of(values).system;
+  const bool is_countable = !changes_network(overrides.set) && !request.seen;
   const study::SaidExtent said = extent_of(values);
   if (said.nodes)
     overrides.set.insert(overrides.set.begin(), "nodes=" + std::to_string(*said.nodes));
-  study::Recorded recorded =
-      study::recorded(traces, detectors, overrides, alarms_of(values).system);
-  request.plans = std::move(recorded.plans);
-  request.origin = std::move(recorded.origin);
-  request.origin.doubts = observed.found().doubts_on(observed.kind());
-  request.origin.left_aside = observed.left_aside(observed.kind());
+  if (system && system->dial().judge->of_team() && is_countable) {
+    // No model of the record has the messages of members, but its silences can be counted.
+    take_scenario(option_or(values, "system"), overrides, targets_of(values), request);
+  } else {
+    std::vector<study::FitRequest> traces;
+    for (const study::TraceInput& file : observed->traces(kind)) {
+      for (const study::TraceInput& sender : study::senders_of(file))
+        traces.push_back({sender, {}, {}, {}, {}, false});
+    }
+    Texts detectors = texts_of(values, "detector");
+    if (detectors.empty()) detectors = {"fixed_timeout"};
+    study::Recorded recorded = study::recorded(traces, detectors, overrides, system);
+    request.plans = std::move(recorded.plans);
+    request.origin = std::move(recorded.origin);
+    request.system = std::move(recorded.system);
+    request.cluster = recorded.cluster;
+    request.dial_values = std::move(recorded.dial_values);
+    request.targets = targets_of(values);
+  }
+  request.origin.doubts = observed->found().doubts_on(kind);
+  request.origin.left_aside = observed->left_aside(kind);
   if (said.time)
     request.origin.remarks.emplace_back(
         "--in is for logs of alarms; a recording shows itself how long it was watched");
-  request.system = std::move(recorded.system);
-  request.cluster = recorded.cluster;
-  request.targets = targets_of(values);
+  if (!is_countable) return;
+  const auto cluster =
+      request.cluster ? std::optional(static_cast<std::int64_t>(*request.cluster)) : std::nullopt;
+  request.record = std::make_shared<const study::Record>(observed, request.system,
+                                                         study::SaidExtent{{}, {}, cluster});
 }
 
-// What a cluster has called dead is counted before anything is simulated.
-study::Answer answer_on_alarms(const po::variables_map& values, const study::Observed& observed,
-                               const Simulation& simulation, RulesFile& rules, bool quiet) {
+study::TuneRequest request_on_alarms(const po::variables_map& values, const TuneInput& input,
+                                     const Simulation& simulation) {
   if (const auto option =
           first_given(values, {"seen", "false-alarm-costs", "crashes", "search", "shard"})) {
     fail(kUsage, *option +
                      " is of no use with a log of alarms, which counts them itself; expected "
-                     "--now, --set, --axis, --within or --at-most");
+                     "--now, --set, --axis, --survives, --within or --at-most");
   }
   (void)preference_of(values);
   for (const std::string& name : texts_of(values, "detector")) (void)study::detector_named(name);
-  ProgressMeter meter(quiet);
-  study::AlarmTuneRequest request;
-  request.input = alarms_of(values);
-  request.now = option_or(values, "now");
-  request.overrides = simulation.overrides;
-  request.targets = targets_of(values);
+  study::AlarmTuneRequest asked;
+  asked.input = alarms_of(values);
+  asked.more_now = texts_of(values, "now");
+  asked.overrides = simulation.overrides;
+  asked.targets = targets_of(values);
   const study::SaidExtent said = extent_of(values);
-  request.time = said.time;
-  request.nodes = said.nodes;
-  request.on_look = [&](const std::string& what) { meter.begin(what); };
-  request.execute = [&](const sweep::Plan& plan) {
-    return execute_options(simulation, engine_of(simulation, plan), meter);
-  };
-  request.on_product = [&](const systems::System& system, std::size_t nodes) {
-    rules.make(system, request.targets, nodes);
-  };
-  study::Answer answer = study::tune_observed_alarms(request, observed);
+  asked.time = said.time;
+  asked.nodes = said.nodes;
+  study::TuneRequest request = study::request_on_alarms(asked, input.observed);
+  request.survives = silences_of(values);
   if (const auto option = first_given(values, {"prefer", "detector"}))
-    answer.remarks.push_back(*option + " is not used with a log of alarms");
-  meter.finish();
-  rules.write(quiet);
-  return answer;
+    request.origin.remarks.push_back(*option + " is not used with a log of alarms");
+  return request;
+}
+
+study::TuneRequest request_of(const po::variables_map& values, const Command& command,
+                              const Simulation& simulation) {
+  const TuneInput input = input_of(values, command);
+  if (input.observed && input.observed->kind() == trace::Kind::alarms)
+    return request_on_alarms(values, input, simulation);
+  study::TuneRequest request;
+  request.prefer = preference_of(values);
+  request.losses = losses_of(values);
+  request.seen = seen_of(values);
+  request.now = texts_of(values, "now");
+  request.survives = silences_of(values);
+  read_search(values, request);
+  if (input.observed) {
+    take_traces(values, input.observed, simulation.overrides, request);
+  } else if (const auto option = first_given(values, {"in", "on", "kind"})) {
+    fail(kUsage, *option + " tells of a log; expected flatline tune LOG... with it");
+  } else {
+    take_scenario(input.scenario, simulation.overrides, targets_of(values), request);
+  }
+  return request;
 }
 
 // Formulas know a product's own troubles, and nothing else that tune takes.
@@ -287,32 +305,17 @@ int tune_command(const Command& command, const Arguments& arguments) {
   add_options(options);
   po::variables_map values;
   if (!parse(command, arguments, options, {"input..."}, values)) return kOk;
-  const Delivery delivery = delivery_of(values, {"scenario.json", "settings.csv"});
+  Delivery delivery = delivery_of(values, {"scenario.json", "settings.csv"});
+  delivery.has_why = true;
   if (values.contains("preview")) require_plain_question(values);
   RulesFile rules(values);
   Simulation simulation = simulation_of(values);
   simulation.overrides.axes = texts_of(values, "axis");
   simulation.overrides.is_searched = true;
-  if (values.contains("now")) simulation.overrides.also_named = {option_or(values, "now")};
-  TuneInput input = input_of(values, command);
-  if (input.observed && input.observed->kind() == trace::Kind::alarms)
-    return deliver(answer_on_alarms(values, *input.observed, simulation, rules, delivery.quiet),
-                   delivery);
-  study::TuneRequest request;
-  request.prefer = preference_of(values);
-  request.losses = losses_of(values);
-  request.seen = seen_of(values);
-  read_search(values, request);
-  if (input.observed) {
-    take_traces(values, *input.observed, simulation.overrides, request);
-    input.observed.reset();
-  } else if (const auto option = first_given(values, {"in", "on", "kind"})) {
-    fail(kUsage, *option + " tells of a log; expected flatline tune LOG... with it");
-  } else {
-    take_scenario(input.scenario, simulation.overrides, targets_of(values), request);
-  }
+  simulation.overrides.also_named = texts_of(values, "now");
+  study::TuneRequest request = request_of(values, command, simulation);
   if (values.contains("preview")) return deliver(study::preview(request), delivery);
-  remark_on_rates(texts_of(values, "at-most"), request);
+
   if (request.system) {
     rules.make(*request.system, request.targets, request.nodes());
   } else if (rules.is_wanted()) {
@@ -325,7 +328,7 @@ int tune_command(const Command& command, const Arguments& arguments) {
   const std::string asked = command_line(command, without_shard(arguments));
   if (request.plans.size() < kFewFiles) request.command = asked;
   request.in_detail = !delivery.html.empty() || !delivery.out.empty();
-
+  request.is_explained = delivery.tells_why;
   ProgressMeter meter(delivery.quiet);
   request.on_look = [&](const std::string& what) { meter.begin(what); };
   request.execute =

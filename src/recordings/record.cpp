@@ -138,10 +138,6 @@ std::string bad_days_text(const AlarmTally& tally) {
 struct Record::Parts {
   void take_alarms(const systems::System& product, const SaidExtent& said) {
     const trace::AlarmLog& log = observed->alarms();
-    // Another product's log would pass for a quiet month.
-    if (is_foreign(log, product))
-      fail(kInvalid, fmt::format("{}: this is {}; expected one of {}",
-                                 observed->files().front().path, log.form, product.name()));
     form = log.form;
     days = days_of(log);
     extent = extent_of(log, product, said);

@@ -1,12 +1,94 @@
-// tune with a log of alarms: which of the two answers the log allows.
+// tune with a log of alarms: which product it is held against, and with which settings.
 
 #include "flatline/tune/alarms.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
-#include "tune/alarm_answer.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/product.hpp"
+#include "tune/steps.hpp"
 
 namespace flatline::study {
+namespace {
+
+systems::System system_of(const AlarmTuneRequest& request, const Observed& observed) {
+  const trace::AlarmLog& log = observed.alarms();
+  if (request.input.system) return *request.input.system;
+  if (!log.product.empty()) return value_or_fail(systems::System::find(log.product), kFailed);
+  fail(kUsage,
+       fmt::format("{}: {} does not say which product gave the nodes up; expected --system, "
+                   "such as --system kubernetes (see flatline list systems)",
+                   observed.files().front().path, log.form));
+}
+
+std::vector<Choice> choices_along(const systems::System& now, const std::vector<std::string>& axes,
+                                  const Overrides& rest) {
+  if (axes.empty()) return {};
+  if (axes.size() > 1)
+    fail(kUsage,
+         fmt::format("--axis {}: a log of alarms is counted along one setting; expected one "
+                     "--axis, with commas between its values",
+                     axes[1]));
+  const std::string name = axes.front().substr(0, axes.front().find('='));
+  std::vector<Choice> out;
+  for (auto [value, system] : along(now, axes.front())) {
+    // Settings that belong to the dial move with it, as they do for flatline's own values.
+    if (name == now.dial().name && system.dial_value() != now.dial_value() &&
+        system.remarks() == now.remarks())
+      system = now.dialled(system.dial_value()).value_or(system);
+    out.push_back({name, value, "", system, plan_of(load(system, rest), false)});
+  }
+  return out;
+}
+
+}  // namespace
+
+TuneRequest request_on_alarms(const AlarmTuneRequest& request,
+                              std::shared_ptr<const Observed> observed) {
+  const trace::AlarmLog& log = observed->alarms();
+  Overrides rest{request.overrides.set, {}, request.overrides.seed, {}};
+  systems::System system =
+      with_settings(as_meant(system_of(request, *observed), request.overrides.named()), rest.set);
+  const auto is_set = [&](const std::string& name) {
+    return std::ranges::any_of(request.overrides.set, [&](const std::string& text) {
+      return text.starts_with(name + "=");
+    });
+  };
+  TuneRequest out;
+  out.now = request.more_now;
+  if (!request.now.empty()) out.now.insert(out.now.begin(), request.now);
+  if (out.now.empty() && is_set(system.dial().name))
+    out.now = {system.dial().name + "=" + value_in(system, system.dial().name)};
+  system = with_now(system, out.now);
+  out.origin.doubts = observed->found().doubts_on(trace::Kind::alarms);
+  out.origin.left_aside = observed->left_aside(trace::Kind::alarms);
+  out.origin.remarks = remarks_on(log);
+  const bool is_other = is_foreign(log, system);
+  if (is_other)
+    out.origin.left_aside.push_back(
+        fmt::format("The log is one of {}, but it is held against {}, as --system says.",
+                    log.product, system.name()));
+
+  SaidExtent said{request.time, request.nodes, std::nullopt};
+  if (is_set("nodes") && system.has("nodes"))
+    said.cluster = parse_count(value_in(system, "nodes")).value();
+  out.record = std::make_shared<const Record>(std::move(observed), system, said);
+  out.cluster = static_cast<std::size_t>(out.record->extent().nodes);
+  if (request.on_product) request.on_product(system, *out.cluster);
+
+  Loaded loaded = load(system, rest);
+  out.plans = {plan_of(loaded, false)};
+  out.system = std::move(loaded.system);
+  out.set_besides = rest.set;
+  out.choices = choices_along(system, request.overrides.axes, rest);
+  out.targets = request.targets;
+  if (request.execute) out.execute = request.execute(out.plans.front());
+  out.on_look = request.on_look;
+  return out;
+}
 
 Answer tune_alarms(const AlarmTuneRequest& request) {
   std::vector<TraceInput> files;
@@ -14,28 +96,8 @@ Answer tune_alarms(const AlarmTuneRequest& request) {
   for (const std::string& path : request.files) files.push_back({path, {}, "auto"});
   AlarmInput input = request.input;
   input.kind = trace::Kind::alarms;
-  return tune_observed_alarms(request, Observed(std::move(files), input));
-}
-
-Answer tune_observed_alarms(const AlarmTuneRequest& request, const Observed& observed) {
-  const AlarmQuestion question = alarm_question_of(request, observed);
-  const trace::AlarmLog& log = question.log;
-  if (request.on_product)
-    request.on_product(question.now, static_cast<std::size_t>(question.extent.nodes));
-  const std::int64_t count = alarms_left(log, {}).most;
-  // No length is needed where no setting could spare an alarm.
-  const bool can_count = tells_lengths(log) || count <= beyond_timeout_in(log);
-  Answer answer = can_count ? answer_by_lengths(question) : answer_by_count(question, count);
-  std::vector<std::string>& remarks = answer.remarks;
-  const auto add = [&](const std::vector<std::string>& more) {
-    for (const std::string& remark : more) {
-      if (std::count(remarks.begin(), remarks.end(), remark) == 0) remarks.push_back(remark);
-    }
-  };
-  add(remarks_on(log));
-  add(question.now.remarks());
-  for (const systems::System& system : question.asked) add(system.remarks());
-  return answer;
+  return tune(
+      request_on_alarms(request, std::make_shared<const Observed>(std::move(files), input)));
 }
 
 }  // namespace flatline::study

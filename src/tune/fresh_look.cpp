@@ -8,8 +8,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
-#include "tune/turned.hpp"
-#include "tune/usual_trouble.hpp"
+#include "tune/steps.hpp"
 
 namespace flatline::study {
 namespace {
@@ -24,7 +23,7 @@ constexpr double kWideReach = 6;
 // A page has a slider as well, from what is too fast to what is slower than anyone would take.
 constexpr std::size_t kStops = 150;
 constexpr std::size_t kCostlyStops = 24;
-constexpr std::size_t kStopsOfMembers = 10;
+
 constexpr double kSliderReach = 2.5;
 constexpr double kManySeconds = 20;  // from there on nobody types parts of one
 
@@ -105,38 +104,28 @@ FreshLook::Values FreshLook::values_with(const Candidate& candidate) const {
   const detect::Value& value = *candidate.setting.setting[*line.dial];
   const detect::ParameterInfo& parameter = line.judged.info->parameters[*line.dial];
   Values out;
-  if (line.given && (!line.turned || space_.lines.front().given)) {
+  if (line.given) {
     out.beside = out.all = all_values_of(line);
     return out;
   }
-  const bool is_costly = line.each_costs || line.turned;
-  // Nodes that all watch each other take long to simulate, for each value anew.
-  const bool is_dear =
-      line.each_costs || (line.turned && candidate.site.scenario().push.most_monitors() > 1);
+  const auto now = now_of(request_).empty() ? std::nullopt : step_now(request_).candidate.dial;
   const std::vector<detect::Value> ends = values_around(parameter, value, kReach, 2);
   out.beside = even_values(parameter, ends.front(), ends.back(),
-                           is_dear ? kCostlyNeighbours : kNeighbours);
+                           line.each_costs ? kCostlyNeighbours : kNeighbours);
   out.beside.push_back(value);
   // The next ones, if it falls short by a little.
-  if (const auto* timeout = std::get_if<Duration>(&value);
-      timeout != nullptr && !is_of_protocol(request_)) {
+  if (const auto* timeout = std::get_if<Duration>(&value); timeout != nullptr) {
     for (const double more : kLittleMore)
       out.near.push_back(in_three_digits(more * timeout->seconds()));
-    out.near = settable(request_, out.near);
+    out.near = ascending(out.near);
     out.beside.insert(out.beside.end(), out.near.begin(), out.near.end());
   }
   for (const detect::Value& round : rounder(parameter, value)) out.beside.push_back(round);
-  if (const auto now = value_now(request_); now && now->index() == value.index())
-    out.beside.push_back(*now);
-  if (request_.system) {
-    for (const auto& usual : request_.system->dial_defaults()) out.beside.push_back(usual.value);
-  }
+  if (now && now->index() == value.index()) out.beside.push_back(*now);
   const bool is_sure =
       question_.prefer != Preference::quiet && question_.standing(candidate.seen) == Standing::met;
-  if (const auto time = time_asked(question_, value); time && !is_sure && !request_.system)
-    out.beside.push_back(*time);
-  if (const auto milder = halfway(parameter, value_now(request_), value))
-    out.beside.push_back(*milder);
+  if (const auto time = time_asked(question_, value); time && !is_sure) out.beside.push_back(*time);
+  if (const auto milder = halfway(parameter, now, value)) out.beside.push_back(*milder);
   if (const auto quick =
           line.each_costs ? quick_enough(request_, value, candidate.seen) : std::nullopt)
     out.beside.push_back(*quick);
@@ -146,23 +135,20 @@ FreshLook::Values FreshLook::values_with(const Candidate& candidate) const {
     const double less = kLittleLess * timeout->seconds();
     if (less > kManySeconds) out.beside.push_back(seconds(static_cast<std::int64_t>(less)));
   }
-  out.beside = settable(request_, out.beside);
+  out.beside = ascending(out.beside);
   out.all = out.beside;
   if (question_.standing(candidate.seen) != Standing::met) {
     // Then people ask what each half of their wish would cost.
-    const std::size_t count = is_of_protocol(request_) ? kCostlyNeighbours : 2 * kNeighbours;
-    for (const detect::Value& wide : values_around(parameter, value, kWideReach, count))
+    for (const detect::Value& wide : values_around(parameter, value, kWideReach, 2 * kNeighbours))
       out.all.push_back(rounder(parameter, wide).back());
-    out.all = settable(request_, out.all);
+    out.all = ascending(out.all);
   }
   if (!request_.in_detail) return out;
   const std::vector<detect::Value> far = values_around(parameter, value, kSliderReach, 2);
-  const std::size_t stops = is_of_protocol(request_) ? kStopsOfMembers
-                            : is_costly              ? kCostlyStops
-                                                     : kStops;
+  const std::size_t stops = line.each_costs ? kCostlyStops : kStops;
   for (const detect::Value& stop : even_values(parameter, far.front(), far.back(), stops))
     out.all.push_back(stop);
-  out.all = settable(request_, out.all);
+  out.all = ascending(out.all);
   return out;
 }
 
@@ -192,8 +178,7 @@ std::size_t FreshLook::rounder_than(const Verdict& verdict) const {
   // hardly more.
   const bool is_open =
       own_standing == Standing::undecided || own_standing == Standing::beyond_evidence;
-  const bool is_quiet =
-      !question_.losses && (is_open || question_.prefer == Preference::quiet) && !request_.system;
+  const bool is_quiet = !question_.losses && (is_open || question_.prefer == Preference::quiet);
   const auto rank = [&](const Option& option) {
     return is_quiet ? -option.figures.detection_p99.mean.value_or(0)
                     : question_.rank(option.figures);
@@ -201,13 +186,14 @@ std::size_t FreshLook::rounder_than(const Verdict& verdict) const {
   const double own = rank(verdict.option());
   const scenario::JudgedSetting& chosen = verdict.option().setting;
   std::vector<detect::Value> round =
-      rounder(chosen.info->parameters[*verdict.dial], *chosen.setting[*verdict.dial]);
-  if (const auto time = time_asked(question_, *chosen.setting[*verdict.dial]); time && is_quiet)
+      rounder(chosen.info->parameters[*verdict.line.dial], *chosen.setting[*verdict.line.dial]);
+  if (const auto time = time_asked(question_, *chosen.setting[*verdict.line.dial]);
+      time && is_quiet)
     round.push_back(*time);
   std::size_t out = verdict.chosen;
   for (std::size_t i = 0; i < verdict.options.size(); ++i) {
     const Option& option = verdict.options[i];
-    if (holds(round, *option.setting.setting[*verdict.dial]) &&
+    if (holds(round, *option.setting.setting[*verdict.line.dial]) &&
         question_.standing(option.figures) <= own_standing &&
         rank(option) <= own + kHardlyWorse * std::fabs(own)) {
       out = i;
@@ -224,7 +210,7 @@ std::size_t FreshLook::or_as_quiet_and_faster(const Verdict& verdict) const {
   // Without any false alarm, or beyond a record, a longer wait is a margin of safety.
   const double alarms = own.monthly.mean.value_or(0);
   if (question_.prefer != Preference::fast || question_.losses || question_.record_s ||
-      standing == Standing::met || alarms <= 0 || request_.system)
+      standing == Standing::met || alarms <= 0)
     return verdict.chosen;
   std::size_t out = verdict.chosen;
   for (std::size_t i = 0; i < verdict.options.size(); ++i) {
@@ -235,13 +221,6 @@ std::size_t FreshLook::or_as_quiet_and_faster(const Verdict& verdict) const {
       out = i;
   }
   return out;
-}
-
-std::size_t FreshLook::or_the_default(const Verdict& verdict) const {
-  const Option* const usual = option_at(verdict, default_to_keep(request_));
-  return usual != nullptr && question_.standing(usual->figures) == Standing::met
-             ? static_cast<std::size_t>(usual - verdict.options.data())
-             : verdict.chosen;
 }
 
 Standing FreshLook::standing_of(const Figures& figures) const {
@@ -255,17 +234,14 @@ Standing FreshLook::standing_of(const Figures& figures) const {
 
 FreshLook::Candidate FreshLook::found_at(const Place& place) const {
   const Line& line = found_.lines[place.line];
-  return {space_.sites[line.site], line, setting_of(request_, line, place.value), found_.at(place)};
+  return {space_.sites[line.site], line, line.setting(place.value), found_.at(place)};
 }
 
 std::optional<FreshLook::Candidate> FreshLook::better_than(const Verdict& verdict) const {
-  // Where each value has worlds of its own, a look is dear.
-  const double worth_a_look = verdict.line.turned ? 0.9 : 0.95;
+  constexpr double kWorthALook = 0.95;
   const auto rank = [&](const Option& option) { return question_.rank(option.figures); };
   const double own = rank(verdict.option());
   const bool is_proved = question_.standing(verdict.option().figures) == Standing::met;
-  if (is_proved && &verdict.option() == option_at(verdict, default_to_keep(request_)))
-    return std::nullopt;
   const auto best_by = [&](double margin) {
     const Option* best = nullptr;
     for (const Option& option : verdict.options) {
@@ -279,7 +255,7 @@ std::optional<FreshLook::Candidate> FreshLook::better_than(const Verdict& verdic
   constexpr double kMarginOfHope = 0.5;
   if (best == nullptr && !is_proved) best = best_by(kMarginOfHope);
   if (best == nullptr) return std::nullopt;
-  if (is_proved && rank(*best) >= own - (1 - worth_a_look) * std::fabs(own)) return std::nullopt;
+  if (is_proved && rank(*best) >= own - (1 - kWorthALook) * std::fabs(own)) return std::nullopt;
   return Candidate{verdict.site, verdict.line, best->setting, best->figures};
 }
 
@@ -292,18 +268,14 @@ Verdict FreshLook::at(const Candidate& candidate, std::uint64_t number) const {
     line.values = values.all;
   }
   Verdict out;
-  out.dial = line.dial;
-  out.node_seconds = node_seconds();
-  out.number = number;
-  out.troubles = options_.troubles;
+
   if (request_.on_look) request_.on_look("checking the setting that was found once more");
   TrialOptions own = options_;
   own.is_final = true;
-  if (!line.each_costs && !line.turned) own.precision *= kMorePrecise;
-  const auto figures =
-      try_lines(request_, {candidate.site}, {line}, out.node_seconds, number, own).front();
+  if (!line.each_costs) own.precision *= kMorePrecise;
+  const auto figures = try_out({candidate.site}, {line}, node_seconds(), number, own).front();
   for (std::size_t i = 0; i < line.size(); ++i) {
-    Option option{setting_of(request_, line, i), figures[i]};
+    Option option{line.setting(i), figures[i]};
     const bool is_found = option.setting.setting == candidate.setting.setting;
     if (is_found) out.chosen = out.options.size();
     if (is_found || holds(values.beside, line.values[i])) out.options.push_back(option);
@@ -320,7 +292,7 @@ Verdict FreshLook::at(const Candidate& candidate, std::uint64_t number) const {
     values.near.push_back(value_at(out.chosen));
     out.chosen = rounder_than(out);
     out.chosen = or_as_quiet_and_faster(out);
-    out.chosen = or_the_default(out);
+
     // What stands so near the chosen one tells nobody anything.
     const detect::Value chosen = value_at(out.chosen);
     const auto is_near = [&](const detect::Value& value) {
@@ -334,8 +306,6 @@ Verdict FreshLook::at(const Candidate& candidate, std::uint64_t number) const {
     std::erase_if(out.all, [&](const Option& option) {
       return is_near(*option.setting.setting[*line.dial]);
     });
-    if (line.turned)
-      std::tie(out.site, out.line) = turned_to(request_, candidate.site, line, chosen);
   }
   out.standing = standing_of(out.option().figures);
   return out;

@@ -5,8 +5,9 @@
 #include <optional>
 #include <vector>
 
+#include "tune/search.hpp"
 #include "tune/space.hpp"
-#include "tune/verdict.hpp"
+#include "tune/tuner.hpp"
 
 namespace flatline::study {
 
@@ -46,9 +47,6 @@ class FreshLook {
   [[nodiscard]] std::size_t or_as_quiet_and_faster(const Verdict& verdict) const;
   /// Which option people would rather type, if it is as good; else the chosen one.
   [[nodiscard]] std::size_t rounder_than(const Verdict& verdict) const;
-  /// The default of the product, if that is to be kept and surely does what is asked; else the
-  /// chosen option.
-  [[nodiscard]] std::size_t or_the_default(const Verdict& verdict) const;
   [[nodiscard]] Standing standing_of(const Figures& figures) const;
 
   const TuneRequest& request_;

@@ -9,7 +9,6 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/tune/judging.hpp"
-#include "tune/counting.hpp"
 
 namespace flatline::study {
 namespace {

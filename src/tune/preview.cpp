@@ -9,7 +9,6 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "tune/counting.hpp"
 
 namespace flatline::study {
 namespace {
@@ -57,7 +56,7 @@ Answer preview(const TuneRequest& request) {
   const systems::System& system = *request.system;
   const auto forecast = sim::forecast_of(request.base());
   const Limits limits = limits_of(request);
-  const Counting counting(request);
+
   const double monthly = limits.monthly.value_or(1);
   const std::optional<double> wait_s =
       limits.monthly || !limits.within_s ? wait_for(forecast, monthly) : limits.within_s;
@@ -69,13 +68,13 @@ Answer preview(const TuneRequest& request) {
   page.leads_with_answer = true;
   answer.rows.columns = {"system", "title", "nodes", "wait_s", "false_alarms_per_node_month"};
   const std::string alarms = "a healthy " + system.watched() + " is " + system.verdict();
-  const std::string allowed = counting.often(monthly) + counting.where() + " at most";
+  const std::string allowed = often(monthly) + " at most";
   if (!wait_s) {
     page.summary = {"No wait of up to a day is likely to ensure that " + alarms + " " + allowed +
                     "."};
   } else if (limits.within_s && !limits.monthly) {
     page.summary = {"With a wait of " + report::readable_time(*wait_s) + ", " + alarms +
-                    " roughly " + counting.often(forecast(*wait_s) * kMonth) + "."};
+                    " roughly " + often(forecast(*wait_s) * kMonth) + "."};
   } else if (*wait_s <= kShortestWait) {
     page.summary = {"The formulas know no trouble that comes often enough to limit the setting."};
   } else {

@@ -19,7 +19,87 @@ Estimate widened(const Estimate& e, double margin) {
           *e.mean + (*e.hi - *e.mean) * margin};
 }
 
+// Holds a rate against the record behind the scenario.
+void ask_within_evidence(Asked& asked, double rarest, bool has_time) {
+  // Where none was seen, the simulation leaves a doubt of its own beside that of the record.
+  constexpr double kDoubt = 1 + 1.5 / kRecords;
+  asked.rarest = rarest;
+  asked.is_beyond = asked.target.most < rarest;
+  if (!asked.is_beyond) return;
+  // What nothing can promise does not decide; without another target the rarest that can be does.
+  asked.decides = !has_time;
+  asked.target.most = rarest * kDoubt;
+}
+
+// Who wants a crash noticed within 10 s takes a timeout of 10 s for that, though the last heartbeat
+// was on its way for 20 ms.
+constexpr double kAsPeopleSay = 1.01;
+
+bool chooses_interval(const TuneRequest& request) {
+  const std::vector<std::string>& axes = request.plans.front().world_axes;
+  return request.search_interval || std::any_of(axes.begin(), axes.end(), [](const auto& axis) {
+           return axis.ends_with("interval");
+         });
+}
+
 }  // namespace
+
+Question question_of(const TuneRequest& request) {
+  const auto evidence = request.evidence();
+  Question question;
+  std::optional<double> monthly;
+  const bool has_time = std::any_of(request.targets.begin(), request.targets.end(),
+                                    [](const auto& target) { return !target.is_rate(); });
+  bool is_bounded = false;  // false alarms are, by something that can be judged
+  bool is_beyond = false;
+  for (const scenario::Target& target : request.targets) {
+    Asked& asked = question.asked.emplace_back(Asked{target, target.most, {}, false, true});
+    if (!target.is_rate()) {
+      if (!request.system) asked.target.most *= kAsPeopleSay;
+      continue;
+    }
+    const double unit = monthly_per(target, request.nodes());
+    if (evidence && !request.seen)
+      ask_within_evidence(asked, evidence->rarest_per_hour * kHoursOfMonth / unit, has_time);
+    monthly = std::min(monthly.value_or(asked.target.most * unit), asked.target.most * unit);
+    is_bounded = is_bounded || asked.decides;
+    is_beyond = is_beyond || !asked.decides;
+  }
+  // Where losses are weighed, the rate that matters costs as much as ten intervals' delay of each
+  // crash.
+  if (request.losses && !monthly) {
+    const double late = 10 * request.base().push.interval.seconds() * kMonth /
+                        request.losses->between_crashes.seconds();
+    monthly = std::clamp(late / std::max(1e-3, request.losses->false_alarm.seconds()), 0.1, 1e4);
+  }
+  // Zero false alarms cannot be promised by any simulation: less than one in a thousand years can.
+  question.monthly = std::max(monthly.value_or(1), 1.0 / 12'000);
+  // Where nothing bounds false alarms, the fastest setting is no help, nor is any guess at losses.
+  question.prefer = request.prefer.value_or(is_bounded ? Preference::fast : Preference::quiet);
+  if (is_beyond) question.prefer = Preference::quiet;
+  // With one interval all settings cost the same.
+  if (question.prefer == Preference::cheap && !chooses_interval(request))
+    question.prefer = Preference::fast;
+  if (!is_beyond) question.losses = request.losses;
+  if (evidence) question.record_s = evidence->record.seconds();
+  return question;
+}
+
+TrialOptions options_for(const TuneRequest& request, const Question& question) {
+  constexpr double kNegligible = 50;  // a trouble that makes so much fewer than is asked for
+  TrialOptions options;
+  options.targets = &request.targets;
+  options.execute = request.execute;
+  options.nodes = static_cast<double>(request.nodes());
+  if (!request.origin.silences.empty()) {
+    options.silences = &request.origin.silences;
+    options.record_s = request.evidence()->record.seconds();
+  }
+  if (request.system) options.state = request.system->dial().state;
+  options.monthly = question.monthly;
+  options.rarest = question.monthly / kNegligible;
+  return options;
+}
 
 Standing Question::standing(const Figures& figures, double margin,
                             std::optional<bool> of_rates) const {

@@ -51,6 +51,11 @@ struct Question {
   [[nodiscard]] double rank(const Figures& figures) const;
 };
 
+Question question_of(const TuneRequest& request);
+
+/// REQUIRES: the request outlives the result.
+TrialOptions options_for(const TuneRequest& request, const Question& question);
+
 /// How long what is frequent may have to be simulated, over all nodes, until its rate is known.
 double seconds_to_tell(const Question& question);
 

@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/steps.hpp"
 
 namespace flatline::study {
 namespace {
@@ -228,7 +229,16 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
         fail(kUsage, "--set " + text + ": the recording already tells how long troubles last");
     }
     out.system = with_settings(*system, overrides.set);
-    for (std::string& axis : overrides.axes) axis = scenario_axis(*out.system, axis);
+    for (std::string& axis : overrides.axes) {
+      if (!axis.starts_with(system->dial().name + "=") || !system->dial().moves_heartbeats) {
+        axis = scenario_axis(*out.system, axis);
+        continue;
+      }
+      for (const auto& [value, one] : along(*out.system, axis))
+        out.dial_values.push_back(one.dial_value());
+      axis.clear();
+    }
+    std::erase(overrides.axes, "");
   } else {
     std::erase_if(overrides.set, [](const auto& text) { return text.starts_with(kNodes); });
     overrides.set.insert(overrides.set.begin(), "/detectors=" + detectors_json(detectors));

@@ -8,7 +8,6 @@
 #include "flatline/qos/intervals.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
-#include "tune/turned.hpp"
 
 namespace flatline::study {
 namespace {
@@ -22,9 +21,6 @@ constexpr double kFirstPrecision = 0.3;  // where many settings are tried
 constexpr double kCrashesToChoose = 40;
 constexpr std::uint64_t kMostCostlyLooks = 3;
 constexpr std::size_t kCostlyValues = 8;
-// Where members judge by themselves, all that happens between them is simulated for each value.
-constexpr std::size_t kValuesOfMembers = 5;
-constexpr std::uint64_t kLaterLooks = 100;  // meet other worlds than a first one in several steps
 constexpr std::size_t kValues = 24;         // of a line, after the first look
 constexpr std::size_t kPromising = 6;       // lines of a look after the first
 constexpr std::size_t kCheapest = 8;        // the same where the longest interval is wanted
@@ -33,10 +29,6 @@ constexpr double kCloseEnough = 0.02;  // of the best, in rank
 
 double monthly_of(const Figures& figures) {
   return figures.monthly.mean.value_or(0);
-}
-
-bool is_costly(const Line& line) {
-  return line.each_costs || line.turned;
 }
 
 // A line with its figures, while it is decided how it goes on.
@@ -106,7 +98,7 @@ class Narrowing {
     // Of one line the slowest that is left is the quietest.
     if (range && is_quiet()) range->first = range->last - std::min<std::size_t>(range->last, 2);
     if (range && !best_ && !question_.losses && question_.prefer == Preference::fast &&
-        is_costly(*course.line) && !course.line->given)
+        course.line->each_costs && !course.line->given)
       keep_likely(course, *range);
     return range;
   }
@@ -230,7 +222,7 @@ class Narrowing {
 };
 
 // What the next look needs of a line.
-Line narrowed(const TuneRequest& request, const Line& seen, const Range& range) {
+Line narrowed(const Line& seen, const Range& range) {
   Line line = seen;
   if (!line.dial) return line;
   const auto at = [&](std::size_t i) {
@@ -243,18 +235,16 @@ Line narrowed(const TuneRequest& request, const Line& seen, const Range& range) 
   // Finer steps than matter would only cost.
   const double steps = std::ceil(std::log(size_of(*at(range.last)) / size_of(*at(range.first))) /
                                  std::log(1 + kCloseEnough));
-  const std::size_t most = line.turned && line.each_costs ? kValuesOfMembers : kCostlyValues;
-  const std::size_t costly = std::clamp<std::size_t>(static_cast<std::size_t>(steps), 1, most);
+  const std::size_t costly =
+      std::clamp<std::size_t>(static_cast<std::size_t>(steps), 1, kCostlyValues);
   line.values = values_between(line.judged.info->parameters[*line.dial], *at(range.first),
-                               *at(range.last), is_costly(line) ? costly : kValues);
-  if (line.turned) line.values = turnable(request, line);
+                               *at(range.last), line.each_costs ? costly : kValues);
   return line;
 }
 
 // The lines of the next look: those that may still have the best setting, the most promising first,
 // at most so many.
-std::vector<Line> next_lines(const TuneRequest& request, const Found& found,
-                             const Narrowing& narrowing, std::size_t most) {
+std::vector<Line> next_lines(const Found& found, const Narrowing& narrowing, std::size_t most) {
   struct Candidate {
     double promise;
     std::size_t line;
@@ -270,73 +260,12 @@ std::vector<Line> next_lines(const TuneRequest& request, const Found& found,
   });
   std::vector<Line> next;
   for (const Candidate& one : order) {
-    if (next.size() < most) next.push_back(narrowed(request, found.lines[one.line], one.range));
+    if (next.size() < most) next.push_back(narrowed(found.lines[one.line], one.range));
   }
   std::stable_sort(next.begin(), next.end(),
                    [](const Line& a, const Line& b) { return a.site < b.site; });
   return next;
 }
-
-// Whether every value of the next look has been tried in this one.
-bool adds_nothing(const std::vector<Line>& next, const Found& found) {
-  if (next.size() != 1 || found.lines.size() != 1 || !next.front().turned) return false;
-  const std::vector<detect::Value>& tried = found.lines.front().values;
-  return std::all_of(next.front().values.begin(), next.front().values.end(),
-                     [&](const detect::Value& value) {
-                       return std::find(tried.begin(), tried.end(), value) != tried.end();
-                     });
-}
-
-// One look at all that is left.
-class Looking {
- public:
-  Looking(const TuneRequest& request, const Space& space, const Question& question)
-      : request_(request),
-        space_(space),
-        question_(question),
-        node_seconds_(seconds_to_tell(question)) {}
-
-  [[nodiscard]] Found at(const std::vector<Line>& lines, std::uint64_t number,
-                         const TrialOptions& options) const {
-    if (request_.on_look) request_.on_look(words_for(lines));
-    return {lines, try_lines(request_, space_.sites, lines, node_seconds_, number, options)};
-  }
-
-  // Ends where a setting does what is asked: later ones take longer to simulate, and to notice a
-  // crash. REQUIRES: there is one line, whose values have worlds of their own.
-  [[nodiscard]] Found upwards(const TrialOptions& options) const {
-    constexpr std::size_t kAtOnce = 3;
-    const Line& all = space_.lines.front();
-    Found found{{all}, {{}}};
-    found.lines.front().values.clear();
-    for (std::size_t done = 0; done < all.size() && !found.best(question_, kMargin);) {
-      Line few = all;
-      const auto begin = all.values.begin() + static_cast<std::ptrdiff_t>(done);
-      const std::size_t count = std::min(kAtOnce, all.size() - done);
-      few.values.assign(begin, begin + static_cast<std::ptrdiff_t>(count));
-      const Found next = at({few}, done, options);
-      const auto append = [](auto& to, const auto& from) {
-        to.insert(to.end(), from.begin(), from.end());
-      };
-      append(found.lines.front().values, few.values);
-      append(found.figures.front(), next.figures.front());
-      done += count;
-    }
-    return found;
-  }
-
- private:
-  static std::string words_for(const std::vector<Line>& lines) {
-    std::size_t settings = 0;
-    for (const Line& line : lines) settings += line.size();
-    return "trying " + std::to_string(settings) + (settings == 1 ? " setting" : " settings");
-  }
-
-  const TuneRequest& request_;
-  const Space& space_;
-  const Question& question_;
-  double node_seconds_;
-};
 
 }  // namespace
 
@@ -391,7 +320,6 @@ std::optional<Place> Found::nearest(const Question& question) const {
 
 Found search(const TuneRequest& request, const Space& space, const Question& question,
              const TrialOptions& options) {
-  const Looking looking(request, space, question);
   // Long intervals cost little, and the longest that will do is hardly ever the first to try.
   const std::size_t most_lines = question.prefer == Preference::cheap ? kCheapest : kPromising;
   TrialOptions own = options;
@@ -400,23 +328,21 @@ Found search(const TuneRequest& request, const Space& space, const Question& que
   std::vector<Line> lines = space.lines;
   Found found;
   Found proved;  // the last look in which a setting surely met the targets
-  const auto any = [&](bool (*holds)(const Line&)) {
-    return std::any_of(lines.begin(), lines.end(), holds);
-  };
-  const bool is_turned = any([](const Line& line) { return line.turned && !line.given; });
-  const bool goes_up = is_turned && question.prefer == Preference::fast && !question.losses;
-  const bool stays_coarse = any(is_costly);
-  const std::uint64_t looks =
-      any([](const Line& line) { return line.each_costs; }) ? kMostCostlyLooks : kMostLooks;
+  const bool stays_coarse = std::ranges::any_of(lines, &Line::each_costs);
+  const std::uint64_t looks = stays_coarse ? kMostCostlyLooks : kMostLooks;
   for (std::uint64_t look = 0; look < looks; ++look) {
-    found = look == 0 && goes_up ? looking.upwards(own)
-                                 : looking.at(lines, look + (is_turned ? kLaterLooks : 0), own);
+    std::size_t settings = 0;
+    for (const Line& line : lines) settings += line.size();
+    if (request.on_look)
+      request.on_look("trying " + std::to_string(settings) +
+                      (settings == 1 ? " setting" : " settings"));
+    found = {lines, try_out(space.sites, lines, seconds_to_tell(question), look, own)};
     const Narrowing narrowing(found, question);
     if (narrowing.has_best()) proved = found;
     // Two fine looks without any setting that does it will not be followed by a better one.
     if (narrowing.is_settled() || (look >= 2 && !narrowing.has_best())) break;
-    std::vector<Line> next = next_lines(request, found, narrowing, most_lines);
-    if (next.empty() || (look > 0 && adds_nothing(next, found))) break;
+    std::vector<Line> next = next_lines(found, narrowing, most_lines);
+    if (next.empty()) break;
     // Where no finer steps are left, only a longer look tells more.
     const bool stays = stays_coarse || narrowing.is_coarse();
     own.precision = look == 0 ? options.precision : stays ? own.precision : own.precision / 2;

@@ -7,13 +7,11 @@
 #include "flatline/base/text.hpp"
 #include "flatline/qos/intervals.hpp"
 #include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
-#include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "tune/space.hpp"
+#include "tune/steps.hpp"
 #include "tune/trouble.hpp"
-#include "tune/turned.hpp"
 
 namespace flatline::study {
 namespace {
@@ -22,81 +20,6 @@ constexpr double kLongestCount = 100 * 12 * kMonth;
 constexpr int kLooks = 4;
 constexpr double kClose = 0.1;  // to the user's count: what is left is a factor
 constexpr std::uint64_t kNumber = 2000;
-
-// The product as it runs now: its detector, and how often heartbeats come.
-Line line_of_product(const systems::System& now, Site& site) {
-  for (Met& met : site.worlds) watch_as(now, met.world.scenario);
-  return {0, 0, judge_of(now).judged, {}, {}, false, false};
-}
-
-// Members that judge by themselves, with a setting of their protocol as it is now. Nothing if they
-// have none of that name; `names` then gets those that there are.
-std::optional<Line> line_of_members(const std::string& name, const std::string& value, Site& site,
-                                    std::vector<std::string>& names) {
-  const std::string source = "--now " + name + "=" + value;
-  for (Met& met : site.worlds) {
-    scenario::Scenario& scenario = met.world.scenario;
-    if (!scenario.team) return std::nullopt;
-    // Links and faults may name files, and say nothing of the members' settings.
-    const auto document = value_or_fail(
-        value_or_fail(scenario::Document::parse(scenario::resolved_json(scenario), source), kFailed)
-            .without("/zones")
-            .without("/links")
-            .without("/faults")
-            .with("/link", R"({"delay": "1ms"})", source),
-        kFailed);
-    const auto places = document.places(name);
-    if (!places.ok() || !places.value().front().starts_with("/watch/")) {
-      names = document.names();
-      return std::nullopt;
-    }
-    const auto now = value_or_fail(document.with(places.value().front(), value, source), kUsage);
-    const auto read = value_or_fail(scenario::read_scenario(now, "", read_options()), kUsage);
-    scenario.watch = read.watch;
-    scenario.team = read.team;
-  }
-  const sweep::Cell& cell = site.worlds.front().world.cells.front();
-  return Line{0, cell.detector, cell.judged, {}, {}, false, false};
-}
-
-// The line of the detector that has the parameter, with the value that runs now.
-Line line_now(const TuneRequest& request, Site& site) {
-  const std::string& text = request.seen->now;
-  const std::size_t equals = text.find('=');
-  if (equals == 0 || equals == std::string::npos)
-    fail(kUsage, "--now \"" + text + "\" is no setting; expected one such as " +
-                     (request.system ? request.system->dial().name : "timeout") + "=" +
-                     (text.empty() || equals == 0 ? "40s" : text));
-  const std::string name = text.substr(0, equals);
-  std::vector<std::string> names;
-  if (request.system && request.system->has(name)) {
-    auto now = request.system->with(name, text.substr(equals + 1));
-    if (!now.ok()) fail(kUsage, "--now " + text + ": " + now.problems().front().text());
-    return line_of_product(now.value(), site);
-  }
-  if (request.system) names = setting_names(*request.system);
-  for (const sweep::Cell& cell : site.worlds.front().world.cells) {
-    const auto& parameters = cell.judged.info->parameters;
-    for (std::size_t i = 0; i < parameters.size(); ++i) {
-      names.push_back(parameters[i].name);
-      if (parameters[i].name != name) continue;
-      if (request.system && dial_of(request, *cell.judged.info) == i) {
-        const std::string& own = request.system->dial().name;
-        fail(kUsage, "--now " + text + ": " + request.system->name() + " sets this by " + own +
-                         "; expected --now " + own + "=VALUE");
-      }
-      Line line{0, cell.detector, cell.judged, {}, {}, false, false};
-      line.judged.setting[i] =
-          value_or_fail(detect::parse_value(parameters[i], text.substr(equals + 1)), kUsage);
-      return line;
-    }
-  }
-  if (auto line = line_of_members(name, text.substr(equals + 1), site, names))
-    return *std::move(line);
-  const std::string nearest = nearest_name(name, names);
-  fail(kUsage, "--now " + text + ": no detector or protocol of the scenario has a parameter \"" +
-                   name + "\"" + (nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?"));
-}
 
 // "40s", "30s to 2m", "30s-2m" or "30s..2m".
 Result<Lengths> lengths_of(const std::string& text) {
@@ -184,8 +107,6 @@ Result<Seen> parse_seen(const std::string& text, const std::string& now) {
 Frequency frequency_of(const TuneRequest& request, const TrialOptions& given) {
   const scenario::Target& count = request.seen->count;
   const double counted = count.most * monthly_per(count, request.nodes());
-  if (counted <= 0)
-    fail(kUsage, "--seen 0 says nothing about your troubles; flatline bound tells what it proves");
   TrialOptions options = given;
   options.monthly = 0;
   options.precision = 0.1;  // no count is known better
@@ -193,8 +114,7 @@ Frequency frequency_of(const TuneRequest& request, const TrialOptions& given) {
   Frequency out;
   double last_times = 0, last_monthly = 0;
   for (int look = 0; look < kLooks; ++look) {
-    Site site = sites_of(scaled).front();
-    const Line line = line_now(scaled, site);
+    const auto [site, line] = step_now(scaled).placed();
     if (request.on_look) request.on_look("simulating your current setting");
     const Figures now = try_out({site}, {line}, kLongestCount, kNumber, options).front().front();
     const double monthly = now.monthly.mean.value_or(0);

@@ -9,7 +9,6 @@
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
 #include "tune/trouble.hpp"
-#include "tune/turned.hpp"
 
 namespace flatline::study {
 namespace {
@@ -21,9 +20,6 @@ constexpr std::size_t kAllValues = 960;
 constexpr std::size_t kMostValues = 96;
 constexpr std::size_t kFewestValues = 10;
 constexpr std::size_t kTriedByItself = 24;  // where each value is judged by itself
-constexpr std::size_t kTurned = 16;         // where each value has worlds of its own
-constexpr int kWidest = 100;                // times the shortest of these
-
 constexpr std::array<std::int64_t, 6> kWindows{10, 30, 100, 300, 1000, 3000};
 
 // Evenly, with the first and the last; at most so many.
@@ -77,7 +73,7 @@ bool has_axis_of_dial(const TuneRequest& request, const JudgedSetting& judged, s
 std::vector<Line> given_lines(const TuneRequest& request, const Site& site, std::size_t number) {
   std::vector<Line> lines;
   for (const sweep::Cell& cell : site.worlds.front().world.cells) {
-    const auto dial = dial_of(request, *cell.judged.info);
+    const auto dial = dial_of(*cell.judged.info);
     const auto fits = [&](const Line& line) {
       return dial && line.detector == cell.detector &&
              same_but_dial(line.judged, cell.judged, *dial);
@@ -89,8 +85,7 @@ std::vector<Line> given_lines(const TuneRequest& request, const Site& site, std:
     if (dial && cell.judged.setting[*dial]) line->values.push_back(*cell.judged.setting[*dial]);
   }
   for (Line& line : lines) {
-    std::sort(line.values.begin(), line.values.end());
-    line.values.erase(std::unique(line.values.begin(), line.values.end()), line.values.end());
+    line.values = ascending(line.values);
     line.given =
         line.values.size() > 1 || (line.dial && has_axis_of_dial(request, line.judged, *line.dial));
   }
@@ -161,27 +156,13 @@ bool sweeps_interval(const std::vector<Site>& sites) {
 
 }  // namespace
 
-namespace {
+namespace {}  // namespace
 
-// The search begins well below the product's own value. Far more frequent heartbeats take long to
-// simulate, so they are only tried where the wish leaves no choice.
-Duration shortest_turned(const TuneRequest& request, Duration longest) {
-  constexpr int kNarrowest = 20, kBelowUsual = 8;
-  const Duration usual = std::get<Duration>(request.system->dial_value());
-  const Duration by_wish =
-      std::max(longest / kWidest, std::min(longest / kNarrowest, usual / kWidest));
-  return std::min(by_wish, usual / kBelowUsual);
+std::vector<detect::Value> ascending(std::vector<detect::Value> values) {
+  std::sort(values.begin(), values.end());
+  values.erase(std::unique(values.begin(), values.end()), values.end());
+  return values;
 }
-
-// What else is chosen of a product would be missing in what its user pastes.
-void require_dial_alone(const TuneRequest& request, const Space& space) {
-  const bool searches = request.search_interval || request.search_detector || request.search_window;
-  if (!searches && space.sites.size() == 1 && space.lines.size() == 1) return;
-  fail(kUsage, "for " + request.system->name() + " tune searches " + request.system->dial().name +
-                   " only; expected one run for each value of its other settings, with --set");
-}
-
-}  // namespace
 
 std::vector<Site> sites_of(const TuneRequest& request) {
   std::vector<Site> sites;
@@ -221,11 +202,6 @@ std::vector<Site> sites_of(const TuneRequest& request) {
 Space space_of(const TuneRequest& request, Duration longest, Duration longest_interval) {
   Space space;
   space.sites = sites_of(request);
-  if (is_of_protocol(request)) {
-    space.lines = {line_of_protocol(request, longest)};
-    require_dial_alone(request, space);
-    return space;
-  }
   if (request.search_interval && !sweeps_interval(space.sites)) {
     add_intervals(space.sites, request.prefer == Preference::cheap, longest_interval);
   }
@@ -235,39 +211,21 @@ Space space_of(const TuneRequest& request, Duration longest, Duration longest_in
     if (request.search_window) add_windows(lines);
     space.lines.insert(space.lines.end(), lines.begin(), lines.end());
   }
-  if (request.system) require_dial_alone(request, space);
+
   const std::size_t count = std::clamp(kAllValues / std::max<std::size_t>(1, space.lines.size()),
                                        kFewestValues, kMostValues);
   std::size_t site = space.sites.size();
   std::optional<OrdinaryLink> link;
   for (Line& line : space.lines) {
     if (!line.dial) continue;
-    line.turned = moves_heartbeats(request);
-    if (!request.dial_values.empty()) {
-      line.values = request.dial_values;
-      line.given = true;
-    }
     if (line.given) {
-      line.values = settable(request, line.values);
-      line.each_costs = !line.turned && !is_one_line(line.judged, *line.dial, line.values);
-      continue;
-    }
-    if (line.turned &&
-        line.judged.info->parameters[*line.dial].type == detect::ParameterType::duration) {
-      line.values =
-          settable(request, values_between(line.judged.info->parameters[*line.dial],
-                                           shortest_turned(request, longest), longest, kTurned));
+      line.each_costs = !is_one_line(line.judged, *line.dial, line.values);
       continue;
     }
     if (line.site != site) link.emplace(space.sites[line.site].scenario());
     site = line.site;
-    line.values =
-        settable(request, link->useful_values(line.judged, *line.dial,
-                                              longest + space.sites[site].interval() * 2, count));
-    if (line.turned) {
-      line.values = turnable(request, line);
-      continue;
-    }
+    line.values = ascending(link->useful_values(line.judged, *line.dial,
+                                                longest + space.sites[site].interval() * 2, count));
     line.each_costs = !is_one_line(line.judged, *line.dial, line.values);
     if (line.each_costs) line.values = thinned(line.values, kTriedByItself);
   }

@@ -13,6 +13,9 @@ struct Space {
   std::vector<Line> lines;
 };
 
+/// Each value once.
+std::vector<detect::Value> ascending(std::vector<detect::Value> values);
+
 /// Worlds with equal settings are one site: they differ in what no operator sets, or in the host.
 /// Their cells are those of the scenario's sweep.
 std::vector<Site> sites_of(const TuneRequest& request);

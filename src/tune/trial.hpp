@@ -43,7 +43,6 @@ struct Line {
   std::vector<detect::Value> values;  ///< Of the dial, ascending: each later and quieter.
   bool given = false;                 ///< By the scenario's sweep: no others are tried.
   bool each_costs = false;            ///< Many values take longer than one.
-  bool turned = false;  ///< The dial moves the heartbeats too: each value has worlds of its own.
 
   [[nodiscard]] std::size_t size() const { return dial ? values.size() : 1; }
   /// REQUIRES: i < size().
@@ -82,6 +81,7 @@ double worth_of(const qos::Estimate& monthly);
 struct Frequency {
   double times = 0;  ///< So many times as frequent as the scenario says: worlds are made like that.
   double counted_over_simulated = 1;  ///< So many times as many false alarms as it makes.
+
   std::vector<bool> more_often = {};  ///< Only these troubles; empty: all.
   /// What the worlds still miss of the count, with the interval that it leaves open.
   double mean = 1, lo = 1, hi = 1;

@@ -9,6 +9,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "tune/occurrences.hpp"
 #include "tune/quiet_bound.hpp"
+#include "tune/trouble.hpp"
 
 namespace flatline::study {
 namespace {
@@ -197,6 +198,14 @@ double TrialWorld::cost() const {
           ? kOfMember * static_cast<double>(scenario.team->members.size())
           : static_cast<double>(watched_at_once(scenario) * scenario.push.most_monitors());
   return kBegin + kOfSetting * static_cast<double>(world.cells.size()) + beats * each * weight;
+}
+
+bool may_err_by_itself(const Scenario& scenario) {
+  world::Model model = scenario.world;
+  const auto is_trouble = [](const auto& fault) { return fault.kind != world::FaultKind::crash; };
+  return is_unsteady(model, scenario.push.interval) || model.default_link.stretches ||
+         model.zones || !model.clocks.empty() || !troubles_of(model).empty() ||
+         std::ranges::any_of(list_of(model.faults), is_trouble);
 }
 
 Crowd crowd_at(std::size_t site, const std::vector<Line>& lines) {

@@ -42,6 +42,9 @@ struct TrialWorld {
   [[nodiscard]] Duration longer(double times) const;
 };
 
+/// Whether the network or a fault can make a false alarm. Crashes cannot.
+bool may_err_by_itself(const scenario::Scenario& scenario);
+
 /// What try_out() simulates at a site.
 std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
                                      const std::vector<Line>& lines, double node_seconds,

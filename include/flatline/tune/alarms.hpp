@@ -14,6 +14,7 @@
 #include "flatline/study/load.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/plan.hpp"
+#include "flatline/tune/tune.hpp"
 
 namespace flatline::study {
 
@@ -31,13 +32,16 @@ struct AlarmTuneRequest {
   std::function<void(const systems::System&, std::size_t)> on_product = {};
   std::optional<Duration> time = {};  ///< How long it was watched, if the log does not show it.
   std::optional<std::int64_t> nodes = {};  ///< The same for how many nodes.
+  std::vector<std::string> more_now = {};  ///< Further settings behind the alarms.
 };
 
 /// Counts which alarms a longer timeout would have spared: those that ended within what it is
 /// longer. Simulates what no log can tell: how much later a crash is noticed, and what rarer
 /// trouble the product's file knows. Throws Failure.
 Answer tune_alarms(const AlarmTuneRequest& request);
-/// The same of files that are read already. REQUIRES: they hold alarms.
-Answer tune_observed_alarms(const AlarmTuneRequest& request, const Observed& observed);
+/// The same question as tune() takes it, of files that are read already. Throws Failure.
+/// REQUIRES: they hold alarms.
+TuneRequest request_on_alarms(const AlarmTuneRequest& request,
+                              std::shared_ptr<const Observed> observed);
 
 }  // namespace flatline::study

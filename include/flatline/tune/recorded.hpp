@@ -16,6 +16,7 @@ struct Recorded {
   Origin origin;
   std::optional<systems::System> system;  ///< As --set has it.
   std::optional<std::size_t> cluster;     ///< --set nodes=60: of the cluster that is asked about.
+  std::vector<detect::Value> dial_values = {};  ///< What --axis gives for the product's dial.
 };
 
 /// Throws Failure(kUsage), with the nearest name, if there is no such detector.

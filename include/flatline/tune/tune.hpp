@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -72,6 +73,8 @@ struct Choice {
   bool is_asked = true;  ///< Else it only stands beside the others.
 };
 
+class Record;
+
 struct TuneRequest {
   /// Of the scenario with its axes; of several hosts of one network each has one, and counts alike.
   std::vector<sweep::Plan> plans;
@@ -94,6 +97,11 @@ struct TuneRequest {
   std::function<void(const std::string&)> on_look;  ///< Before each round of simulations.
   /// Gets the answer before what would break it is simulated, which often takes longest.
   std::function<void(const Answer&)> on_draft = {};
+  std::vector<systems::Silence> survives = {};  ///< Further targets: each must make no false alarm.
+  std::vector<std::string> now = {};  ///< KEY=VALUE: what runs today; empty: as `seen` says.
+  /// False alarms are counted there in place of being simulated, wherever it can tell them.
+  std::shared_ptr<const Record> record = {};
+  bool is_explained = false;  ///< The user has asked why: the steps after a crash are simulated.
 
   /// What all plans have in common stands in the first.
   [[nodiscard]] const scenario::Scenario& base() const { return plans.front().base; }

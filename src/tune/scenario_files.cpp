@@ -4,25 +4,24 @@
 
 #include "flatline/results/store.hpp"
 #include "flatline/study/failure.hpp"
-#include "tune/verdict.hpp"
+#include "tune/details.hpp"
 
 namespace flatline::study {
 namespace {
 
 // The world with the chosen setting alone; the others are the values of an axis.
-scenario::Scenario alone(const TuneRequest& request, const Verdict& verdict,
-                         const sweep::World& world) {
+scenario::Scenario alone(const TuneRequest& request, const Line& line, const sweep::World& world) {
   scenario::Scenario out = world.scenario;
   out.targets = request.targets;
   scenario::DetectorEntry entry;
-  static_cast<scenario::JudgedSetting&>(entry) = verdict.option().setting;
+  static_cast<scenario::JudgedSetting&>(entry) = line.judged;
   entry.label = entry.info->name;
   entry.by_protocol = entry.info->of_team();
   out.detectors = {entry};
   out.sweep = {};
-  if (verdict.dial && verdict.line.values.size() > 1) {
-    scenario::Axis axis{entry.label + "." + entry.info->parameters[*verdict.dial].name, {}};
-    for (const detect::Value& value : verdict.line.values)
+  if (line.dial && line.values.size() > 1) {
+    scenario::Axis axis{entry.label + "." + entry.info->parameters[*line.dial].name, {}};
+    for (const detect::Value& value : line.values)
       axis.values.push_back(detect::format_value(value));
     out.sweep.axes = {std::move(axis)};
   }
@@ -41,14 +40,15 @@ std::string text_of_file(const TuneRequest& request, std::size_t host, const std
 
 }  // namespace
 
-std::vector<SideFile> scenario_files(const TuneRequest& request, const Verdict& verdict) {
+std::vector<SideFile> scenario_files(const TuneRequest& request, const Site& site,
+                                     const Line& line) {
   std::vector<sweep::World> worlds;
-  for (const Met& met : verdict.site.worlds) worlds.push_back(met.world);
+  for (const Met& met : site.worlds) worlds.push_back(met.world);
   const bool has_hosts = request.plans.size() > 1 && request.plans.size() == worlds.size();
   std::vector<SideFile> out, drawn_from;
   for (std::size_t w = 0; w < (has_hosts ? worlds.size() : 1); ++w) {
     const std::string host = has_hosts ? "host-" + std::to_string(w + 1) + "-" : "";
-    const std::string text = scenario::resolved_json(alone(request, verdict, worlds[w]));
+    const std::string text = scenario::resolved_json(alone(request, line, worlds[w]));
     const std::vector<sweep::NamedFile>& files = request.plans[w].files;
     const auto beside = [&](const std::string& path) {
       const auto found =

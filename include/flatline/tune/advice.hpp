@@ -1,0 +1,157 @@
+#pragma once
+// What `tune` and `check` have found, before it is put into words: the settings that were tried,
+// the chosen one, how each stands to each target, and what that rests on. Text, page, rows and JSON
+// are views of this model.
+
+#include <array>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "flatline/qos/tally.hpp"
+#include "flatline/recordings/alarm_causes.hpp"
+#include "flatline/recordings/record.hpp"
+#include "flatline/study/survival.hpp"
+#include "flatline/tune/tune.hpp"
+
+namespace flatline::study {
+
+/// What the rates of false alarms rest on.
+enum class Basis : std::uint8_t {
+  assumed,    ///< The stops that the product's machines, its file or the user assume.
+  scenario,   ///< A scenario, which is taken as true.
+  count,      ///< The count at today's setting. For other settings, assumed troubles scale it.
+  recording,  ///< Recorded pauses or heartbeats.
+  alarms      ///< The lengths of the alarms in a log.
+};
+
+/// One value of a setting, as people read it.
+struct NamedValue {
+  std::string name;   ///< "election-timeout"
+  std::string brief;  ///< In a table: "1000".
+  std::string full;   ///< In a sentence: "1000 (1 s)".
+  bool operator==(const NamedValue&) const = default;
+};
+
+/// A figure, in the unit of its target, and how it stands.
+struct Judged {
+  qos::Estimate found;
+  Standing standing = Standing::undecided;
+};
+
+/// A setting, and what it does.
+struct Candidate {
+  std::vector<NamedValue> values;     ///< What tells it from the other candidates.
+  std::vector<NamedValue> following;  ///< Other settings of a product that differ from today's.
+  std::vector<std::pair<std::string, results::Cell>> setting;  ///< For scripts: all but defaults.
+  std::optional<systems::System> system;
+  std::string detector;
+  std::optional<detect::Value> dial;
+  std::string default_of;  ///< "default since 1.32"; empty if it is nobody's default.
+  std::string as_typed;    ///< The value of --axis as the user wrote it, or nothing.
+  bool is_now = false;     ///< It is known to run today.
+
+  int rank = 0;  ///< A short table has the lowest ranks; 0 is always there, and kAside never.
+  static constexpr int kAside = 100, kOnPageOnly = 101;
+
+  Duration interval{};
+  qos::Estimate detection_mean, detection_p99;  ///< Seconds.
+  std::optional<double> survives_s;
+  bool always_suspects = false;
+
+  /// False alarms a month of one node. Where they are assumed, the ends show only how exactly the
+  /// consequences of the assumption were computed.
+  qos::Estimate monthly;
+  std::optional<std::array<double, systems::kAllMachines.size()>> on_machines;  ///< The same.
+  std::optional<Count> count;      ///< In the record, or in the time of the user's count.
+  std::optional<double> estimate;  ///< A month of one node, by the tail of a record that is short.
+  std::array<std::int64_t, qos::kCauses> by_cause{};  ///< Of the simulated false alarms.
+
+  std::vector<Judged> targets;  ///< As Advice::targets, then as Advice::survives.
+  Standing standing = Standing::met;
+};
+
+/// What the chosen setting does under other conditions.
+struct Variant {
+  std::string what;  ///< "pauses and outages last twice as long"
+  qos::Estimate detection_p99, monthly;
+};
+
+/// Where a value lies, seen from what makers ship.
+enum class Shipping : std::uint8_t { unknown, within, below, above };
+
+struct Advice {
+  /// What was asked. Scripts get each in a shape of its own.
+  enum class Form : std::uint8_t {
+    verdict,  ///< Which setting to take.
+    offer,    ///< What can be had.
+    choices   ///< What each value of one setting of a product does.
+  };
+  Form form = Form::verdict;
+  Basis basis = Basis::assumed;
+
+  std::string title;
+  std::size_t nodes = 1;  ///< That are watched at once.
+  std::string dial;       ///< "timeout"; empty if nothing has a dial.
+  std::string axis;       ///< The setting of a product that --axis names, or nothing.
+  std::vector<scenario::Target> targets;
+  std::vector<systems::Silence> survives;
+  Preference prefer = Preference::fast;
+  bool weighs_losses = false;
+  bool is_today_told = false;  ///< The user has said what runs today.
+
+  std::vector<Candidate> candidates;  ///< From quick to patient, or as --axis has them. Not empty.
+  std::optional<std::size_t> chosen;
+  std::vector<std::size_t> asked;        ///< Those that --axis names, in its order.
+  std::optional<std::size_t> base;       ///< What runs today, or is taken to.
+  std::optional<std::size_t> other_end;  ///< The quickest that is patient enough, if too slow.
+  Standing standing = Standing::met;     ///< Of the chosen one.
+
+  Survival survival;       ///< Of the chosen one.
+  bool ends_list = false;  ///< The chosen one is the longest of the given values.
+  std::optional<systems::Silence> kept_silence, given_up_silence;  ///< The product's own.
+
+  std::shared_ptr<const Record> record;
+  std::optional<Seen> seen;
+  std::optional<double> node_months;           ///< That the record or the user's count covers.
+  std::optional<scenario::Evidence> evidence;  ///< Behind a fitted model that gives the rates.
+  std::optional<AlarmCauses> causes;
+  Origin origin;
+  std::string assumed;                ///< Sentences on what the simulation takes for granted.
+  std::vector<std::string> cautions;  ///< What the reader has to know before relying on it.
+  std::vector<std::string> asides;    ///< What else may interest the reader.
+
+  // Only where TuneRequest::in_detail asks for them.
+  std::vector<Variant> strains;
+  std::optional<Variant> majority;
+  std::optional<report::BeatChart> first_mistake;
+  std::vector<SideFile> scenario_files;
+  std::string command;
+  bool is_on_page = false;
+  bool is_explained = false;  ///< As in TuneRequest.
+
+  /// REQUIRES: chosen.
+  [[nodiscard]] const Candidate& choice() const { return candidates[*chosen]; }
+  [[nodiscard]] bool keeps() const { return chosen && chosen == base; }
+  /// Null unless it is known what runs today.
+  [[nodiscard]] const Candidate* now() const;
+  /// Null for a scenario.
+  [[nodiscard]] const systems::System* system() const;
+};
+
+Shipping shipping_of(const systems::System& system);
+
+/// Finds the setting. Throws Failure.
+Advice advise(const TuneRequest& request);
+
+/// Judges the setting as the request has it, which is `chosen`, and searches nothing. The request's
+/// choices follow it as candidates; the one whose `whose` is "now" runs today. Throws Failure.
+Advice appraise(const TuneRequest& request, Bar bar);
+
+/// The answer of `tune` in all its forms.
+Answer answer_of(const Advice& advice);
+
+}  // namespace flatline::study

@@ -1,0 +1,76 @@
+#pragma once
+// The parts of an answer that `tune` and `check` word alike.
+
+#include <string>
+#include <vector>
+
+#include "flatline/tune/advice.hpp"
+
+namespace flatline::study {
+
+/// Rates as the user counts them: of one node or of all together, in a month or in a week.
+class RateWords {
+ public:
+  /// Takes the unit of the limit, else that of the user's count, else all nodes in a month.
+  explicit RateWords(const Advice& advice);
+
+  /// "0.37", with one digit if it is assumed. `monthly` is of one node, as everywhere. A rate above
+  /// the limit is never rounded down to it.
+  [[nodiscard]] std::string number(double monthly) const;
+  /// A rate with two digits, never less than it is.
+  [[nodiscard]] std::string bound(double monthly) const;
+  /// "0.3 to 0.74"
+  [[nodiscard]] std::string interval(const qos::Estimate& monthly) const;
+  /// "a month"
+  [[nodiscard]] std::string period() const;
+  /// "a month", "a month per node", "a week on all 300 nodes"
+  [[nodiscard]] std::string unit() const;
+  /// "0.37 a month per node (0.3 to 0.74)", "at most 2 a week", "about 0.5 a month"
+  [[nodiscard]] std::string phrase(const qos::Estimate& monthly) const;
+  /// The limit in that unit: "1". Empty without a limit.
+  [[nodiscard]] std::string limit() const;
+  /// "needless elections"
+  [[nodiscard]] const std::string& alarms() const { return alarms_; }
+
+ private:
+  std::string alarms_ = "false alarms", whose_;
+  double times_ = 1, limit_ = 0, rarest_ = 0;
+  bool is_weekly_ = false, is_assumed_ = false;
+};
+
+/// False alarms in a record: "none", "0.4", "1,234".
+std::string count_text(double alarms);
+
+/// The values in which a candidate differs from another; all if it does not, or `other` is null.
+std::vector<NamedValue> values_apart(const Candidate& candidate, const Candidate* other);
+
+/// Those values in a sentence: "election-timeout 1000 (1 s)", "interval 1 s and timeout 5 s".
+std::string name_of(const Candidate& candidate, const Candidate* other = nullptr);
+
+/// As scripts get a target of --survives: "survives >= 10s", "survives >= vmotion".
+std::string target_text(const systems::Silence& silence);
+
+/// "1.8 s", "2 min 17 s". A time is never rounded across a limit of the advice.
+std::string time_text(const Advice& advice, const std::optional<double>& seconds);
+
+/// "notices 99 % of crashes within 1.8 s and survives a pause of 0.8 s"
+std::string facts_of(const Advice& advice, const Candidate& candidate);
+
+/// "1000 to 5000", "9000". REQUIRES: the product has shipped().
+std::string shipped_text(const systems::System& system);
+
+/// The candidates up to this rank, with the chosen one marked.
+report::PageTable table_of(const Advice& advice, int rank);
+
+/// The command that gives an answer on the user's own cluster, as a closing sentence.
+std::string own_figures(const systems::System& system);
+
+/// Adds what --why shows of a product: its cure, what makers ship, what is assumed and not
+/// simulated, the sources, and the steps after a crash. The last are simulated.
+void explain_product(const Advice& advice, report::ChartPage& page);
+
+/// Moves sentences from the summary and the closing into the details, in the order of `spare`,
+/// until the page fits a terminal of 80 x 24. Tells whether it fits.
+bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare);
+
+}  // namespace flatline::study

@@ -1,0 +1,294 @@
+// An advice for scripts: rows and JSON, in the shapes that each kind of question has.
+
+#include <algorithm>
+#include <cmath>
+#include <nlohmann/json.hpp>
+
+#include "flatline/base/text.hpp"
+#include "flatline/study/chain.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/study/product.hpp"
+#include "tune/steps.hpp"
+#include "tune/views.hpp"
+
+namespace flatline::study {
+namespace {
+
+using Json = nlohmann::ordered_json;
+using results::Cell;
+using results::cell_of;
+using Cells = std::vector<std::pair<std::string, Cell>>;
+
+// Ten digits, as in tables. The last digits depend on the machine's mathematical library, and a
+// browser has another one.
+Json number(const std::optional<double>& value) {
+  constexpr int kSureDigits = 10;
+  if (!value || !std::isfinite(*value)) return nullptr;
+  const auto rounded = parse_number(format_number(*value, kSureDigits));
+  return rounded.ok() ? rounded.value() : *value;
+}
+
+Json json_of_cells(const Cells& cells) {
+  Json out = Json::object();
+  for (const auto& [name, cell] : cells) {
+    if (const auto* text = std::get_if<std::string>(&cell)) out[name] = *text;
+    if (const auto* count = std::get_if<std::int64_t>(&cell)) out[name] = *count;
+    if (const auto* plain = std::get_if<double>(&cell)) out[name] = number(*plain);
+    if (std::holds_alternative<std::monostate>(cell)) out[name] = nullptr;
+  }
+  return out;
+}
+
+Json estimate_json(const qos::Estimate& e) {
+  return {{"value", number(e.mean)}, {"lo", number(e.lo)}, {"hi", number(e.hi)}};
+}
+
+bool has_alarm_log(const Advice& advice) {
+  return advice.record && advice.record->kind() == trace::Kind::alarms;
+}
+
+// The alarms of a log that a setting leaves; nothing if the log cannot tell.
+Cell alarms_left_by(const Advice& advice, const Candidate& one) {
+  if (one.count->may_be_more || (advice.basis == Basis::count && !one.is_now)) return {};
+  return std::int64_t{std::llround(one.count->expected)};
+}
+
+const char* basis_name(const Advice& advice, const Candidate& one) {
+  switch (advice.basis) {
+    case Basis::assumed:
+      return "assumed";
+    case Basis::scenario:
+      return "simulated";
+    case Basis::count:
+      return one.is_now ? "counted" : "assumed";
+    default:
+      return "counted";
+  }
+}
+
+void add_rate(const std::string& name, const qos::Estimate& rate, double times, Cells& out) {
+  const auto scaled = [&](const std::optional<double>& value) {
+    return value ? Cell(*value * times) : Cell();
+  };
+  out.insert(out.end(), {{name, scaled(rate.mean)},
+                         {name + "_lo", scaled(rate.lo)},
+                         {name + "_hi", scaled(rate.hi)}});
+}
+
+Cells choice_row(const Advice& advice, const Candidate& one) {
+  const std::optional<double> noticed = one.detection_mean.mean, action = acts_after(*one.system);
+  Cells out{{advice.axis, one.as_typed.empty() ? value_in(*one.system, advice.axis) : one.as_typed},
+            {"noticed_after_s", cell_of(noticed)},
+            {"acts_after_s", action && noticed ? Cell(*noticed + *action) : Cell()}};
+  const bool counts_nodes = advice.axis == "nodes" && advice.nodes > 1;
+  const double nodes = counts_nodes ? parse_number(value_in(*one.system, "nodes")).value()
+                                    : static_cast<double>(advice.nodes);
+  add_rate("false_alarms_per_month", one.monthly, nodes, out);
+  out.emplace_back("rests_on", one.monthly.mean > 0 ? basis_name(advice, one) : "none_seen");
+  const bool is_default = !one.default_of.empty() && one.dial == one.system->usual_dial_value();
+  out.emplace_back("whose", one.is_now ? Cell("now") : is_default ? Cell("default") : Cell());
+  out.emplace_back("simulated_node_seconds", worth_of(one.monthly));
+  return out;
+}
+
+Cells row_of(const Advice& advice, const Candidate& one) {
+  const Cell is_chosen = std::int64_t{advice.chosen && &one == &advice.choice()};
+  const Cells times{{"detection_time_mean_s", cell_of(one.detection_mean.mean)},
+                    {"detection_time_p99_s", cell_of(one.detection_p99.mean)}};
+  const bool has_wish = !advice.targets.empty() || !advice.survives.empty();
+  const bool is_scaled_log = has_alarm_log(advice) && advice.basis == Basis::count;
+  Cells out;
+  if (advice.basis == Basis::alarms) {
+    out = {{advice.dial, value_in(*one.system, advice.dial)},
+           {"false_alarms", alarms_left_by(advice, one)},
+           times[0],
+           times[1],
+           {"chosen", is_chosen}};
+    if (!advice.axis.empty() && advice.axis != advice.dial)
+      out.emplace_back(advice.axis, value_in(*one.system, advice.axis));
+  } else if (advice.form == Advice::Form::choices ||
+             (is_scaled_log && !has_wish && !advice.axis.empty())) {
+    out = choice_row(advice, one);
+  } else if (advice.form == Advice::Form::offer || (is_scaled_log && !has_wish)) {
+    out = {{"setting", name_of(one) + (one.default_of.empty() ? "" : ", " + one.default_of)},
+           {"detector", one.detector},
+           {"interval_s", one.interval.seconds()},
+           times[0],
+           times[1]};
+    add_rate("false_alarms_per_node_month", one.monthly, 1, out);
+  } else {
+    out = {{"chosen", is_chosen},
+           {"interval_s", one.interval.seconds()},
+           {"detector", one.detector},
+           {advice.dial.empty() ? "setting" : advice.dial,
+            one.dial ? detect::format_value(*one.dial) : ""},
+           times[0],
+           times[1]};
+    add_rate("false_alarms_per_node_month", one.monthly, 1, out);
+    out.emplace_back("targets", std::string(name_of(one.standing)));
+  }
+  out.emplace_back("survives_s", cell_of(one.survives_s));
+  for (const systems::Machines kind : systems::kAllMachines) {
+    if (advice.basis != Basis::assumed) break;
+    out.emplace_back(
+        "false_alarms_per_node_month_" + std::string(name_of(kind)),
+        one.on_machines ? Cell(one.on_machines->at(static_cast<std::size_t>(kind))) : Cell());
+  }
+  // Other settings than the dial may tell the rows of a product apart.
+  for (const NamedValue& value : one.values) {
+    if (one.system && std::ranges::count(out, value.name, &Cells::value_type::first) == 0 &&
+        value.name != advice.dial)
+      out.emplace_back(value.name, value_in(*one.system, value.name));
+  }
+  return out;
+}
+
+void add_rates(const Advice& advice, const Candidate& one, Json& out) {
+  out["survives_s"] = number(one.survives_s);
+  out["false_alarms_per_node_month"] = estimate_json(one.monthly);
+  if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = number(one.estimate);
+  for (const systems::Machines kind : systems::kAllMachines) {
+    if (one.on_machines)
+      out["on_machines"][name_of(kind)] =
+          number(one.on_machines->at(static_cast<std::size_t>(kind)));
+  }
+  if (has_alarm_log(advice))
+    out.update(json_of_cells({{"false_alarms", alarms_left_by(advice, one)}}));
+}
+
+Json neighbour_json(const Advice& advice, const Candidate& one) {
+  Json out{{"setting", json_of_cells(one.setting)},
+           {"detection_time_mean_s", number(one.detection_mean.mean)},
+           {"detection_time_p99_s", number(one.detection_p99.mean)}};
+  add_rates(advice, one, out);
+  return out;
+}
+
+// The target that keeps the setting from being better by the user's own measure.
+void add_targets(const Advice& advice, Json& out) {
+  const Candidate& one = advice.choice();
+  out["targets"] = Json::array();
+  out["binds"] = nullptr;
+  bool is_missed = false;
+  for (std::size_t t = 0; t < one.targets.size(); ++t) {
+    const bool is_silence = t >= advice.targets.size();
+    const std::string text = is_silence ? target_text(advice.survives[t - advice.targets.size()])
+                                        : advice.targets[t].text;
+    Json& target = out["targets"].emplace_back(Json{{"target", text}});
+    target.update(estimate_json(one.targets[t].found));
+    target["met"] = one.targets[t].standing == Standing::met;
+    target["standing"] = name_of(one.targets[t].standing);
+    const bool asks_patience = is_silence || advice.targets[t].is_rate();
+    target["rests_on"] = asks_patience && !is_silence ? basis_name(advice, one) : "simulated";
+    if (is_missed) continue;
+    is_missed = one.targets[t].standing == Standing::missed;
+    if (is_missed || t == 0 || asks_patience == (advice.prefer == Preference::fast))
+      out["binds"] = text;
+  }
+}
+
+void add_product(const Advice& advice, Json& out) {
+  const systems::System& system = *advice.choice().system;
+  out.update(Json::parse(product_json(system, comment_on(advice))));
+  if (!offers_paste(advice)) out.update({{"snippet", nullptr}, {"snippets", Json::array()}});
+  const auto machines = advice.basis == Basis::assumed ? system.machines() : std::nullopt;
+  out["machines"] = machines ? Json(name_of(*machines)) : Json(nullptr);
+  constexpr std::array kShippings{"", "within", "below", "above"};
+  const Shipping shipping = shipping_of(system);
+  out["shipped"] = shipping == Shipping::unknown
+                       ? Json(nullptr)
+                       : Json(kShippings.at(static_cast<std::size_t>(shipping)));
+}
+
+void add_alarms(const Advice& advice, Json& out) {
+  const Candidate& now = *advice.now();
+  const trace::AlarmLog& log = advice.record->observed().alarms();
+  Json remaining = Json::array();
+  const auto add = [&](const Candidate& one) {
+    Json& row = remaining.emplace_back(Json{{"setting", json_of_cells(one.setting)}});
+    row.update(json_of_cells({{"false_alarms", alarms_left_by(advice, one)}}));
+  };
+  for (const Candidate& one : advice.candidates) {
+    if (advice.asked.empty() && advice.basis == Basis::alarms && !one.is_now &&
+        one.rank <= Candidate::kAside)
+      add(one);
+  }
+  for (const std::size_t asked : advice.asked) add(advice.candidates[asked]);
+  out["alarms"] = {
+      {"seen", std::llround(advice.basis == Basis::count ? now.count->most : now.count->expected)},
+      {"now", json_of_cells(now.setting)},
+      {"remaining", remaining}};
+  const AlarmExtent& extent = advice.record->extent();
+  out["evidence"] = {
+      {"record_s", number(extent.seconds)},
+      {"form", log.form},
+      {"nodes", !extent.knows_nodes
+                    ? Json(nullptr)
+                    : Json(extent.is_said && !extent.is_of_leader ? extent.nodes : log.nodes)}};
+  out["causes"] = Json::parse(advice.causes->json);
+  if (advice.basis == Basis::count && advice.targets.empty())
+    out["simulated"] = Json::parse(results::to_json(rows_of(advice, Candidate::kAside)));
+}
+
+void add_evidence(const Advice& advice, Json& out) {
+  if (!advice.record && !advice.evidence) return;
+  if (has_alarm_log(advice)) {
+    add_alarms(advice, out);
+  } else {
+    const double record_s =
+        advice.evidence ? advice.evidence->record.seconds() : *advice.node_months * kMonth;
+    out["evidence"] = {{"record_s", number(record_s)},
+                       {"rarest_per_node_month", number(kNoneSeen / record_s * kMonth)}};
+  }
+  if (const auto wanted = wanted_record_s(advice))
+    out["evidence"]["wanted_record_s"] = number(wanted);
+  out["doubts"] = texts_of(advice.origin.doubts);
+}
+
+}  // namespace
+
+std::string target_text(const systems::Silence& silence) {
+  return "survives >= " + (silence.name.empty() ? format_duration(silence.length) : silence.name);
+}
+
+results::Table rows_of(const Advice& advice, int rank) {
+  results::Table out;
+  for (const Candidate& one : advice.candidates) {
+    if (one.rank > rank) continue;
+    std::vector<Cell>& row = out.rows.emplace_back();
+    for (auto& [name, cell] : row_of(advice, one)) {
+      if (out.rows.size() == 1) out.columns.push_back(name);
+      row.push_back(std::move(cell));
+    }
+  }
+  return out;
+}
+
+std::string json_of(const Advice& advice, const std::vector<std::string>& sentences) {
+  if (advice.form != Advice::Form::verdict) return "";
+  const Candidate& one = advice.choice();
+  Json out{{"verdict", name_of(advice.standing)}, {"setting", json_of_cells(one.setting)}};
+  add_targets(advice, out);
+  out["neighbours"] = Json::array();
+  for (const Candidate& other : advice.candidates) {
+    if (&other != &one && other.rank <= Candidate::kAside)
+      out["neighbours"].push_back(neighbour_json(advice, other));
+  }
+  if (advice.is_today_told) out["now"] = neighbour_json(advice, *advice.now());
+  out["snippet"] = nullptr;
+  if (one.system) add_product(advice, out);
+  out["detection_time_s"] = {{"mean", number(one.detection_mean.mean)},
+                             {"p99", number(one.detection_p99.mean)}};
+  add_rates(advice, one, out);
+  out["silences"] = {
+      {"survived", Json::array()},
+      {"next", advice.survival.next ? Json(advice.survival.next->name) : Json(nullptr)}};
+  for (const systems::Silence& silence : advice.survival.survived)
+    out["silences"]["survived"].push_back(silence.name);
+  add_evidence(advice, out);
+  out["simulated_node_seconds"] = number(worth_of(one.monthly));
+  out["sentences"] = sentences;
+  return out.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace flatline::study

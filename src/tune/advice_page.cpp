@@ -1,0 +1,270 @@
+// The answer of `tune` as a screen and a page: what to set, what else could be set and at what
+// price, what makes the false alarms that remain, what would break it, and how sure all of that is.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <numeric>
+
+#include "build_info.hpp"
+#include "flatline/report/text.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "tune/views.hpp"
+
+namespace flatline::study {
+namespace {
+
+std::vector<std::string> asked_for(const Advice& advice) {
+  const RateWords rates(advice);
+  std::vector<std::string> out{so_many(static_cast<std::int64_t>(advice.nodes), "watched node")};
+  for (const scenario::Target& target : advice.targets) {
+    if (target.is_rate()) {
+      out.push_back(fmt::format("limit of false alarms: {} {}", rates.limit(), rates.unit()));
+    } else if (target.measure == "detection_time_p99_s") {
+      out.push_back("asked for: 99 % of crashes noticed within " +
+                    report::readable_time(target.most));
+    } else {
+      out.push_back("asked for: " + target.text);
+    }
+  }
+  for (const systems::Silence& silence : advice.survives)
+    out.push_back(fmt::format("must survive {} ({})", silence.what, rounded_time(silence.length)));
+  return out;
+}
+
+report::Estimate drawn(const Advice& advice, const Candidate& one) {
+  const qos::Estimate& e = one.monthly;
+  if (one.on_machines) return {*e.mean, one.on_machines->front(), one.on_machines->back()};
+  if (advice.basis == Basis::assumed || advice.basis == Basis::count) return {e.mean.value_or(0)};
+  // Where none was seen, the bound alone says something.
+  if (!(e.mean > 0)) return {report::kAbsent, report::kAbsent, e.hi.value_or(report::kAbsent)};
+  return {*e.mean, low_end(e.lo.value_or(report::kAbsent), *e.mean),
+          e.hi.value_or(report::kAbsent)};
+}
+
+std::optional<report::Slider> slider_of(const Advice& advice) {
+  using Spread = report::Slider::Spread;
+  const Candidate& first = advice.candidates.front();
+  const auto differs = [&](std::size_t v) {
+    return std::ranges::any_of(
+        advice.candidates, [&](const Candidate& one) { return one.values[v] != first.values[v]; });
+  };
+  const auto is_unlike = [&](const Candidate& one) {
+    return one.values.size() != first.values.size();
+  };
+  if (std::ranges::any_of(advice.candidates, is_unlike)) return std::nullopt;
+  std::vector<std::size_t> varied;
+  for (std::size_t v = 0; v < first.values.size(); ++v) {
+    if (differs(v)) varied.push_back(v);
+  }
+  // Only the steps of a product form one line through several settings.
+  if (varied.empty() ||
+      (!first.system && (varied != std::vector{first.values.size() - 1} || !first.dial)))
+    return std::nullopt;
+  const bool is_dial = varied.size() == 1 && first.values[varied.front()].name == advice.dial;
+  report::Slider out{
+      "trade_off.svg", varied.size() == 1 ? first.values[varied.front()].name : "setting", {}};
+  out.nodes = static_cast<double>(advice.nodes);
+  out.spread = first.on_machines                                                ? Spread::machines
+               : advice.basis == Basis::assumed || advice.basis == Basis::count ? Spread::assumed
+                                                                                : Spread::interval;
+  for (const scenario::Target& target : advice.targets) {
+    if (target.is_rate()) out.monthly = target.most * monthly_per(target, advice.nodes);
+    if (target.measure == "detection_time_p99_s") out.within_s = target.most;
+  }
+  std::vector<const Candidate*> all;
+  for (const Candidate& one : advice.candidates) {
+    const bool is_chosen = advice.chosen && &one == &advice.choice();
+    if (one.detection_p99.mean && (is_chosen || !one.always_suspects)) all.push_back(&one);
+  }
+  const auto place = [&](const Candidate* one) {
+    return is_dial ? size_of(*one->dial) : one->detection_mean.mean.value_or(0);
+  };
+  std::ranges::stable_sort(all, {}, place);
+  out.chosen = all.size() / 2;
+  for (const Candidate* one : all) {
+    if (!out.stops.empty() && place(one) <= out.stops.back().value) return std::nullopt;
+    if (one == &advice.candidates[advice.chosen.value_or(
+                   advice.base.value_or(advice.candidates.size() / 2))])
+      out.chosen = out.stops.size();
+    std::vector<std::string> parts;
+    for (const std::size_t v : varied)
+      parts.push_back(varied.size() == 1 ? one->values[v].full
+                                         : one->values[v].name + " " + one->values[v].brief);
+    const std::string name = fmt::format("{}", fmt::join(parts, ", "));
+    const std::string whose = one->is_now               ? ", now"
+                              : one->default_of.empty() ? ""
+                                                        : ", " + one->default_of;
+    out.stops.push_back({place(one), name, one->detection_mean.mean.value_or(report::kAbsent),
+                         *one->detection_p99.mean, drawn(advice, *one),
+                         one->rank < Candidate::kAside ? name + whose : "",
+                         one->survives_s.value_or(report::kAbsent)});
+  }
+  return out.stops.size() < 2 ? std::nullopt : std::optional(out);
+}
+
+// Of the chosen setting, and of faster ones that have more to tell.
+std::optional<report::BarChart> causes_chart(const Advice& advice) {
+  const auto seen = [](const Candidate* one) {
+    return static_cast<double>(
+        std::accumulate(one->by_cause.begin(), one->by_cause.end(), std::int64_t{0}));
+  };
+  std::vector<const Candidate*> told;
+  for (std::size_t i = *advice.chosen + 1; i-- > 0;) {
+    const Candidate& one = advice.candidates[i];
+    if (seen(&one) > 0 && one.rank < Candidate::kAside) told.push_back(&one);
+  }
+  if (told.empty()) return std::nullopt;
+  report::BarChart chart{
+      "causes.svg",
+      "What makes the false alarms",
+      told.front() == &advice.choice()
+          ? "The first bar is the chosen setting; faster ones follow, if there are any."
+          : "The chosen setting had none; these are faster ones.",
+      "share of the false alarms",
+      {},
+      {}};
+  for (const Candidate* one : told)
+    chart.bars.push_back({one->values.back().full, RateWords(advice).phrase(one->monthly), {}, {}});
+  for (std::size_t c = 0; c < qos::kCauses; ++c) {
+    if (std::ranges::none_of(told, [&](const Candidate* one) { return one->by_cause.at(c) > 0; }))
+      continue;
+    chart.series.push_back(report::cause_in_words(qos::name_of(static_cast<qos::Cause>(c))));
+    for (std::size_t b = 0; b < told.size(); ++b)
+      chart.bars[b].parts.push_back(static_cast<double>(told[b]->by_cause.at(c)) / seen(told[b]));
+  }
+  return chart;
+}
+
+std::string variant_sentence(const Advice& advice, const Variant& variant) {
+  return fmt::format("If {}: 99 % of crashes are noticed within {}, and false alarms come {}.",
+                     variant.what, time_text(advice, variant.detection_p99.mean),
+                     RateWords(advice).phrase(variant.monthly));
+}
+
+report::TextSection certainty(const Advice& advice) {
+  report::TextSection out{"How sure is this?",
+                          {"Both times are simulated, and need no assumption on how often nodes "
+                           "pause. A setting survives a pause if that makes no false "
+                           "alarm in 99 of 100 cases, on a quiet network. flatline list silences "
+                           "tells how long real ones last."},
+                          false};
+  if (advice.basis == Basis::alarms) {
+    out.paragraphs.emplace_back(
+        "The alarms are counted: a setting that waits longer by some time spares each alarm that "
+        "ended within that time.");
+  } else if (advice.basis == Basis::recording) {
+    out.paragraphs.emplace_back(
+        "The false alarms are counted in the record. A pause that outlasts the setting only at "
+        "some phases of the heartbeats counts with that chance.");
+  } else {
+    out.paragraphs.push_back(advice.assumed);
+  }
+  if (advice.record)
+    out.paragraphs.emplace_back(
+        "\"At most\" is the upper end of a 95 % interval. Alarms that come together widen it.");
+  if (advice.chosen && advice.choice().estimate)
+    out.paragraphs.push_back(fmt::format(
+        "Estimated from the longest silences, false alarms come no more often than {} {}.",
+        RateWords(advice).number(*advice.choice().estimate), RateWords(advice).unit()));
+  std::erase(out.paragraphs, "");
+  return out;
+}
+
+void add_paste(const Advice& advice, report::ChartPage& page) {
+  const systems::System& system = *advice.choice().system;
+  std::string heading = "Paste this", commented;
+  for (const systems::Lines& lines : system.lines_to_paste({})) {
+    page.paste.push_back({heading + (lines.file.empty() ? "" : " into " + lines.file), "",
+                          advice.is_explained ? lines.text : lines.bare, false, true});
+    heading = "And this";
+  }
+  for (const systems::Lines& lines : system.lines_to_paste(comment_on(advice)))
+    commented += lines.text;
+  page.codes.push_back({"The lines with their comments", "", commented, true});
+}
+
+void add_own_run(const Advice& advice, report::ChartPage& page) {
+  std::string commands = advice.command.empty() ? "" : advice.command + "\n", lead;
+  if (!advice.scenario_files.empty()) {
+    commands += "flatline run " + advice.scenario_files.front().name + "\n";
+    lead = advice.basis == Basis::recording
+               ? "The scenario below is a model of the first host; --out writes one for each. The "
+                 "figures above are counted in the record itself."
+           : advice.basis == Basis::count
+               ? "The figures above are scaled to your own count."
+               : "The scenario below gives the same figures, as exactly as its length allows.";
+  }
+  if (!commands.empty()) page.codes.push_back({"Run it yourself", lead, commands, false});
+  if (!advice.scenario_files.empty())
+    page.codes.push_back({"The scenario", "", advice.scenario_files.front().text, true});
+}
+
+}  // namespace
+
+Answer answer_of(const Advice& advice) {
+  const Sentences sentences = sentences_of(advice);
+  Answer answer;
+  report::ChartPage& page = answer.page;
+  page.kind = "flatline tune";
+  page.title = advice.title;
+  page.version = FLATLINE_VERSION;
+  page.leads_with_answer = true;
+  page.is_record = advice.is_today_told;
+  page.facts = asked_for(advice);
+  page.summary = sentences.lead;
+  page.closing = sentences.closing;
+  if (offers_paste(advice) && !advice.keeps() && advice.system()->fixed().empty())
+    add_paste(advice, page);
+  // Rows that nobody asked for give way before the sentences that matter do.
+  constexpr int kFewestRows = 3, kMostRows = 6;
+  page.tables = {table_of(advice, kMostRows)};
+  for (int rank = kMostRows; rank >= kFewestRows; --rank) {
+    page.tables.front() = table_of(advice, rank);
+    report::ChartPage trial = page;
+    const auto half = sentences.spare.begin() + std::ssize(sentences.spare) / 2;
+    if (fit_screen(trial, {sentences.spare.begin(), half})) break;
+  }
+  fit_screen(page, sentences.spare);
+
+  page.slider = slider_of(advice);
+  if (auto chart = advice.chosen ? causes_chart(advice) : std::nullopt)
+    page.bars.push_back(std::move(*chart));
+  page.beats = advice.first_mistake;
+  if (!advice.strains.empty()) page.sections.push_back({"What would break it", {}, false});
+  for (const Variant& strain : advice.strains)
+    page.sections.back().paragraphs.push_back(variant_sentence(advice, strain));
+  if (advice.majority)
+    page.sections.push_back({"If most of the monitors have to agree",
+                             {"All figures above are of the first monitor that suspects. " +
+                              variant_sentence(advice, *advice.majority)},
+                             false});
+  page.sections.push_back(certainty(advice));
+  report::PageTable all =
+      table_of(advice, advice.is_on_page ? Candidate::kOnPageOnly : Candidate::kAside);
+  all.heading = "All settings";
+  all.is_aside = true;
+  all.is_early = false;
+  if (all.rows.size() > page.tables.front().rows.size()) page.tables.push_back(std::move(all));
+  if (advice.system() != nullptr) explain_product(advice, page);
+  add_own_run(advice, page);
+
+  std::vector<std::string> said = sentences.lead;
+  said.insert(said.end(), sentences.closing.begin(), sentences.closing.end());
+  answer.json = json_of(advice, said);
+  answer.rows = rows_of(advice, Candidate::kAside);
+  answer.files = advice.scenario_files;
+  if (!answer.files.empty())
+    answer.files.push_back(
+        {"settings.csv", results::write_csv(rows_of(advice, Candidate::kOnPageOnly))});
+  answer.remarks = advice.origin.remarks;
+  const bool has_limit =
+      !advice.targets.empty() || !advice.survives.empty() || advice.weighs_losses;
+  answer.targets_met = !has_limit || advice.standing == Standing::met;
+  return answer;
+}
+
+}  // namespace flatline::study

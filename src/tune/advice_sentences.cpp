@@ -1,0 +1,478 @@
+// The answer of `tune` in words: what to do, the two facts, and what the rates rest on.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "flatline/base/words.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "tune/views.hpp"
+
+namespace flatline::study {
+namespace {
+
+bool is_unshipped(const Advice& advice, const Candidate& one) {
+  if (advice.basis != Basis::assumed || !one.system) return false;
+  const Shipping shipping = shipping_of(*one.system);
+  return shipping == Shipping::below || shipping == Shipping::above;
+}
+
+// "more than makers ship (1000 to 5000)". REQUIRES: is_unshipped().
+std::string beyond_text(const systems::System& system) {
+  const char* side = shipping_of(system) == Shipping::above ? "more" : "less";
+  const std::string basis = system.shipped()->basis;
+  if (basis == "default only")
+    return fmt::format("{} than makers ship (only the default, {})", side, shipped_text(system));
+  return fmt::format("{} than makers {} ({})", side, basis == "shipped" ? "ship" : "ship or advise",
+                     shipped_text(system));
+}
+
+class Speaker {
+ public:
+  explicit Speaker(const Advice& advice)
+      : advice_(advice),
+        rates_(advice),
+        system_(advice.system()),
+        base_(advice.base ? &advice.candidates[*advice.base] : nullptr) {}
+
+  Sentences speak() {
+    if (advice_.chosen) {
+      lead_with_choice(advice_.choice());
+    } else {
+      lead_with_range();
+    }
+    for (const std::string& doubt : sentences_on(advice_.origin.doubts))
+      say(out_.closing, doubt, out_.closing.empty() ? Need::always : Need::much);
+    for (const std::string& caution : advice_.cautions) say(out_.closing, caution, Need::much);
+    close_on_basis();
+    close_on_question();
+    for (const std::string& aside : advice_.origin.left_aside) say(out_.closing, aside, Need::some);
+    for (const std::string& aside : advice_.asides) say(out_.closing, aside, Need::little);
+    std::ranges::reverse(spare_);
+    std::ranges::stable_sort(spare_, {}, &std::pair<Need, std::string>::first);
+    for (auto& [need, sentence] : spare_) out_.spare.push_back(std::move(sentence));
+    return std::move(out_);
+  }
+
+ private:
+  // How much the screen needs a sentence.
+  enum class Need : std::uint8_t { little, some, much, always };
+
+  void say(std::vector<std::string>& where, const std::string& sentence, Need need = Need::always) {
+    if (sentence.empty()) return;
+    where.push_back(sentence);
+    if (need != Need::always) spare_.emplace_back(need, sentence);
+  }
+  [[nodiscard]] std::size_t wishes() const {
+    return advice_.targets.size() + advice_.survives.size();
+  }
+  [[nodiscard]] const char* your_targets() const {
+    return wishes() == 1 ? "your target" : "your targets";
+  }
+  [[nodiscard]] bool is_counted() const {
+    return advice_.basis == Basis::recording || advice_.basis == Basis::alarms;
+  }
+
+  void lead_with_range() {
+    const auto [quick, slow] = std::ranges::minmax(
+        advice_.candidates, {}, [](const Candidate& one) { return one.detection_p99.mean; });
+    const std::string first = time_text(advice_, quick.detection_p99.mean),
+                      last = time_text(advice_, slow.detection_p99.mean);
+    if (advice_.candidates.size() == 1)
+      return say(out_.lead,
+                 fmt::format("As it is, {} {}.", name_of(quick), facts_of(advice_, quick)));
+    say(out_.lead,
+        fmt::format("{} notice 99 % of crashes within {}.",
+                    advice_.axis.empty() ? "These settings" : "These values of " + advice_.axis,
+                    first == last ? first : first + " to " + last));
+  }
+
+  void lead_with_choice(const Candidate& one) {
+    const bool blames_a_node = advice_.causes && advice_.causes->blames_a_node;
+    if (blames_a_node) say(out_.lead, advice_.causes->sentences.front());
+    say(out_.lead, answer(one));
+    std::string facts = fmt::format("It {}.", facts_of(advice_, one));
+    if (one.survives_s) facts += " " + survival_sentence(advice_.survival);
+    say(out_.lead, facts);
+    say_other_times(one);
+    say(out_.lead, rate_sentence(one),
+        advice_.basis == Basis::assumed && advice_.standing == Standing::met ? Need::little
+                                                                             : Need::always);
+    if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
+    if (advice_.given_up_silence)
+      say(out_.lead, fmt::format("It gives up {} ({}), which the default allows for.",
+                                 advice_.given_up_silence->what,
+                                 rounded_time(advice_.given_up_silence->length)));
+    constexpr double kDear = 2;
+    if (base_ != nullptr && base_->detection_mean.mean > 0 &&
+        one.detection_mean.mean > kDear * *base_->detection_mean.mean)
+      say(out_.lead,
+          fmt::format("The price: a crash goes unnoticed {} times as long as {}.",
+                      rounded(*one.detection_mean.mean / *base_->detection_mean.mean),
+                      base_->is_now               ? "today"
+                      : base_->default_of.empty() ? "with your setting"
+                                                  : "with the default"),
+          Need::some);
+    for (std::size_t c = blames_a_node ? 1 : 0;
+         advice_.causes && c < advice_.causes->sentences.size(); ++c)
+      say(out_.closing, advice_.causes->sentences[c], c == 0 ? Need::much : Need::little);
+  }
+
+  // "Set a to 1 and b to 2", "Keep a at 1, the default"
+  [[nodiscard]] std::string order(const Candidate& one) const {
+    const bool keeps = advice_.keeps();
+    std::vector<NamedValue> values = keeps ? one.values : values_apart(one, base_);
+    if (!keeps) values.insert(values.end(), one.following.begin(), one.following.end());
+    std::string detector;
+    std::vector<std::string> parts;
+    for (const NamedValue& value : values) {
+      if (value.name.empty()) {
+        detector = value.full;
+      } else {
+        parts.push_back(fmt::format("{} {} {}", value.name, keeps ? "at" : "to", value.full));
+      }
+    }
+    if (parts.empty()) return fmt::format("Keep {} as it is", detector);
+    const std::string all = joined(parts, " and ");
+    if (!detector.empty())
+      return keeps ? fmt::format("Keep {}, with {}", detector, all)
+                   : fmt::format("Use {}, and set {}", detector, all);
+    return fmt::format("{} {}{}", keeps ? "Keep" : "Set", all,
+                       one.default_of.empty() ? "" : values.size() > 1 ? ", as by " + one.default_of : ", the " + one.default_of);
+  }
+
+  [[nodiscard]] std::string answer(const Candidate& one) const {
+    const std::string name = name_of(one, base_);
+    if (system_ != nullptr && !system_->fixed().empty()) {
+      const char* does = advice_.standing == Standing::met      ? "meets"
+                         : advice_.standing == Standing::missed ? "misses"
+                                                                : "may meet";
+      return wishes() == 0 ? system_->fixed()
+                           : fmt::format("As it is, {} {} {}. {}", name, does, your_targets(),
+                                         system_->fixed());
+    }
+    const std::string beyond =
+        is_unshipped(advice_, one) ? ", which is " + beyond_text(*one.system) : "";
+    if (advice_.standing == Standing::missed) {
+      if (advice_.candidates.size() == 1)
+        return fmt::format("As it is, {} misses {}.", name, your_targets());
+      const std::string none =
+          advice_.asked.empty() && !advice_.ends_list ? "No setting" : "None of these settings";
+      return fmt::format("{} meets {}. The nearest is {}{}.", none,
+                         wishes() == 1 ? "your target" : "all your targets", name, beyond);
+    }
+    if (advice_.form == Advice::Form::choices)
+      return fmt::format(
+          "Of these values, {} {}.", name,
+          *one.monthly.mean * static_cast<double>(advice_.nodes) < 1
+              ? fmt::format("is the quickest that is expected to err less than once a month{}",
+                            advice_.nodes > 1 ? " in the cluster" : "")
+              : "is expected to err least often");
+    if (!beyond.empty() && !advice_.keeps())
+      return fmt::format("{} would need {}{}. Measure before you go there.",
+                         capital(your_targets()), name, beyond);
+    return order(one) + beyond + "." + reservation(one);
+  }
+
+  // Why the choice is no promise, or why it changes nothing.
+  [[nodiscard]] std::string reservation(const Candidate& one) const {
+    if (wishes() == 0 && advice_.keeps() && one.count && one.count->expected >= 1 &&
+        advice_.basis != Basis::recording) {
+      const bool is_few = one.count->expected < 3;
+      return is_few ? " So few alarms are no reason to change it."
+                    : " A somewhat longer wait would spare few of these alarms, so look for their "
+                      "cause.";
+    }
+    if (advice_.standing == Standing::met && !advice_.keeps() && base_ != nullptr && is_unshipped(advice_, *base_))
+      return fmt::format(" {} is {}.", capital(base_->is_now ? "today's value" : "your value"), beyond_text(*base_->system));
+    if (advice_.standing == Standing::met) return "";
+    if (!advice_.origin.doubts.empty() && advice_.standing == Standing::undecided &&
+        (one.count ? holds_as_read(one) : true))
+      return " That holds only if the files were read rightly; see the doubt below.";
+    switch (advice_.basis) {
+      case Basis::assumed:
+        return " That is too close to your limit to tell.";
+      case Basis::count:
+        return advice_.keeps()
+                   ? " Your count is too small to prove your limit."
+                   : " That is an estimate: a count at today's setting cannot prove it.";
+      case Basis::scenario:
+        if (advice_.standing == Standing::undecided)
+          return " That may be enough, but the simulation cannot prove it.";
+        break;
+      case Basis::recording:
+      case Basis::alarms:
+        if (one.count->may_be_more)
+          return " The record cannot tell how often so quick a setting errs.";
+        if (one.count->most > 0 && one.count->least > 0)
+          return " That may not be enough, and the record cannot tell.";
+        break;
+    }
+    return " That is an estimate: the record is too short to prove your limit.";
+  }
+
+  [[nodiscard]] bool holds_as_read(const Candidate& one) const {
+    return std::ranges::all_of(advice_.targets, [&](const scenario::Target& target) {
+      return !target.is_rate() || !advice_.record ||
+             advice_.record->as_read(*one.count, target, Bar::proof) == Standing::met;
+    });
+  }
+
+  // The facts have the 99 % quantile. Targets on other times, and on cuts, need their own figures.
+  void say_other_times(const Candidate& one) {
+    for (std::size_t t = 0; t < advice_.targets.size(); ++t) {
+      const scenario::Target& target = advice_.targets[t];
+      const bool is_usual =
+          target.measure == "detection_time_p99_s" &&
+          (target.state.empty() || (system_ != nullptr && target.state == system_->dial().state));
+      if (!target.is_rate() && !is_usual)
+        say(out_.lead, fmt::format("For \"{}\", it takes {}.", target.text,
+                                   time_text(advice_, one.targets[t].found.mean)));
+    }
+    for (std::size_t s = 0; s < advice_.survives.size(); ++s) {
+      if (advice_.survives[s].is_cut)
+        say(out_.lead,
+            fmt::format("It survives a cut of the network of {}; {} takes {}.",
+                        survives_text(one.targets[advice_.targets.size() + s].found.mean),
+                        advice_.survives[s].what, rounded_time(advice_.survives[s].length)));
+    }
+  }
+
+  [[nodiscard]] std::string watched_text() const {
+    const AlarmExtent& extent = advice_.record->extent();
+    if (advice_.basis == Basis::recording && !advice_.origin.known.empty())
+      return advice_.origin.known;
+    return long_time(extent.seconds) + (extent.nodes > 1 && extent.knows_nodes
+                                            ? fmt::format(" on {} nodes", extent.nodes)
+                                            : "");
+  }
+
+  [[nodiscard]] std::string rate_sentence(const Candidate& one) const {
+    const std::string limit = rates_.limit().empty() ? "" : "; your limit is " + rates_.limit();
+    const std::string rate = rates_.phrase(one.monthly);
+    switch (advice_.basis) {
+      case Basis::assumed: {
+        const auto machines = system_->machines();
+        return limit.empty() ? ""
+                             : fmt::format("{}, on {}: {}{}.", capital(rates_.alarms()),
+                                           machines ? std::string(name_of(*machines)) + " machines"
+                                                    : "the assumed pauses",
+                                           rate, limit);
+      }
+      case Basis::scenario:
+        return fmt::format("{}: {}{}.", capital(rates_.alarms()), rate, limit);
+      case Basis::count:
+        return fmt::format(
+            "You count {} {}{}{}.", rates_.bound(*base_->monthly.mean), rates_.unit(),
+            advice_.keeps()
+                ? ""
+                : "; this would make " + rate.substr(0, rate.rfind(" " + rates_.unit())),
+            limit);
+      case Basis::recording:
+        return fmt::format("False alarms in {}: {}. That is {}{}.", watched_text(),
+                           count_text(one.count->expected), rate, limit);
+      case Basis::alarms:
+        break;
+    }
+    const std::string had =
+        fmt::format("{} had {} in {}", advice_.is_today_told ? "You" : "With the default you",
+                    false_alarms_text(std::llround(base_->count->expected)), watched_text());
+    const std::string left =
+        advice_.keeps() || one.count->may_be_more
+            ? ""
+            : fmt::format("; {} would remain", count_text(one.count->expected));
+    return fmt::format("{}{}.{}", had, left,
+                       limit.empty() ? "" : fmt::format(" That is {}{}.", rate, limit));
+  }
+
+  [[nodiscard]] std::string other_end(const Candidate& other) const {
+    const char* suffices = advice_.survives.empty() ? "is quiet enough" : "waits long enough";
+    return fmt::format("Only {} {}, but it needs {} for a crash{}.",
+                       name_of(other, &advice_.choice()), suffices,
+                       time_text(advice_, other.detection_p99.mean),
+                       is_unshipped(advice_, other) && !is_unshipped(advice_, advice_.choice())
+                           ? " and is " + beyond_text(*other.system)
+                           : "");
+  }
+
+  void close_on_basis() {
+    const bool has_cure = system_ != nullptr && !system_->cure().first_look.empty();
+    const std::string look = has_cure ? system_->cure().first_look : "";
+    switch (advice_.basis) {
+      case Basis::assumed:
+        say(out_.closing, system_->machines() ? "The rates are assumed, not measured." +
+                                                    (has_cure ? " If you see more, " + look : "")
+                                              : advice_.assumed);
+        say(out_.closing, own_figures(*system_), Need::much);
+        return;
+      case Basis::scenario:
+        say(out_.closing, advice_.assumed, Need::much);
+        if (advice_.evidence)
+          close_on_length(advice_.evidence->record.seconds() / kMonth,
+                          static_cast<double>(advice_.origin.files.size()));
+        return;
+      case Basis::count:
+        say(out_.closing,
+            fmt::format("{}, so the estimates assume how long your troubles last.",
+                        advice_.record ? "The log has no lengths of alarms"
+                                       : "Only today's row is counted"),
+            Need::much);
+        break;
+      case Basis::recording:
+        close_on_recording();
+        break;
+      case Basis::alarms:
+        close_on_alarms();
+        break;
+    }
+    if (is_counted())
+      close_on_length(*advice_.node_months, static_cast<double>(advice_.record->extent().nodes));
+    if (has_cure && advice_.basis != Basis::recording && base_->count->expected >= 1)
+      say(out_.closing, "To find the cause, " + look, Need::some);
+  }
+
+  void close_on_recording() {
+    if (const auto longest = advice_.record->longest_silence())
+      say(out_.closing,
+          fmt::format("The longest {} was {}.",
+                      advice_.record->kind() == trace::Kind::pauses ? "pause" : "silence",
+                      rounded_time(*longest)),
+          Need::some);
+    if (advice_.kept_silence) {
+      say(out_.closing,
+          fmt::format("The record alone would allow a shorter wait, but it cannot rule out {} ({}).",
+                      advice_.kept_silence->what, rounded_time(advice_.kept_silence->length)));
+    } else if (advice_.record->kind() == trace::Kind::pauses) {
+      say(out_.closing,
+          "A log of pauses shows nothing of the network. " +
+              advice_.assumed.substr(0, system_ != nullptr ? 0 : std::string::npos),
+          Need::much);
+    }
+  }
+
+  void close_on_alarms() {
+    const AlarmExtent& extent = advice_.record->extent();
+    if (const auto unsure = std::llround(base_->count->most - base_->count->expected); unsure > 0)
+      say(out_.closing, so_many(unsure, "more alarm") + " without a known end may be false too.",
+          Need::much);
+    if (std::ranges::any_of(advice_.candidates,
+                            [](const Candidate& one) { return one.count->may_be_more; }))
+      say(out_.closing,
+          "A log of alarms does not show silences that were shorter than today's wait.",
+          Need::some);
+    if (!advice_.is_today_told)
+      say(out_.closing,
+          fmt::format("If another value than the default runs there, add  --now {}=VALUE",
+                      advice_.dial),
+          Need::much);
+    const auto is_per_node = [](const auto& target) {
+      return target.is_rate() && !target.of_cluster();
+    };
+    if (!extent.is_said && !extent.is_of_leader &&
+        std::ranges::any_of(advice_.targets, is_per_node))
+      say(out_.closing,
+          extent.knows_nodes ? fmt::format("The log names {}. If you have more, add  --on N",
+                                           so_many(extent.nodes, "node"))
+                             : "The log names only sessions, so one node is assumed. Add  --on N",
+          Need::much);
+    const trace::AlarmLog& log = advice_.record->observed().alarms();
+    if (log.product == "kubernetes" && log.form.find("event") != std::string::npos &&
+        extent.seconds < 2 * kDay)
+      say(out_.closing,
+          "Kubernetes keeps events for an hour. Prometheus has weeks: ask it for "
+          "kube_node_status_condition{condition=\"Ready\",status=\"unknown\"}.",
+          Need::some);
+  }
+
+  void close_on_length(double node_months, double nodes) {
+    constexpr double kFewWeeks = 3 * kWeek;
+    nodes = std::max(1.0, nodes);
+    const double seconds = node_months * kMonth / nodes;
+    if (const auto wanted_s = wanted_record_s(advice_)) {
+      say(out_.closing,
+          fmt::format("To prove your limit, watch {} without a false alarm.",
+                      watched_for(nodes, *wanted_s / nodes)),
+          Need::much);
+    } else if (seconds < kFewWeeks) {
+      say(out_.closing,
+          fmt::format("The record covers only {}, and may have missed a bad week.",
+                      long_time(seconds)),
+          Need::much);
+    }
+  }
+
+  void close_on_question() {
+    constexpr std::size_t kMany = 10;
+    // Most people count for the whole cluster.
+    if (advice_.seen && !advice_.seen->count.says_whose && advice_.nodes > 1)
+      say(out_.closing, fmt::format("Your count is read as that of each node. For all {} together: "
+                                    " --seen \"{} per cluster\"",
+                                    advice_.nodes, advice_.seen->text));
+    const auto rate = std::ranges::find_if(advice_.targets, &scenario::Target::is_rate);
+    if (rate != advice_.targets.end() && !rate->says_whose && advice_.nodes >= kMany &&
+        !advice_.record)
+      say(out_.closing,
+          fmt::format("The limit is that of each node. For all {}, add \"per cluster\" to it.",
+                      advice_.nodes),
+          Need::some);
+    if (advice_.ends_list && system_ == nullptr)
+      say(out_.closing,
+          fmt::format("No longer {0} is listed. To try others:  --axis {0}=A,B", advice_.dial),
+          Need::some);
+    if (advice_.dial.empty() && advice_.candidates.size() == 1)
+      say(out_.closing,
+          "To try other settings, add --axis KEY=A,B. The keys:  flatline explain protocol " +
+              advice_.candidates.front().detector,
+          Need::some);
+    if (wishes() == 0 && (system_ == nullptr || system_->fixed().empty()))
+      say(out_.closing, "Say what you need with --survives, --within or --at-most.", Need::some);
+  }
+
+  const Advice& advice_;
+  RateWords rates_;
+  const systems::System* system_;
+  const Candidate* base_;
+  Sentences out_;
+  std::vector<std::pair<Need, std::string>> spare_;
+};
+
+}  // namespace
+
+std::optional<double> wanted_record_s(const Advice& advice) {
+  const double node_months =
+      advice.evidence ? advice.evidence->record.seconds() / kMonth : advice.node_months.value_or(0);
+  std::optional<double> out;
+  for (const scenario::Target& target : advice.targets) {
+    if (!target.is_rate() || node_months <= 0) continue;
+    const double allowed = advice.record
+                               ? advice.record->allowed(target)
+                               : target.most * monthly_per(target, advice.nodes) * node_months;
+    if (allowed < kNoneSeen)
+      out = std::max(out.value_or(0), kNoneSeen / allowed * node_months * kMonth);
+  }
+  return out;
+}
+
+Sentences sentences_of(const Advice& advice) {
+  return Speaker(advice).speak();
+}
+
+bool offers_paste(const Advice& advice) {
+  return advice.chosen && advice.choice().system && advice.standing != Standing::missed &&
+         !is_unshipped(advice, advice.choice());
+}
+
+std::vector<std::string> comment_on(const Advice& advice) {
+  const Candidate& one = advice.choice();
+  std::vector<std::string> out{"flatline: this notices 99 % of crashes within " +
+                               time_text(advice, one.detection_p99.mean) + "."};
+  if (one.survives_s)
+    out.push_back("It survives a pause of " + survives_text(one.survives_s) + ".");
+  if (advice.standing != Standing::met)
+    out.emplace_back("It is not proved that it meets all targets.");
+  return out;
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,314 @@
+#include "flatline/tune/advice_words.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/layout.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/study/chain.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "tune/steps.hpp"
+
+namespace flatline::study {
+namespace {
+
+using Rows = std::vector<const Candidate*>;
+
+std::string text_of_value(const NamedValue& value, const std::string& text) {
+  return value.name.empty() ? text : value.name + " " + text;
+}
+
+// A column for each value in which the rows differ, or one column for all where their names differ.
+void add_setting_columns(const Rows& rows, report::PageTable& table) {
+  constexpr std::size_t kMostColumns = 3;
+  const std::vector<NamedValue>& first = rows.front()->values;
+  const bool are_alike = std::ranges::all_of(rows, [&](const Candidate* one) {
+    return std::ranges::equal(one->values, first, {}, &NamedValue::name, &NamedValue::name);
+  });
+  std::vector<std::size_t> shown;
+  for (std::size_t v = 0; are_alike && v < first.size(); ++v) {
+    if (std::ranges::any_of(rows, [&](const Candidate* one) { return one->values[v] != first[v]; }))
+      shown.push_back(v);
+  }
+  if (are_alike && shown.empty()) shown = {first.size() - 1};
+  if (shown.size() > kMostColumns) shown.clear();
+  for (const std::size_t v : shown)
+    table.columns.push_back(first[v].name.empty() ? "detector" : first[v].name);
+  if (shown.empty()) table.columns.emplace_back("setting");
+  for (const Candidate* one : rows) {
+    std::vector<std::string>& row = table.rows.emplace_back();
+    for (const std::size_t v : shown) row.push_back(one->values[v].brief);
+    std::vector<std::string> parts;
+    for (const NamedValue& value : one->values) parts.push_back(text_of_value(value, value.brief));
+    if (shown.empty()) row.push_back(fmt::format("{}", fmt::join(parts, ", ")));
+  }
+}
+
+template <typename Cell>
+void add_column(const Rows& rows, std::string heading, report::PageTable& table, Cell cell) {
+  table.columns.push_back(std::move(heading));
+  for (std::size_t r = 0; r < rows.size(); ++r) table.rows[r].push_back(cell(*rows[r]));
+}
+
+void add_counted_columns(const Advice& advice, const Rows& rows, report::PageTable& table) {
+  const RateWords rates(advice);
+  table.group = rates.alarms();
+  add_column(rows, advice.basis == Basis::alarms ? "in the log" : "in the record", table,
+             [](const Candidate& one) {
+               if (one.count->may_be_more && one.count->expected <= 0)
+                 return std::string("not known");
+               return count_text(one.count->expected) + (one.count->may_be_more ? " or more" : "");
+             });
+  if (rates.limit().empty() && advice.basis == Basis::alarms) return;
+  add_column(rows, "at most, " + rates.period(), table, [&](const Candidate& one) {
+    return one.monthly.hi ? rates.bound(*one.monthly.hi) : "not known";
+  });
+}
+
+void add_rate_columns(const Advice& advice, const Rows& rows, report::PageTable& table) {
+  const RateWords rates(advice);
+  table.grouped_from = table.columns.size();
+  if (advice.basis == Basis::alarms || advice.basis == Basis::recording)
+    return add_counted_columns(advice, rows, table);
+  table.group = rates.alarms() + " " + rates.unit();
+  if (advice.axis != "machines" && std::ranges::all_of(rows, [](const Candidate* one) {
+        return one->on_machines.has_value();
+      })) {
+    for (const systems::Machines kind : systems::kAllMachines) {
+      add_column(
+          rows,
+          fmt::format("{}{}", name_of(kind), kind == systems::Machines::rough ? " machines" : ""),
+          table, [&](const Candidate& one) {
+            return rates.number(one.on_machines->at(static_cast<std::size_t>(kind)));
+          });
+    }
+    return;
+  }
+  if (advice.basis == Basis::scenario) {
+    add_column(rows, "simulated", table, [&](const Candidate& one) { return one.monthly.mean > 0 ? rates.number(*one.monthly.mean) : "none seen"; });
+    add_column(rows, "95 % interval", table, [&](const Candidate& one) { return rates.interval(one.monthly); });
+    return;
+  }
+  add_column(rows, std::exchange(table.group, ""), table, [&](const Candidate& one) {
+    if (advice.basis == Basis::count && one.is_now) return rates.bound(*one.monthly.mean) + ", counted";
+    const std::string rate = rates.number(one.monthly.mean.value_or(0));
+    return rate.starts_with('<') ? rate : "about " + rate;
+  });
+}
+
+}  // namespace
+
+RateWords::RateWords(const Advice& advice)
+    : is_assumed_(advice.basis == Basis::assumed || advice.basis == Basis::count) {
+  const auto rate = std::ranges::find_if(advice.targets, &scenario::Target::is_rate);
+  const scenario::Target* unit = rate != advice.targets.end() ? &*rate
+                                 : advice.seen                ? &advice.seen->count
+                                                              : nullptr;
+  const systems::System* system = advice.system();
+  if (system != nullptr) alarms_ = system->alarms_name();
+  const auto nodes = static_cast<double>(advice.nodes);
+  const bool is_of_all =
+      unit != nullptr ? unit->of_cluster() : system != nullptr && advice.axis != "nodes";
+  if (advice.nodes > 1)
+    whose_ = is_of_all ? fmt::format(" on all {} nodes", report::readable_count(nodes))
+                       : " per " + (system != nullptr ? system->watched() : "node");
+  is_weekly_ = unit != nullptr && unit->is_weekly;
+  times_ = (is_of_all ? nodes : 1) / (is_weekly_ ? kWeeksOfMonth : 1);
+  if (rate != advice.targets.end()) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;
+  if (advice.evidence) rarest_ = advice.evidence->rarest_per_hour * kHoursOfMonth;
+}
+
+std::string RateWords::number(double monthly) const {
+  constexpr double kLeast = 0.001, kRounding = 1.001;
+  const double rate = monthly * times_;
+  // No assumption and no simulation knows so much.
+  const double least = limit_ > 0 ? std::min(kLeast, report::in_digits(limit_, 1)) : kLeast;
+  if (rate < least) return "<" + report::plain_number(least);
+  const int digits = is_assumed_ ? 1 : 2;
+  double shown = report::in_digits(rate, digits);
+  const double step = std::pow(10, std::floor(std::log10(rate)) + 1 - digits);
+  if (limit_ > 0 && rate > limit_ * kRounding && shown <= limit_ * kRounding) shown += step;
+  if (limit_ > 0 && rate <= limit_ && shown > limit_ * kRounding) shown -= step;
+  return report::plain_number(report::in_digits(shown, digits));
+}
+
+std::string RateWords::bound(double monthly) const {
+  const double rate = std::max(monthly, rarest_) * times_;
+  return limit_ > 0 && rate <= limit_ && rate > 0.9 * limit_ ? report::plain_number(limit_)
+                                                             : rounded_up(rate);
+}
+
+std::string RateWords::interval(const qos::Estimate& monthly) const {
+  if (!monthly.hi) return "not known";
+  const double lo = low_end(monthly.lo.value_or(0), monthly.mean.value_or(0));
+  return fmt::format("{} to {}", rounded(lo * times_), bound(*monthly.hi));
+}
+
+std::string RateWords::period() const {
+  return is_weekly_ ? "a week" : "a month";
+}
+
+std::string RateWords::unit() const {
+  return period() + whose_;
+}
+
+std::string RateWords::phrase(const qos::Estimate& monthly) const {
+  if (is_assumed_ || !monthly.hi) {
+    const std::string rate = number(monthly.mean.value_or(0));
+    return rate.starts_with('<')
+               ? fmt::format("fewer than {} {}", rate.substr(1), unit())
+               : fmt::format("{} {} {}", is_assumed_ ? "about" : "at least", rate, unit());
+  }
+  if (!says_how_often(monthly) || *monthly.hi < rarest_)
+    return fmt::format("at most {} {}", bound(*monthly.hi), unit());
+  return fmt::format("{} {} ({})", number(*monthly.mean), unit(), interval(monthly));
+}
+
+std::string RateWords::limit() const {
+  return limit_ > 0 ? rounded(limit_) : "";
+}
+
+std::string count_text(double alarms) {
+  constexpr double kHardlyAny = 0.05, kMany = 10;
+  if (alarms < kHardlyAny) return "none";
+  return alarms >= kMany ? report::readable_count(std::round(alarms)) : rounded(alarms);
+}
+
+std::string name_of(const Candidate& candidate, const Candidate* other) {
+  std::vector<std::string> parts;
+  std::string detector;
+  for (const NamedValue& value : values_apart(candidate, other)) {
+    if (value.name.empty()) {
+      detector = value.full;
+    } else {
+      parts.push_back(text_of_value(value, value.full));
+    }
+  }
+  return detector + (detector.empty() || parts.empty() ? "" : " with ") + joined(parts, " and ");
+}
+
+std::vector<NamedValue> values_apart(const Candidate& candidate, const Candidate* other) {
+  std::vector<NamedValue> out = candidate.values;
+  if (other != nullptr)
+    std::erase_if(
+        out, [&](const NamedValue& one) { return std::ranges::count(other->values, one) > 0; });
+  return out.empty() ? candidate.values : out;
+}
+
+std::string time_text(const Advice& advice, const std::optional<double>& seconds) {
+  constexpr double kShort = 10;
+  if (!seconds) return "never";
+  const double brief = *seconds < kShort ? report::in_digits(*seconds, 2) : *seconds;
+  const bool crosses = std::ranges::any_of(advice.targets, [&](const scenario::Target& target) {
+    return !target.is_rate() && (brief <= target.most) != (*seconds <= target.most);
+  });
+  return *seconds < kShort && !crosses ? report::plain_number(brief) + " s"
+                                       : waiting_time(*seconds);
+}
+
+std::string facts_of(const Advice& advice, const Candidate& candidate) {
+  const std::string notices =
+      candidate.detection_p99.mean
+          ? "notices 99 % of crashes within " + time_text(advice, candidate.detection_p99.mean)
+          : "notices no simulated crash";
+  if (!candidate.survives_s) return notices;
+  if (*candidate.survives_s <= 0) return notices + " and survives no pause";
+  return fmt::format("{} and survives a pause of {}", notices, survives_text(candidate.survives_s));
+}
+
+std::string shipped_text(const systems::System& system) {
+  const std::vector<detect::Value> values = system.shipped()->values;
+  // A product that writes a time as a bare number of milliseconds has its range written so too.
+  const bool is_bare = named_value(system, system.dial().name).full.ends_with(')');
+  const auto text = [&](const detect::Value& value) { return is_bare ? format_number(1000 * size_of(value)) : said(value); };
+  return values.size() == 1 ? text(values.front())
+                            : text(values.front()) + " to " + text(values.back());
+}
+
+report::PageTable table_of(const Advice& advice, int rank) {
+  report::PageTable table;
+  table.is_early = true;
+  Rows rows;
+  for (const Candidate& one : advice.candidates) {
+    if (one.rank > rank) continue;
+    if (advice.chosen && &one == &advice.choice()) table.marked = {rows.size()};
+    rows.push_back(&one);
+  }
+  add_setting_columns(rows, table);
+  for (std::size_t r = 0; r < rows.size(); ++r) {
+    const bool is_now = rows[r]->is_now && (advice.is_today_told || rows[r]->default_of.empty());
+    const bool is_default =
+        !rows[r]->default_of.empty() && rows[r]->dial == rows[r]->system->usual_dial_value();
+    const std::string whose = is_now                        ? "now"
+                              : is_default                  ? "default"
+                              : rows[r]->default_of.empty() ? ""
+                                                            : "old default";
+    if (!whose.empty()) table.rows[r].back() += ", " + whose;
+  }
+  add_column(rows, "notices within", table,
+             [&](const Candidate& one) { return time_text(advice, one.detection_p99.mean); });
+  add_column(rows, "survives pauses of", table, [](const Candidate& one) {
+    return one.survives_s ? survives_text(one.survives_s) : "-";
+  });
+  add_rate_columns(advice, rows, table);
+  return table;
+}
+
+std::string own_figures(const systems::System& system) {
+  constexpr std::size_t kLongestCommand = layout::kUsualWidth - 2;
+  const OwnRecord own = own_record(system);
+  std::string command = fmt::format("{} | flatline tune - --system {}",
+                                    own.command.substr(0, own.command.rfind(" > ")), system.name());
+  if (own.command.empty() || command.size() > kLongestCommand)
+    command = fmt::format("flatline tune {} --system {}", own.file, system.name());
+  if (command.size() > kLongestCommand) command = "flatline tune LOG --system " + system.name();
+  return "For your own figures:  " + command;
+}
+
+void explain_product(const Advice& advice, report::ChartPage& page) {
+  const systems::System& system = *advice.system();
+  const auto add = [&](const char* heading, std::vector<std::string> paragraphs) {
+    std::erase(paragraphs, "");
+    if (!paragraphs.empty()) page.sections.push_back({heading, std::move(paragraphs), false});
+  };
+  std::vector<std::string> cure = cure_of(system);
+  for (std::string& sentence : cure) sentence.erase(0, sentence.find_first_not_of(' '));
+  add("Causes and costs of false alarms", cure);
+  if (const auto shipped = system.shipped())
+    add("What makers ship",
+        {fmt::format("{}: {}. {}", system.dial().name, shipped_text(system), shipped->note),
+         fmt::format("Sources: {}.", fmt::join(shipped->sources, ". "))});
+  if (!advice.keeps()) add("Rollout", {system.rollout()});
+  const OwnRecord own = own_record(system);
+  if (!advice.record && !own.command.empty())
+    add("Your own figures", {fmt::format("Run {}, and then flatline tune {} --system {}.",
+                                         own.command, own.file, system.name())});
+  add("Not simulated", {fmt::format("{}", fmt::join(system.not_simulated(), " "))});
+  add("Sources", {fmt::format("{}.", fmt::join(system.sources(), ". "))});
+  if (!advice.is_explained && !advice.is_on_page) return;
+  const std::size_t tables = page.tables.size();
+  add_chain(system, chain_of(system), page);
+  if (page.tables.size() > tables) page.tables.back().is_aside = true;
+}
+
+bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare) {
+  // One line is left for the hint at --why, and one for the prompt.
+  constexpr std::ptrdiff_t kLines = 22;
+  const auto fits = [&] { return std::ranges::count(report::plain_text(page), '\n') <= kLines; };
+  report::TextSection moved{"More on this answer", {}, false};
+  for (const std::string& sentence : spare) {
+    if (fits()) break;
+    if (std::erase(page.summary, sentence) + std::erase(page.closing, sentence) > 0)
+      moved.paragraphs.insert(moved.paragraphs.begin(), sentence);
+  }
+  if (!moved.paragraphs.empty()) page.sections.insert(page.sections.begin(), std::move(moved));
+  return fits();
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,373 @@
+// From a request to an advice: which settings are tried, and who chooses among them.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/random/kept_laws.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/tune/judging.hpp"
+#include "tune/chen.hpp"
+#include "tune/details.hpp"
+#include "tune/ladders.hpp"
+#include "tune/offer.hpp"
+#include "tune/seen.hpp"
+#include "tune/space.hpp"
+#include "tune/tuner.hpp"
+
+namespace flatline::study {
+namespace {
+
+// Refuses what cannot be answered at all, and drops a record that cannot tell what is asked.
+TuneRequest prepared(TuneRequest request) {
+  const auto is_time = [](const scenario::Target& target) { return !target.is_rate(); };
+  const std::string missing = missing_crashes(request.base());
+  if (!missing.empty() && (request.losses || std::ranges::any_of(request.targets, is_time)))
+    fail(kInvalid, missing);
+  if (request.seen && request.seen->count.most <= 0)
+    fail(kUsage, "--seen 0 says nothing about your troubles; flatline bound tells what it proves");
+  // Other intervals and other networks exist only in the model that was fitted to the record.
+  if (request.evidence() &&
+      (request.seen || request.search_interval || !request.plans.front().world_axes.empty()))
+    request.record = nullptr;
+  return request;
+}
+
+class Adviser {
+ public:
+  Adviser(const TuneRequest& request, Bar bar)
+      : request_(prepared(request)),
+        question_(question_of(request_)),
+        options_(scaled_options()),
+        appraiser_(request_, question_, options_, bar) {}
+
+  Advice advise() {
+    const bool has_wish =
+        !request_.targets.empty() || !request_.survives.empty() || request_.losses;
+    const bool is_decision = has_wish || (!request_.now.empty() && !request_.seen);
+    advice_.form = is_decision || has_alarms() ? Advice::Form::verdict : Advice::Form::offer;
+    if (request_.system) {
+      of_product(has_wish);
+    } else {
+      of_scenario(has_wish);
+    }
+    std::vector<const Step*> steps = finish();
+    if (!request_.in_detail || advice_.form != Advice::Form::verdict || !advice_.chosen ||
+        has_alarms())
+      return std::move(advice_);
+    if (request_.on_draft) request_.on_draft(answer_of(advice_));
+    add_details(request_, question_, options_, steps, advice_);
+    return std::move(advice_);
+  }
+
+  Advice appraise() {
+    if (request_.system) {
+      const std::vector<std::string> turned = request_.system->turned();
+      chosen_ = appraiser_.add(
+          step_of(*request_.system, site_of_product(request_), turned, *request_.system));
+      appraiser_.set_today(*chosen_);
+      rows_ = {{*chosen_, 0}};
+      for (const Choice& choice : request_.choices)
+        rows_.emplace_back(add_choice(choice, turned, *request_.system), 0);
+    } else {
+      const Space space = space_of(request_, longest_time(request_, question_), {});
+      const Line& line = space.lines.front();
+      chosen_ = appraiser_.add(
+          step_of(request_, std::make_shared<const Site>(space.sites.front()), line, line.judged));
+      rows_ = {{*chosen_, 0}};
+    }
+    finish();
+    return std::move(advice_);
+  }
+
+ private:
+  [[nodiscard]] bool has_alarms() const {
+    return request_.record && request_.record->kind() == trace::Kind::alarms;
+  }
+
+  // Troubles of a scenario or a fitted model become as frequent as the user counts.
+  TrialOptions scaled_options() {
+    TrialOptions out = options_for(request_, question_);
+    if (!request_.seen || (request_.system && !request_.evidence())) return out;
+    out.troubles = frequency_of(request_, out);
+    request_.times = out.troubles.times;
+    request_.more_often = out.troubles.more_often;
+    return out;
+  }
+
+  Appraiser::Id add_today(Step step) {
+    step.candidate.is_now = true;
+    base_ = appraiser_.add(std::move(step));
+    appraiser_.set_today(*base_);
+    return *base_;
+  }
+
+  Appraiser::Id add_choice(const Choice& choice, const std::vector<std::string>& turned,
+                           const systems::System& today) {
+    TuneRequest own;
+    own.plans = {choice.plan};
+    own.system = choice.system;
+    Step step = step_of(choice.system, site_of_product(own), turned, today);
+    step.candidate.as_typed = choice.value;
+    // A version is no parameter, and several versions may share their values.
+    if (choice.name == "version")
+      step.candidate.values = {{choice.name, choice.value, choice.value}};
+    if (choice.whose == "default" && step.candidate.default_of.empty())
+      step.candidate.default_of = choice.whose;
+    return choice.whose == "now" ? add_today(std::move(step)) : appraiser_.add(std::move(step));
+  }
+
+  void take(const Ladder& ladder, const Pick& pick) {
+    chosen_ = ladder.steps[pick.chosen];
+    if (pick.other_end) other_end_ = ladder.steps[*pick.other_end];
+    if (pick.is_held_up) advice_.kept_silence = request_.system->own_silence();
+    advice_.ends_list =
+        ladder.is_given && ladder.steps.size() > 1 && pick.chosen + 1 == ladder.steps.size();
+    rows_ = rows_around(request_, ladder, pick, appraiser_);
+  }
+
+  void of_product(bool has_wish) {
+    const systems::System today = with_now(*request_.system, now_of(request_));
+    const bool is_told = !now_of(request_).empty() || has_alarms();
+    if (request_.on_look) request_.on_look("trying settings");
+    if (!request_.choices.empty()) return of_choices(today, is_told, has_wish);
+    if (is_told) add_today(step_of(today, site_of_product(request_), today.turned(), today));
+    Ladder ladder = ladder_of_product(request_, today, appraiser_);
+    const Pick picked = pick(request_, question_, appraiser_, ladder);
+    take(ladder, picked);
+    const Candidate& start = appraiser_.step(ladder.steps[ladder.start]).candidate;
+    if (!is_told && start.dial == today.dial_value()) base_ = ladder.steps[ladder.start];
+  }
+
+  void of_choices(const systems::System& today, bool is_told, bool has_wish) {
+    advice_.axis = request_.choices.front().name;
+    const std::vector<std::string> turned{advice_.axis};
+    if (is_told) add_today(step_of(today, site_of_product(request_), turned, today));
+    Ladder ladder{{}, 0, true};
+    for (const Choice& choice : request_.choices) {
+      const Appraiser::Id id = add_choice(choice, turned, today);
+      if (!holds(rows_, Row{id, 0})) rows_.emplace_back(id, 0);
+      if (!choice.is_asked) continue;
+      asked_.push_back(id);
+      if (!holds(ladder.steps, id)) ladder.steps.push_back(id);
+    }
+    if (base_ && (has_alarms() || request_.seen) && !holds(ladder.steps, *base_))
+      ladder.steps.push_back(*base_);
+    if (!has_wish && !has_alarms()) advice_.form = Advice::Form::choices;
+    const std::vector<systems::Parameter> all = today.parameters();
+    const auto axis = std::ranges::find(all, advice_.axis, &systems::Parameter::name);
+    // Nobody chooses the size of a cluster, its release or its machines by these figures.
+    if (advice_.form == Advice::Form::choices && (axis == all.end() || !axis->is_setting)) return;
+    appraiser_.simulate(ladder.steps);
+    std::ranges::stable_sort(ladder.steps, {}, [&](Appraiser::Id id) { return noticed(id); });
+    if (base_ && holds(ladder.steps, *base_))
+      ladder.start =
+          static_cast<std::size_t>(std::ranges::find(ladder.steps, *base_) - ladder.steps.begin());
+    if (advice_.form == Advice::Form::choices) return choose_without_limit(ladder);
+    const Pick picked = pick(request_, question_, appraiser_, ladder);
+    chosen_ = ladder.steps[picked.chosen];
+    if (picked.other_end) other_end_ = ladder.steps[*picked.other_end];
+  }
+
+  // The quickest with less than one false alarm a month on all nodes, else the one with the fewest.
+  void choose_without_limit(const Ladder& ladder) {
+    for (const Appraiser::Id id : ladder.steps) {
+      if (!appraiser_.figures(id).detection_mean.mean) continue;
+      const double monthly = appraiser_.monthly(id).mean.value_or(0);
+      if (!chosen_ || monthly < appraiser_.monthly(*chosen_).mean) chosen_ = id;
+      if (monthly * static_cast<double>(request_.nodes()) < 1) return;
+    }
+  }
+
+  void of_scenario(bool has_wish) {
+    std::optional<Step> today;
+    if (!now_of(request_).empty()) add_today(*(today = step_now(request_)));
+    if (!has_wish) {
+      // Nobody has asked for a rate, so that of each setting matters.
+      TrialOptions options = options_;
+      options.monthly = 0;
+      for (auto& [step, figures] : offer(request_, options, longest_time(request_, question_))) {
+        const bool is_counted = appraiser_.basis() == Basis::recording;
+        rows_.emplace_back(
+            appraiser_.add(std::move(step), is_counted ? std::nullopt : std::optional(figures)), 0);
+      }
+      if (rows_.empty() && !base_) fail_as_useless();
+      advice_.form = Advice::Form::offer;
+    } else if (appraiser_.basis() == Basis::recording || !request_.survives.empty()) {
+      on_each_line(today ? &*today : nullptr);
+    } else {
+      take(best_setting(request_, question_, options_));
+    }
+  }
+
+  // Each line has a ladder, and the best of their choices wins.
+  void on_each_line(const Step* today) {
+    if (request_.on_look) request_.on_look("trying settings");
+    const Duration longest =
+        std::max(longest_time(request_, {}), longest_time(request_, question_));
+    const Space space = space_of(request_, longest, longest_time(request_, question_));
+    std::vector<std::shared_ptr<const Site>> sites;
+    for (const Site& site : space.sites) sites.push_back(std::make_shared<const Site>(site));
+    std::optional<std::pair<Ladder, Pick>> best;
+    std::pair<Standing, double> least;
+    for (const Line& line : space.lines) {
+      Ladder ladder = ladder_of_line(request_, sites[line.site], line, today, appraiser_);
+      const Pick picked = pick(request_, question_, appraiser_, ladder);
+      const Candidate one = appraiser_.candidate(ladder.steps[picked.chosen], 0);
+      Figures figures = appraiser_.figures(ladder.steps[picked.chosen]);
+      figures.monthly = one.monthly;
+      const bool is_by_alarms = one.standing != Standing::met && one.monthly.mean > 0;
+      const std::pair own{one.standing,
+                          is_by_alarms ? 1e9 + *one.monthly.mean : question_.rank(figures)};
+      if (best && own >= least) continue;
+      least = own;
+      best = {std::move(ladder), picked};
+    }
+    take(best->first, best->second);
+  }
+
+  // The table has the nearest settings that notice crashes notably sooner or later.
+  void take(const Verdict& verdict) {
+    constexpr double kNotable = 1.15;
+    const auto site = std::make_shared<const Site>(verdict.site);
+    for (const Option& option : verdict.all) {
+      const auto is_it = [&](const Option& other) {
+        return other.setting.setting == option.setting.setting;
+      };
+      const Appraiser::Id id =
+          appraiser_.add(step_of(request_, site, verdict.line, option.setting), option.figures);
+      if (is_it(verdict.option())) chosen_ = id;
+      if (!other_end_ && chosen_ && id != chosen_ && !question_.is_beyond() &&
+          question_.standing(verdict.option().figures, 1, true) != Standing::met &&
+          question_.standing(option.figures, 1, true) == Standing::met)
+        other_end_ = id;
+      const bool is_beside = std::ranges::any_of(verdict.options, is_it);
+      rows_.emplace_back(id, id == chosen_ || id == other_end_ ? 0
+                             : is_beside                       ? Candidate::kAside
+                                                               : Candidate::kOnPageOnly);
+    }
+    const auto at = std::ranges::find(rows_, *chosen_, &Row::first) - rows_.begin();
+    for (const std::ptrdiff_t direction : {-1, 1}) {
+      double last = noticed(*chosen_);
+      int rank = direction < 0 ? 1 : 2;
+      for (auto i = at + direction; i >= 0 && i < std::ssize(rows_) && rank <= 4; i += direction) {
+        auto& [id, own] = rows_[static_cast<std::size_t>(i)];
+        const double ratio = noticed(id) / last;
+        if (own > Candidate::kAside || appraiser_.figures(id).always_suspects ||
+            std::max(ratio, 1 / ratio) < kNotable)
+          continue;
+        own = std::min(own, rank);
+        rank += 2;
+        last = noticed(id);
+      }
+    }
+    advice_.ends_list =
+        verdict.line.given && verdict.all.size() > 1 && rows_.back().first == chosen_;
+    if (const std::string chen = chen_sentence(request_, verdict.option().setting); !chen.empty())
+      advice_.asides.push_back(chen);
+  }
+
+  double noticed(Appraiser::Id id) {
+    return appraiser_.figures(id).detection_mean.mean.value_or(1e300);
+  }
+
+  // Turns the rows into candidates, and gives their steps.
+  std::vector<const Step*> finish() {
+    std::vector<Appraiser::Id> ids;
+    for (const auto& [id, rank] : rows_) ids.push_back(id);
+    if (base_) ids.push_back(*base_);
+    appraiser_.simulate(ids);
+    if (base_ && std::ranges::count(ids, *base_) == 1) {
+      const auto is_slower = [&](const Row& row) { return noticed(row.first) > noticed(*base_); };
+      rows_.insert(std::ranges::find_if(rows_, is_slower), {*base_, 0});
+    }
+    std::vector<const Step*> steps;
+    for (const auto& [id, rank] : rows_) {
+      if (holds(steps, &appraiser_.step(id))) continue;
+      if (id == chosen_) advice_.chosen = steps.size();
+      if (id == base_) advice_.base = steps.size();
+      if (id == other_end_) advice_.other_end = steps.size();
+      steps.push_back(&appraiser_.step(id));
+      advice_.candidates.push_back(appraiser_.candidate(id, id == base_ ? 0 : rank));
+    }
+    for (const Appraiser::Id id : asked_)
+      advice_.asked.push_back(
+          static_cast<std::size_t>(std::ranges::find(steps, &appraiser_.step(id)) - steps.begin()));
+    describe();
+    if (chosen_) describe_choice();
+    add_assumptions(request_, options_, advice_);
+    return steps;
+  }
+
+  void describe() {
+    advice_.basis = appraiser_.basis();
+    advice_.title = request_.system ? request_.system->title() : request_.base().name;
+    advice_.nodes = request_.nodes();
+    advice_.targets = request_.targets;
+    advice_.survives = request_.survives;
+    advice_.prefer = question_.prefer;
+    advice_.weighs_losses = request_.losses.has_value();
+    advice_.is_today_told = !now_of(request_).empty();
+    advice_.record = request_.record;
+    advice_.seen = request_.seen;
+    advice_.node_months = appraiser_.node_months();
+    if (const auto evidence = request_.evidence(); evidence && !request_.record)
+      advice_.evidence = evidence;
+    advice_.origin = request_.origin;
+    advice_.command = request_.command;
+    advice_.is_on_page = request_.in_detail;
+    advice_.is_explained = request_.is_explained;
+    const Candidate& one = advice_.candidates[advice_.chosen.value_or(0)];
+    advice_.dial = request_.system ? request_.system->dial().name
+                   : one.dial      ? one.values.back().name
+                                   : "";
+    if (!has_alarms()) return;
+    const Observed& observed = request_.record->observed();
+    advice_.causes = alarm_causes(observed.alarms(), observed.found().pauses);
+  }
+
+  void describe_choice() {
+    advice_.standing = advice_.choice().standing;
+    // A choice that no limit bounds rests on the count alone.
+    const bool rests_on_count =
+        request_.losses || (has_alarms() && request_.targets.empty() && request_.survives.empty());
+    if (rests_on_count && may_be_more(request_.origin.doubts))
+      advice_.standing = std::max(advice_.standing, Standing::undecided);
+    advice_.survival = survival_of(appraiser_.tolerance(*chosen_), [&] {
+      return appraiser_.tolerance(*chosen_, Interruption::cut);
+    });
+    advice_.cautions = appraiser_.cautions(*chosen_);
+    if (!advice_.keeps() && !outlasts_own_silence(appraiser_, *chosen_))
+      advice_.given_up_silence = request_.system->own_silence();
+    if (const auto& majority = appraiser_.figures(*chosen_).majority;
+        majority && !request_.system && !request_.record)
+      advice_.majority = {"most of the monitors have to agree", majority->detection_p99,
+                          majority->monthly};
+  }
+
+  TuneRequest request_;
+  Question question_;
+  TrialOptions options_;
+  Appraiser appraiser_;
+  std::vector<Row> rows_;
+  std::vector<Appraiser::Id> asked_;
+  std::optional<Appraiser::Id> chosen_, base_, other_end_;
+  Advice advice_;
+};
+
+}  // namespace
+
+Advice advise(const TuneRequest& request) {
+  const random::KeptLaws kept;
+  return Adviser(request, Bar::proof).advise();
+}
+
+Advice appraise(const TuneRequest& request, Bar bar) {
+  const random::KeptLaws kept;
+  return Adviser(request, bar).appraise();
+}
+
+}  // namespace flatline::study

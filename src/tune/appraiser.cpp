@@ -1,0 +1,387 @@
+#include "tune/appraiser.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/qos/scaled.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/months.hpp"
+#include "tune/trial_worlds.hpp"
+
+namespace flatline::study {
+namespace {
+
+// A tolerance gives the rate of assumed stops to within about this share.
+constexpr double kCurveError = 0.1;
+
+// A log that has no lengths for most alarms tells only how many there were.
+bool tells_only_count(const trace::AlarmLog& log) {
+  return !tells_lengths(log) && alarms_left(log, {}).most > beyond_timeout_in(log);
+}
+
+Basis basis_of(const TuneRequest& request, Bar bar) {
+  if (request.seen) return Basis::count;
+  if (!request.record)
+    return request.system && !request.evidence() ? Basis::assumed : Basis::scenario;
+  if (request.record->kind() != trace::Kind::alarms) return Basis::recording;
+  const bool is_scaled = bar == Bar::proof && tells_only_count(request.record->observed().alarms());
+  return is_scaled ? Basis::count : Basis::alarms;
+}
+
+// Of false alarms with such lengths, the share that a longer wait does not spare.
+double share_longer(const std::vector<Lengths>& alarms, double longer_s) {
+  double sum = 0;
+  for (const Lengths& one : alarms) {
+    const double from = one.from.seconds(), to = one.to.seconds();
+    sum += longer_s >= to ? 0 : longer_s <= from ? 1 : (to - longer_s) / (to - from);
+  }
+  return sum / static_cast<double>(alarms.size());
+}
+
+}  // namespace
+
+Appraiser::Appraiser(const TuneRequest& request, const Question& question,
+                     const TrialOptions& options, Bar bar)
+    : request_(request),
+      question_(question),
+      options_(options),
+      bar_(bar),
+      basis_(basis_of(request, bar)) {
+  has_stops_apart_ = basis_ == Basis::recording || (request.system && !request.evidence());
+  options_.is_final = true;
+  if (has_stops_apart_) options_.silences = nullptr;
+  if (request.seen) {
+    const scenario::Target& count = request.seen->count;
+    node_months_ = request.seen->events / (count.most * monthly_per(count, request.nodes()));
+  } else if (request.record) {
+    node_months_ = request.record->allowed({"false_alarms_per_node_month", 1, "", ""});
+  }
+}
+
+Appraiser::Id Appraiser::add(Step step, std::optional<Figures> figures) {
+  const auto known = std::ranges::find_if(entries_, [&](const Entry& one) {
+    return one.step.candidate.setting == step.candidate.setting &&
+           one.step.candidate.values == step.candidate.values;
+  });
+  if (known == entries_.end()) {
+    entries_.push_back({std::move(step), std::move(figures)});
+    return entries_.size() - 1;
+  }
+  known->step.candidate.is_now |= step.candidate.is_now;
+  if (known->step.candidate.as_typed.empty())
+    known->step.candidate.as_typed = step.candidate.as_typed;
+
+  if (figures) known->figures = std::move(figures);
+  return static_cast<Id>(known - entries_.begin());
+}
+
+void Appraiser::simulate(const std::vector<Id>& ids) {
+  std::vector<Id> wanted;
+  std::vector<Site> sites;
+  std::vector<Line> lines;
+  for (const Id id : ids) {
+    if (entries_[id].figures || std::ranges::count(wanted, id) > 0) continue;
+    auto [site, line] = step(id).placed();
+    const bool shares_site =
+        !wanted.empty() && step(id).line && step(id).site == step(wanted.back()).site;
+    if (!shares_site) sites.push_back(std::move(site));
+    line.site = sites.size() - 1;
+    lines.push_back(std::move(line));
+    wanted.push_back(id);
+  }
+  if (wanted.empty()) return;
+  for (Site& site : sites) {
+    for (Met& met : site.worlds) {
+      if (has_stops_apart_) remove_stops(met.world.scenario);
+    }
+  }
+  TrialOptions options = options_;
+  // Where the record gives the rate, the simulation only has to time the crashes.
+  constexpr double kAnyRate = 1e9;
+  if (basis_ == Basis::alarms || (basis_ == Basis::recording && !needs_network(wanted.front())))
+    options.monthly = options.rarest = kAnyRate;
+  auto all = try_out(sites, lines, seconds_to_tell(question_), 0, options);
+  for (std::size_t i = 0; i < wanted.size(); ++i) entries_[wanted[i]].figures = all[i].front();
+}
+
+const Figures& Appraiser::figures(Id id) {
+  simulate({id});
+  return *entries_[id].figures;
+}
+
+const scenario::Scenario& Appraiser::scenario(Id id) {
+  Entry& entry = entries_[id];
+  if (!entry.scenario) entry.scenario = entry.step.scenario();
+  return *entry.scenario;
+}
+
+const Tolerance& Appraiser::tolerance(Id id, Interruption interruption, const std::string& state) {
+  const std::string& row = state.empty() ? options_.state : state;
+  auto& known = entries_[id].tolerances;
+  const auto found = known.find({interruption, row});
+  if (found != known.end()) return found->second;
+  return known[{interruption, row}] =
+             tolerance_of(scenario(id), row, interruption, options_.execute);
+}
+
+Tried Appraiser::tried(Id id) {
+  const std::optional<systems::System>& system = step(id).candidate.system;
+  Tried out{scenario(id), {}, {}, system ? system->back_after() : Duration{}};
+  if (basis_ == Basis::recording) {
+    out.tolerance = tolerance(id);
+  } else {
+    out.noticed_s = figures(id).detection_mean.mean;
+  }
+  return out;
+}
+
+// Whether anything but stops can make a false alarm that no record has counted.
+bool Appraiser::needs_network(Id id) {
+  if (basis_ == Basis::recording && request_.record->replays(tried(id))) return false;
+  if (step(id).site->worlds.size() > 1 && request_.plans.size() == 1) return true;
+  scenario::Scenario rest = scenario(id);
+  remove_stops(rest);
+  return may_err_by_itself(rest) || tolerance(id).survives_s() == 0.0;
+}
+
+qos::Estimate Appraiser::assumed(Id id, const std::string& state, const scenario::Scenario& stops) {
+  const double stopped = tolerance(id, Interruption::stop, state).monthly(stops);
+  qos::Estimate rest;
+  if (needs_network(id)) {
+    rest = figures(id).monthly;
+    for (std::size_t t = 0; t < request_.targets.size() && !state.empty(); ++t) {
+      const scenario::Target& target = request_.targets[t];
+      if (target.is_rate() && target.state == state)
+        rest = times(figures(id).asked[t], monthly_per(target, request_.nodes()));
+    }
+  }
+  return {stopped + rest.mean.value_or(0), stopped * (1 - kCurveError) + rest.lo.value_or(0),
+          stopped * (1 + kCurveError) + rest.hi.value_or(0)};
+}
+
+std::optional<std::array<double, systems::kAllMachines.size()>> Appraiser::on_machines(Id id) {
+  const std::optional<systems::System>& system = step(id).candidate.system;
+  if (!system || !system->machines() || !has_stops_apart_) return std::nullopt;
+  std::array<double, systems::kAllMachines.size()> out{};
+  for (const systems::Machines kind : systems::kAllMachines) {
+    const auto document =
+        value_or_fail(scenario::Document::parse(system->on(kind).scenario(), ""), kInvalid);
+    const auto stops =
+        value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+    out.at(static_cast<std::size_t>(kind)) = assumed(id, "", stops).mean.value_or(0);
+  }
+  return out;
+}
+
+Count Appraiser::recorded(Id id) {
+  Count out = request_.record->count(tried(id), tried(basis_ == Basis::recording ? id : today_));
+  if (basis_ != Basis::recording || !needs_network(id)) return out;
+  // Pauses show no losses. Gaps of heartbeats at another interval show them only in part.
+  const qos::Estimate network = times(figures(id).monthly, *node_months_);
+  if (network.mean.value_or(0) <= 0) return out;
+  const auto with = [&](double& counted, double simulated) {
+    const bool is_apart = request_.record->kind() == trace::Kind::pauses;
+    counted = is_apart ? counted + simulated : std::max(counted, simulated);
+  };
+  with(out.expected, *network.mean);
+  with(out.most, *network.mean);
+  with(out.bounds.lo, network.lo.value_or(0));
+  with(out.bounds.hi, network.hi.value_or(*network.mean));
+  return out;
+}
+
+// How many times as many false alarms as today the troubles make. Of the three kinds of machines,
+// the one counts on which a longer wait helps least.
+double Appraiser::share_of_today(Id id) {
+  const auto ratio = [](double here, double today) { return today > 0 ? here / today : 1; };
+  if (!has_stops_apart_)
+    return ratio(figures(id).monthly.mean.value_or(0), count(today_).expected / *node_months_);
+  const auto here = on_machines(id), today = on_machines(today_);
+  if (!here || !today)
+    return ratio(*assumed(id, "", scenario(id)).mean, *assumed(today_, "", scenario(today_)).mean);
+  double out = ratio(here->back(), today->back());
+  for (std::size_t kind = 0; kind < here->size() && out < 1; ++kind) {
+    if (today->at(kind) > 0) out = std::max(out, here->at(kind) / today->at(kind));
+  }
+  return out;
+}
+
+// A count proves that a longer wait makes no more false alarms, and a shorter one no fewer. How
+// many it makes is an estimate, unless the wait outlasts all lengths that the user has told.
+Count Appraiser::scaled(Id id) {
+  if (id == today_) {
+    if (request_.seen)
+      return plain_count(std::max<std::int64_t>(1, std::llround(request_.seen->events)));
+    return recorded(id);
+  }
+  Count out = count(today_);
+  const auto noticed = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
+  const double longer_s = noticed(id) - noticed(today_);
+  if (longer_s < 0) {
+    out.may_be_more = true;
+    out.expected = out.most = out.most * std::max(1.0, share_of_today(id));
+    return out;
+  }
+  const bool has_lengths = request_.seen && !request_.seen->lengths.empty();
+  const double share =
+      has_lengths ? share_longer(request_.seen->lengths, longer_s) : share_of_today(id);
+  if (has_lengths && share == 0) return plain_count(0);
+  // Alarms whose reason no timeout spares are never scaled.
+  out.least = request_.record
+                  ? static_cast<double>(beyond_timeout_in(request_.record->observed().alarms()))
+                  : 0;
+  out.expected = out.least + (out.most - out.least) * std::min(1.0, share);
+  out.bounds.lo = plain_count(std::llround(out.least)).bounds.lo;
+  return out;
+}
+
+Count Appraiser::count(Id id) {
+  if (!entries_[id].count) entries_[id].count = basis_ == Basis::count ? scaled(id) : recorded(id);
+  return *entries_[id].count;
+}
+
+qos::Estimate Appraiser::monthly(Id id) {
+  if (basis_ == Basis::scenario) return figures(id).monthly;
+  if (basis_ == Basis::assumed) {
+    qos::Estimate worst = assumed(id, "", scenario(id));
+    // Conditions of the scenario may differ in their stops.
+    for (const Met& met : step(id).site->worlds) {
+      const qos::Estimate here = assumed(id, "", met.world.scenario);
+      if (here.mean > worst.mean) worst = here;
+    }
+    return worst;
+  }
+  const Count all = count(id);
+  return qos::times(
+      {all.expected, all.bounds.lo, all.may_be_more ? std::nullopt : std::optional(all.bounds.hi)},
+      1 / *node_months_);
+}
+
+double Appraiser::allowed(const scenario::Target& target) const {
+  if (request_.record && !request_.seen) return request_.record->allowed(target);
+  return target.most * monthly_per(target, request_.nodes()) * *node_months_;
+}
+
+bool Appraiser::can_prove() const {
+  return !node_months_ || std::ranges::all_of(request_.targets, [&](const auto& target) {
+    return !target.is_rate() || hold(plain_count(0), allowed(target), bar_) == Standing::met;
+  });
+}
+
+std::optional<double> Appraiser::estimate(Id id) {
+  if (basis_ != Basis::recording && basis_ != Basis::alarms) return std::nullopt;
+  return request_.record->estimate(tried(id), tried(basis_ == Basis::alarms ? today_ : id));
+}
+
+std::vector<std::string> Appraiser::cautions(Id id) {
+  if (basis_ != Basis::recording && basis_ != Basis::alarms) return {};
+  return request_.record->cautions(tried(id), tried(basis_ == Basis::alarms ? today_ : id),
+                                   request_.targets);
+}
+
+Judged Appraiser::judged_rate(Id id, std::size_t t) {
+  const scenario::Target& target = request_.targets[t];
+  if (basis_ == Basis::scenario) {
+    const Standing standing = question_.standing_of_wish(figures(id), t);
+    // A doubt about the files can overturn a rate that seems to be met.
+    const bool is_doubted = standing == Standing::met && may_be_more(request_.origin.doubts);
+    return {figures(id).asked[t], is_doubted ? Standing::undecided : standing};
+  }
+  if (basis_ == Basis::assumed) {
+    const bool is_usual = target.state.empty() || target.state == options_.state;
+    const qos::Estimate found =
+        times(is_usual ? monthly(id) : assumed(id, target.state, scenario(id)),
+              1 / monthly_per(target, request_.nodes()));
+    return {found, standing_of(target, found, std::nullopt)};
+  }
+  Judged out{times(monthly(id), *node_months_ * target.most / allowed(target)),
+             hold(count(id), allowed(target), bar_)};
+  const Standing as_read = out.standing;
+  if (request_.record && !request_.seen)
+    out.standing = request_.record->standing(count(id), target, bar_);
+  if (out.standing == Standing::met || out.standing == Standing::missed) return out;
+  // Only a longer recording can decide what a recording leaves open, unless a doubt is the cause.
+  const bool is_short =
+      (basis_ == Basis::recording && out.standing == as_read) || bar_ == Bar::count;
+  out.standing = is_short ? Standing::beyond_evidence : Standing::undecided;
+  return out;
+}
+
+Judged Appraiser::judged_silence(Id id, const systems::Silence& silence) {
+  const auto survived =
+      tolerance(id, silence.is_cut ? Interruption::cut : Interruption::stop).survives_s();
+  const bool holds = !survived || *survived >= silence.length.seconds();
+  return {{survived, {}, {}}, holds ? Standing::met : Standing::missed};
+}
+
+bool Appraiser::is_quick(Id id) {
+  const auto is_rate = [](const scenario::Target& target) { return target.is_rate(); };
+  return std::ranges::all_of(request_.targets, is_rate) ||
+         question_.standing(figures(id), 1, false) == Standing::met;
+}
+
+bool Appraiser::survives_enough(Id id) {
+  return std::ranges::all_of(request_.survives, [&](const systems::Silence& silence) {
+    return judged_silence(id, silence).standing == Standing::met;
+  });
+}
+
+bool Appraiser::is_quiet(Id id) {
+  for (std::size_t t = 0; t < request_.targets.size(); ++t) {
+    const scenario::Target& target = request_.targets[t];
+    if (!target.is_rate()) continue;
+    bool holds = false;
+    if (basis_ == Basis::scenario) {
+      holds = question_.standing(figures(id), 1, true) == Standing::met;
+    } else if (basis_ == Basis::assumed) {
+      holds = judged_rate(id, t).standing == Standing::met;
+    } else if (basis_ == Basis::count) {
+      // The count itself may have been a lucky one.
+      const Count today = count(today_);
+      holds = count(id).expected / today.most * today.bounds.hi <= allowed(target);
+    } else {
+      holds = hold(count(id), allowed(target), bar_) == Standing::met;
+    }
+    if (!holds) return false;
+  }
+  return true;
+}
+
+bool Appraiser::seems_quiet(Id id) {
+  const double alarms = estimate(id).value_or(0);
+  return std::ranges::all_of(request_.targets, [&](const scenario::Target& target) {
+    return !target.is_rate() || alarms <= allowed(target);
+  });
+}
+
+Candidate Appraiser::candidate(Id id, int rank) {
+  Candidate out = step(id).candidate;
+  out.rank = rank;
+
+  const Figures& found = figures(id);
+  out.interval = found.interval;
+  out.detection_mean = found.detection_mean;
+  out.detection_p99 = found.detection_p99;
+  out.always_suspects = found.always_suspects;
+  // The slider of a scenario has too many stops for a tolerance of each.
+  if (has_stops_apart_ || rank < Candidate::kOnPageOnly)
+    out.survives_s = tolerance(id).survives_s();
+
+  out.monthly = monthly(id);
+  if (!has_stops_apart_) out.by_cause = found.by_cause;
+  if (basis_ == Basis::assumed) out.on_machines = on_machines(id);
+  if (node_months_) out.count = count(id);
+  if (const auto alarms = can_prove() ? std::nullopt : estimate(id))
+    out.estimate = *alarms / *node_months_;
+  for (std::size_t t = 0; t < request_.targets.size(); ++t) {
+    out.targets.push_back(request_.targets[t].is_rate()
+                              ? judged_rate(id, t)
+                              : Judged{found.asked[t], question_.standing_of_target(found, t)});
+  }
+  for (const systems::Silence& silence : request_.survives)
+    out.targets.push_back(judged_silence(id, silence));
+  for (const Judged& one : out.targets) out.standing = std::max(out.standing, one.standing);
+  return out;
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,90 @@
+#pragma once
+// What settings do, and how they stand to the targets. Each figure is simulated or counted when it
+// is first needed, because a search needs few of them.
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tune/question.hpp"
+#include "tune/steps.hpp"
+
+namespace flatline::study {
+
+class Appraiser {
+ public:
+  using Id = std::size_t;
+
+  /// REQUIRES: the arguments outlive this.
+  Appraiser(const TuneRequest& request, const Question& question, const TrialOptions& options,
+            Bar bar);
+
+  /// A setting that was added before keeps its id. `figures`: what a search has simulated of it.
+  Id add(Step step, std::optional<Figures> figures = {});
+  /// The setting behind a log of alarms or a count. REQUIRES: it is set before such a rate is read.
+  void set_today(Id id) { today_ = id; }
+
+  [[nodiscard]] Basis basis() const { return basis_; }
+  [[nodiscard]] const Step& step(Id id) const { return entries_[id].step; }
+  [[nodiscard]] std::optional<double> node_months() const { return node_months_; }
+  /// Whether a record without any false alarm would prove all limits.
+  [[nodiscard]] bool can_prove() const;
+
+  /// Whether it surely notices crashes soon enough.
+  bool is_quick(Id id);
+  /// Whether it survives the silences that were asked for.
+  bool survives_enough(Id id);
+  /// Whether its false alarms keep the limits. With Basis::count: probably.
+  bool is_quiet(Id id);
+  /// The same by the tail of the record; true if that tells nothing.
+  bool seems_quiet(Id id);
+
+  /// Simulates these together, which is quicker than one by one.
+  void simulate(const std::vector<Id>& ids);
+  const Figures& figures(Id id);
+  const Tolerance& tolerance(Id id, Interruption interruption = Interruption::stop,
+                             const std::string& state = "");
+  /// REQUIRES: node_months().
+  Count count(Id id);
+  /// False alarms a month of one node.
+  qos::Estimate monthly(Id id);
+  /// What the record's count of this setting hides.
+  std::vector<std::string> cautions(Id id);
+  Candidate candidate(Id id, int rank);
+
+ private:
+  struct Entry {
+    Step step;
+    std::optional<Figures> figures = {};
+    std::optional<scenario::Scenario> scenario = {};
+    std::map<std::pair<Interruption, std::string>, Tolerance> tolerances = {};
+    std::optional<Count> count = {};
+  };
+
+  const scenario::Scenario& scenario(Id id);
+  Tried tried(Id id);
+  bool needs_network(Id id);
+  qos::Estimate assumed(Id id, const std::string& state, const scenario::Scenario& stops);
+  std::optional<std::array<double, systems::kAllMachines.size()>> on_machines(Id id);
+  Count recorded(Id id);
+  Count scaled(Id id);
+  double share_of_today(Id id);
+  [[nodiscard]] double allowed(const scenario::Target& target) const;
+  std::optional<double> estimate(Id id);
+  Judged judged_rate(Id id, std::size_t target);
+  Judged judged_silence(Id id, const systems::Silence& silence);
+
+  const TuneRequest& request_;
+  const Question& question_;
+  TrialOptions options_;
+  Bar bar_;
+  Basis basis_ = Basis::scenario;
+  bool has_stops_apart_ = false;  // tolerances count the stops, and trials simulate the rest
+  std::optional<double> node_months_;
+  Id today_ = 0;
+  std::deque<Entry> entries_;
+};
+
+}  // namespace flatline::study

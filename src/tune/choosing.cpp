@@ -1,0 +1,243 @@
+#include "tune/choosing.hpp"
+
+#include <algorithm>
+#include <limits>
+
+#include "flatline/study/dial.hpp"
+#include "flatline/study/months.hpp"
+
+namespace flatline::study {
+namespace {
+
+// Round numbers take so many steps to grow tenfold, and to grow about fourfold.
+constexpr std::size_t kTenfold = 14, kFourfold = 8;
+
+class Picker {
+ public:
+  Picker(const TuneRequest& request, const Question& question, Appraiser& appraiser, Ladder& ladder)
+      : request_(request), question_(question), appraiser_(appraiser), ladder_(ladder) {}
+
+  Pick pick() {
+    const bool has_wish =
+        !request_.targets.empty() || !request_.survives.empty() || request_.losses;
+    if (!has_wish && is_counted_today()) return {worth_it()};
+    const std::size_t least = lowest();
+    const std::size_t from = stays() ? std::max(least, ladder_.start) : least;
+    std::size_t wanted = first_patient(from);
+    if (!is_quick(wanted)) return last_quick(wanted);
+    if (request_.losses) wanted = least_loss(wanted);
+    if (wants_margin()) wanted = with_margin(wanted);
+    const bool is_held_up = wanted == least && least > 0 &&
+                            appraiser_.basis() == Basis::recording && !ladder_.is_given &&
+                            is_patient(least - 1);
+    return {wanted, {}, is_held_up};
+  }
+
+ private:
+  [[nodiscard]] Appraiser::Id id(std::size_t i) const { return ladder_.steps[i]; }
+  [[nodiscard]] std::size_t size() const { return ladder_.steps.size(); }
+  [[nodiscard]] const std::optional<systems::System>& system(std::size_t i) const {
+    return appraiser_.step(id(i)).candidate.system;
+  }
+  [[nodiscard]] bool is_counted_today() const {
+    return appraiser_.basis() == Basis::alarms || appraiser_.basis() == Basis::count;
+  }
+  [[nodiscard]] bool asks(bool for_rate) const {
+    return std::ranges::any_of(request_.targets,
+                               [&](const auto& target) { return target.is_rate() == for_rate; });
+  }
+  bool is_quick(std::size_t i) { return appraiser_.is_quick(id(i)); }
+  bool is_patient(std::size_t i) {
+    return appraiser_.survives_enough(id(i)) && appraiser_.is_quiet(id(i));
+  }
+
+  // The first step in [from, to) for which `holds`, or `to`. The search begins at `near` and takes
+  // growing strides, because steps far from there are dear. REQUIRES: what holds goes on holding.
+  template <typename Holds>
+  std::size_t first_where(std::size_t from, std::size_t to, std::size_t near, Holds holds) {
+    std::size_t at = std::clamp(near, from, std::max(from, to - 1));
+    const std::size_t begin = from, end = to;
+    for (std::size_t stride = 3; from < to; stride *= 2) {
+      if (holds(at)) {
+        to = at;
+      } else {
+        from = at + 1;
+      }
+      const bool is_bracketed = from > begin && to < end;
+      at = is_bracketed ? (from + to) / 2
+           : to == end  ? std::min(to - 1, at + stride)
+                        : at - std::min(stride, at - from);
+    }
+    return to;
+  }
+
+  // Troubles that are only assumed, and a record that is too short, are no reason to leave a
+  // setting that does what is asked.
+  [[nodiscard]] bool stays() const {
+    if (request_.prefer || request_.losses) return false;
+    const bool is_known = appraiser_.step(id(ladder_.start)).candidate.is_now;
+    if (ladder_.is_given) return is_known;
+    return is_known || (request_.system && (appraiser_.basis() != Basis::recording || !asks(true) ||
+                                            !appraiser_.can_prove()));
+  }
+
+  // Only --within leads below this step: a count knows nothing of quicker settings, and an
+  // assumption must not undercut what makers ship, nor the product's own silence.
+  std::size_t lowest() {
+    if (is_counted_today()) return ladder_.start;
+    if (!request_.system || ladder_.is_given) return 0;
+    std::size_t out = 0;
+    while (appraiser_.basis() == Basis::assumed && out + 1 < size() &&
+           shipping_of(*system(out)) == Shipping::below)
+      ++out;
+    if (!request_.system->own_silence()) return out;
+    return first_where(out, size() - 1, ladder_.start,
+                       [&](std::size_t i) { return outlasts_own_silence(appraiser_, id(i)); });
+  }
+
+  // Alarms that outlast ten times today's wait are no matter of timeouts, unless the user allows so
+  // long a wait.
+  std::size_t highest() {
+    const std::size_t far = ladder_.start + kTenfold;
+    if (!is_counted_today() || ladder_.is_given || far + 1 >= size()) return size() - 1;
+    if (!asks(false) || !is_quick(far)) return far;
+    return first_where(far, size(), far, [&](std::size_t i) { return !is_quick(i); }) - 1;
+  }
+
+  std::size_t first_patient(std::size_t from) {
+    from = first_where(from, size() - 1, ladder_.start,
+                       [&](std::size_t i) { return appraiser_.survives_enough(id(i)); });
+    if (!asks(true) || appraiser_.is_quiet(id(std::max(from, ladder_.start))))
+      return first_where(from, std::max(from, ladder_.start), asks(true) ? ladder_.start : from,
+                         [&](std::size_t i) { return appraiser_.is_quiet(id(i)); });
+    const std::size_t top = std::max(from, highest());
+    const bool is_counted =
+        appraiser_.basis() == Basis::recording || appraiser_.basis() == Basis::alarms;
+    if (!is_counted || appraiser_.can_prove()) {
+      const std::size_t quiet = first_where(
+          from, top + 1, ladder_.start, [&](std::size_t i) { return appraiser_.is_quiet(id(i)); });
+      if (quiet <= top) return quiet;
+      if (!is_counted) return top;
+    }
+    // Nothing can be proved. Outlast all that can be outlasted, and then go by the tail.
+    const double least = appraiser_.basis() == Basis::alarms ? appraiser_.count(id(top)).most : 0;
+    return first_where(from, top, ladder_.start, [&](std::size_t i) {
+      constexpr double kNone = 1e-6;
+      return appraiser_.count(id(i)).most <= least + kNone &&
+             (least > 0 || appraiser_.seems_quiet(id(i)));
+    });
+  }
+
+  // The most patient step that is quick enough, where `wanted` is too slow.
+  Pick last_quick(std::size_t wanted) {
+    const auto is_slow = [&](std::size_t i) { return !is_quick(i); };
+    std::size_t slow = first_where(0, wanted, std::min(wanted, ladder_.start), is_slow);
+    if (slow == 0) return {0};
+    if (!is_patient(slow - 1) && ladder_.between) {
+      const std::size_t from = slow;
+      std::size_t added = 0;
+      for (Step& step : ladder_.between(appraiser_.step(id(slow - 1)), appraiser_.step(id(slow)))) {
+        const Appraiser::Id fine = appraiser_.add(std::move(step));
+        if (std::ranges::count(ladder_.steps, fine) > 0) continue;
+        ladder_.steps.insert(ladder_.steps.begin() + static_cast<std::ptrdiff_t>(from + added++),
+                             fine);
+      }
+      wanted += added;
+      ladder_.start += ladder_.start >= from ? added : 0;
+      slow = first_where(from, from + added, from + added / 2, is_slow);
+      const std::size_t patient =
+          first_where(from, slow, slow, [&](std::size_t i) { return is_patient(i); });
+      if (patient < slow) return {patient};
+    }
+    if (is_patient(slow - 1)) return {slow - 1};
+    Pick out{slow - 1};
+    if (is_patient(wanted)) out.other_end = wanted;
+    // A longer wait that spares no alarm of the log is no gain.
+    const auto left = [&](std::size_t i) { return appraiser_.count(id(i)).most; };
+    if (appraiser_.basis() == Basis::alarms && request_.survives.empty() &&
+        out.chosen > ladder_.start && left(out.chosen) > 0)
+      out.chosen = first_where(ladder_.start, out.chosen, out.chosen,
+                               [&](std::size_t i) { return left(i) <= left(slow - 1); });
+    return out;
+  }
+
+  // Without a product's default to go by, time that the user allows is the best margin against
+  // what no limit bounds and no record shows.
+  [[nodiscard]] bool wants_margin() const {
+    if (request_.losses) return false;
+    const bool has_end =
+        ladder_.is_given || (appraiser_.basis() == Basis::assumed && request_.system->shipped());
+    if (request_.prefer == Preference::quiet) return asks(false) || has_end;
+    if (!asks(false)) return false;
+    if (request_.system)
+      return !stays() && !request_.prefer && !asks(true) && request_.survives.empty();
+    return !appraiser_.can_prove() ||
+           (!request_.prefer && !asks(true) && request_.survives.empty() && !stays());
+  }
+
+  std::size_t with_margin(std::size_t from) {
+    const auto is_too_much = [&](std::size_t i) {
+      const bool is_assumed = appraiser_.basis() == Basis::assumed && !ladder_.is_given;
+      return (is_assumed && shipping_of(*system(i)) == Shipping::above) || !is_quick(i);
+    };
+    return first_where(from + 1, size(), from + 1, is_too_much) - 1;
+  }
+
+  std::size_t least_loss(std::size_t from) {
+    const auto loss = [&](std::size_t i) {
+      Figures figures = appraiser_.figures(id(i));
+      figures.monthly = appraiser_.monthly(id(i));
+      // A record without a false alarm does not prove that there are none.
+      if (figures.monthly.mean == 0.0) figures.monthly.mean.reset();
+      return question_.rank(figures);
+    };
+    std::size_t best = from;
+    for (std::size_t i = from + 1; i < size() && is_quick(i); ++i) {
+      if (loss(i) < loss(best)) best = i;
+      // From here on, late detection alone loses more than the best does in all.
+      Figures flawless = appraiser_.figures(id(i));
+      flawless.monthly = {0, 0, 0};
+      if (question_.rank(flawless) >= loss(best)) break;
+    }
+    return best;
+  }
+
+  // Without targets: the first step that spares nearly all that a wait four times as long, or the
+  // longest that makers ship, would spare. A change has to spare half of the alarms, and a few.
+  std::size_t worth_it() {
+    constexpr double kNearlyAll = 0.9, kFew = 3;
+    std::size_t top =
+        ladder_.is_given ? size() - 1 : std::min(size() - 1, ladder_.start + kFourfold);
+    while (top + 1 < size() && system(top + 1) &&
+           shipping_of(*system(top + 1)) != Shipping::above && system(top + 1)->shipped())
+      ++top;
+    const auto left = [&](std::size_t i) { return appraiser_.count(id(i)).expected; };
+    const double today = left(ladder_.start);
+    if (today < kFew || 2 * left(top) > today) return ladder_.start;
+    const double enough = std::min(today / 2, today - kNearlyAll * (today - left(top)));
+    return first_where(ladder_.start, top, ladder_.start + kFourfold / 2,
+                       [&](std::size_t i) { return left(i) <= enough; });
+  }
+
+  const TuneRequest& request_;
+  const Question& question_;
+  Appraiser& appraiser_;
+  Ladder& ladder_;
+};
+
+}  // namespace
+
+bool outlasts_own_silence(Appraiser& appraiser, Appraiser::Id id) {
+  const std::optional<systems::System>& system = appraiser.step(id).candidate.system;
+  const auto silence = system ? system->own_silence() : std::nullopt;
+  // The makers count such a silence from the last heartbeat, so it need not be survived at any
+  // phase.
+  return !silence || appraiser.tolerance(id).chance(silence->length.seconds()) < 0.5;
+}
+
+Pick pick(const TuneRequest& request, const Question& question, Appraiser& appraiser,
+          Ladder& ladder) {
+  return Picker(request, question, appraiser, ladder).pick();
+}
+
+}  // namespace flatline::study

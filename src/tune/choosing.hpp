@@ -1,0 +1,36 @@
+#pragma once
+// Which step of a ladder to take. The steps and their figures do not depend on the targets, and the
+// first step that is patient enough is taken. So a stricter limit never gives a shorter timeout.
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "tune/appraiser.hpp"
+
+namespace flatline::study {
+
+/// Settings from quick to patient.
+struct Ladder {
+  std::vector<Appraiser::Id> steps;
+  std::size_t start = 0;  ///< The setting as it is: today's, the user's or the default.
+  bool is_given = false;  ///< The user has listed the steps.
+  /// Finer steps between two neighbours; may be empty.
+  std::function<std::vector<Step>(const Step&, const Step&)> between = {};
+};
+
+/// Places on the ladder.
+struct Pick {
+  std::size_t chosen = 0;
+  std::optional<std::size_t> other_end = {};  ///< The first that is patient enough, but too slow.
+  bool is_held_up = false;                    ///< The product's own silence forbids a quicker step.
+};
+
+/// May add steps to the ladder.
+Pick pick(const TuneRequest& request, const Question& question, Appraiser& appraiser,
+          Ladder& ladder);
+
+/// Whether the setting outlasts the silence that belongs to its product, if there is one.
+bool outlasts_own_silence(Appraiser& appraiser, Appraiser::Id id);
+
+}  // namespace flatline::study

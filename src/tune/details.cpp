@@ -1,0 +1,128 @@
+#include "tune/details.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "flatline/sweep/rows.hpp"
+#include "flatline/world/fault_list.hpp"
+#include "tune/space.hpp"
+#include "tune/strain.hpp"
+
+namespace flatline::study {
+namespace {
+
+// "a heartbeat every 3 s, pauses and 0.1 % loss"
+std::string world_text(const scenario::Scenario& scenario) {
+  std::vector<std::string> parts{"a heartbeat every " +
+                                 said(detect::Value(scenario.push.interval))};
+  for (const auto& fault : list_of(scenario.world.faults)) {
+    const std::string kind = fault.kind == world::FaultKind::stall ? "pauses" : "outages";
+    if (fault.silences() && !holds(parts, kind)) parts.push_back(kind);
+  }
+  const auto& loss = scenario.world.default_link.loss;
+  const bool sweeps_loss = std::ranges::any_of(
+      scenario.sweep.axes, [](const scenario::Axis& axis) { return axis.name.ends_with("loss"); });
+  if (loss && loss->bursts) {
+    parts.emplace_back("losses in bursts");
+  } else if (!sweeps_loss && scenario.world.links.empty()) {
+    const double lost = loss ? loss->probability : 0;
+    parts.push_back(lost > 0 ? report::plain_number(100 * lost) + " % loss" : "no loss");
+  }
+  return joined(parts, " and ");
+}
+
+// Of the chosen setting; if that errs too rarely, of the next faster one.
+std::optional<report::BeatChart> first_mistake(const Question& question,
+                                               const std::vector<const Step*>& steps,
+                                               const Advice& advice) {
+  for (std::size_t i = *advice.chosen + 1; i-- > 0;) {
+    const Candidate& one = advice.candidates[i];
+    if (one.monthly.mean.value_or(0) <= 0 || one.rank > Candidate::kAside) continue;
+    const auto [site, line] = steps[i]->placed();
+    sweep::World world = worlds_of(site, 0, {line}, seconds_to_tell(question), 0).front();
+    world.cells.front().detector = 0;
+    world.scenario.detectors.front().label = one.values.back().full;
+    const std::string csv = sweep::first_mistake_csv(world);
+    if (csv.empty()) continue;
+    const auto events = results::read_csv(csv);
+    if (!events.ok()) return std::nullopt;
+    return report::BeatChart{
+        events.value(), {one.values.back().full}, "A false alarm, heartbeat by heartbeat"};
+  }
+  return std::nullopt;
+}
+
+// A record counts false alarms. Only the model that was fitted to it knows their causes.
+void add_causes(const Question& question, TrialOptions options,
+                const std::vector<const Step*>& steps, Advice& advice) {
+  constexpr double kRough = 0.3;
+  options.precision = kRough;
+  for (std::size_t i = 0; i <= *advice.chosen; ++i) {
+    if (advice.candidates[i].rank >= Candidate::kAside) continue;
+    const auto [site, line] = steps[i]->placed();
+    advice.candidates[i].by_cause =
+        try_out({site}, {line}, seconds_to_tell(question), 0, options).front().front().by_cause;
+  }
+}
+
+}  // namespace
+
+void add_assumptions(const TuneRequest& request, const TrialOptions& options, Advice& advice) {
+  const std::optional<scenario::Evidence>& evidence = request.base().evidence;
+  if (request.system && !evidence) {
+    advice.assumed = assumptions(*request.system, request.set_besides);
+  } else if (!evidence) {
+    advice.assumed = fmt::format("The scenario is taken as true: {}.", world_text(request.base()));
+  } else if (evidence->heartbeats == 0) {
+    // A log of pauses does not say how heartbeats fare.
+    advice.assumed = fmt::format("Assumed: {}.", world_text(request.base()));
+  }
+  if (request.system) {
+    for (const Candidate& one : advice.candidates) {
+      if (one.rank > 0) continue;
+      for (const std::string& remark : one.system->remarks()) {
+        if (!holds(advice.cautions, remark)) advice.cautions.push_back(remark);
+      }
+    }
+  }
+  constexpr double kStrange = 10;
+  const double times = options.troubles.counted_over_simulated;
+  if (request.seen && request.seen->lengths.empty() && (times > kStrange || times < 1 / kStrange))
+    advice.asides.push_back(fmt::format(
+        "You count {} times {} false alarms than the {} makes, so yours may have other causes.",
+        rounded(std::max(times, 1 / times)), times > 1 ? "more" : "fewer",
+        evidence ? "recording" : "scenario"));
+}
+
+void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,
+                 const std::vector<const Step*>& steps, Advice& advice) {
+  auto [site, line] = steps[*advice.chosen]->placed();
+  // What a product's file assumes says nothing of a cluster whose false alarms were counted.
+  const bool is_modelled = !request.system || request.evidence();
+  if (is_modelled || advice.basis == Basis::assumed) {
+    if (request.on_look) request.on_look("trying the same setting under worse conditions");
+    TrialOptions own = options;
+    if (site.scenario().team) own.precision = 0.1;
+    for (const Strain& strain : strains_of(site, line, seconds_to_tell(question), 0, own))
+      advice.strains.push_back({strain.what, strain.figures.detection_p99, strain.figures.monthly});
+  }
+  if (is_modelled) {
+    if (advice.basis == Basis::recording) add_causes(question, options, steps, advice);
+    advice.first_mistake = first_mistake(question, steps, advice);
+  }
+  if (line.dial) {
+    for (const Step* step : steps) {
+      if (step->site == steps[*advice.chosen]->site && step->candidate.dial)
+        line.values.push_back(*step->candidate.dial);
+    }
+    line.values = ascending(line.values);
+  }
+  advice.scenario_files = scenario_files(request, site, line);
+}
+
+}  // namespace flatline::study

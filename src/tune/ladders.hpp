@@ -1,0 +1,27 @@
+#pragma once
+// The ladders on which `tune` chooses, and the steps that an answer shows beside the chosen one.
+
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "tune/choosing.hpp"
+
+namespace flatline::study {
+
+/// The steps of the request's product, or the values that the user gave. `today`: what runs.
+Ladder ladder_of_product(const TuneRequest& request, const systems::System& today,
+                         Appraiser& appraiser);
+
+/// Round values along a line of a scenario, or its given ones. `today` may be null.
+Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Site>& site,
+                      const Line& line, const Step* today, Appraiser& appraiser);
+
+/// A candidate of an answer, and its Candidate::rank.
+using Row = std::pair<Appraiser::Id, int>;
+
+/// The chosen step and those that tell most beside it, in the order of the ladder.
+std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, const Pick& pick,
+                             Appraiser& appraiser);
+
+}  // namespace flatline::study

@@ -1,0 +1,145 @@
+#include "tune/tuner.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "flatline/study/failure.hpp"
+#include "tune/fresh_look.hpp"
+
+namespace flatline::study {
+namespace {
+
+// A setting that fresh worlds do not confirm is followed by one that was chosen more carefully.
+constexpr std::array kMargins{kMargin, 2.0, 3.0};
+constexpr std::uint64_t kFirstConfirmation = 1000;
+constexpr int kLooksAtBetter = 2;  // where the first was not proved
+
+class Tuner {
+ public:
+  Tuner(const TuneRequest& request, const Question& question, const TrialOptions& options)
+      : request_(request), question_(question), options_(options) {}
+
+  Verdict decide() {
+    if (const auto verdict = by_rate_first()) return *verdict;
+    const Duration longest = longest_time(request_, question_);
+    const bool is_cheap = request_.search_interval && question_.prefer == Preference::cheap;
+    const Duration shortest = request_.base().push.interval / 100;
+    std::optional<Verdict> may_do;
+    for (Duration interval = longest;;) {
+      space_ = space_of(request_, longest, interval);
+      found_ = search(request_, space_, question_, options_);
+      const Verdict verdict = confirmed();
+      const bool is_open = verdict.standing == Standing::undecided;
+      if (!is_cheap || (verdict.standing != Standing::missed && !is_open)) return verdict;
+      // What may do is worth one look for what surely does, at shorter intervals.
+      if (may_do) return *may_do;
+      if (is_open) may_do = verdict;
+      // The longest interval that will do is shorter than what has been tried: go on below it.
+      const Duration tried = space_.sites[found_.lines.back().site].interval();
+      interval = std::min(tried, interval * 98 / 100);
+      if (interval <= shortest) return verdict;
+    }
+  }
+
+ private:
+  // The fastest setting that errs rarely enough is the same however soon crashes have to be
+  // noticed. Where each value takes its time, so that few are tried, it is found without a look at
+  // that: a looser wish would get another one otherwise, which may be slower. Nothing if that does
+  // not help.
+  std::optional<Verdict> by_rate_first() {
+    Question of_rates = question_;
+    bool has_time = false, has_rate = false;
+    for (Asked& asked : of_rates.asked) {
+      (asked.target.is_rate() ? has_rate : has_time) |= asked.decides;
+      asked.decides = asked.decides && asked.target.is_rate();
+    }
+    if (!has_time || !has_rate || question_.prefer != Preference::fast || question_.losses ||
+        question_.record_s)
+      return std::nullopt;
+    const Duration longest = longest_time(request_, of_rates);
+    const Space space = space_of(request_, longest, longest);
+    if (space.lines.size() != 1 || !space.lines.front().each_costs || space.lines.front().given)
+      return std::nullopt;
+    Tuner alone(request_, of_rates, options_);
+    Verdict verdict = alone.decide();
+    if (verdict.standing != Standing::met) return std::nullopt;
+    verdict.standing = question_.standing(verdict.option().figures);
+    if (verdict.standing == Standing::met) return verdict;
+    return below(std::move(verdict));
+  }
+
+  // The slowest that is quick enough, where the fastest setting that errs rarely enough is too
+  // slow: the look at that has shown it, too.
+  std::optional<Verdict> below(Verdict slow) {
+    std::optional<std::size_t> quick;
+    for (std::size_t i = 0; i < slow.chosen; ++i) {
+      const Figures& figures = slow.options[i].figures;
+      const bool fits = question_.standing(figures, 1, false) == Standing::met;
+      if (fits && !figures.always_suspects) quick = i;
+    }
+    if (!quick) return std::nullopt;
+    slow.chosen = *quick;
+    slow.standing = question_.standing(slow.option().figures);
+    return slow;
+  }
+
+  // The best by the search, if fresh worlds agree; else what comes nearest.
+  Verdict confirmed() {
+    const FreshLook fresh(request_, question_, options_, space_, found_);
+    std::optional<Verdict> last;
+    std::optional<Place> tried;
+    std::uint64_t number = kFirstConfirmation;
+    for (const double margin : kMargins) {
+      const std::optional<Place> place = found_.best(question_, margin);
+      if (!place) break;
+      if (tried && place->line == tried->line && place->value == tried->value) continue;
+      tried = place;
+      last = fresh.at(fresh.found_at(*place), number++);
+      const bool is_met = question_.standing(last->option().figures) == Standing::met;
+      Verdict seen = *last;
+      for (int look = 0; look < (is_met ? 1 : kLooksAtBetter); ++look) {
+        const auto better = fresh.better_than(seen);
+        if (!better) break;
+        seen = fresh.at(*better, number++);
+        if (seen.standing == Standing::met) return seen;
+      }
+      if (is_met) return *last;
+    }
+    if (last) return *last;
+    const auto nearest = found_.nearest(question_);
+    if (!nearest) fail_as_useless();
+    return fresh.at(fresh.found_at(*nearest), number);
+  }
+
+  const TuneRequest& request_;
+  const Question& question_;
+  const TrialOptions& options_;
+  Space space_;
+  Found found_;
+};
+
+}  // namespace
+
+Duration longest_time(const TuneRequest& request, const Question& question) {
+  std::optional<double> within;
+  for (const Asked& asked : question.asked) {
+    const double most = asked.wished;
+    if (!asked.target.is_rate() && asked.decides) within = std::min(within.value_or(most), most);
+  }
+  constexpr double kThreeYears = 1e8;
+  if (within) return Duration{static_cast<std::int64_t>(std::min(*within, kThreeYears) * 1e9)};
+  return std::min(kLongestTime / 8, std::max(request.base().push.interval * 1000, minutes(10)));
+}
+
+void fail_as_useless() {
+  fail(kInvalid,
+       "every setting that was tried suspects healthy nodes all the time; expected a link that "
+       "lets more heartbeats through, or longer times allowed by --within");
+}
+
+Verdict best_setting(const TuneRequest& request, const Question& question,
+                     const TrialOptions& options) {
+  return Tuner(request, question, options).decide();
+}
+
+}  // namespace flatline::study

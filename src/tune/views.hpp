@@ -1,0 +1,37 @@
+#pragma once
+// The views of an advice: sentences, the page, and data for scripts.
+
+#include <string>
+#include <vector>
+
+#include "flatline/tune/advice_words.hpp"
+
+namespace flatline::study {
+
+/// What an answer of `tune` says above and below its table.
+struct Sentences {
+  std::vector<std::string> lead;  ///< The first is the answer.
+  std::vector<std::string> closing;
+  /// Those of them that may leave the screen, the least important first.
+  std::vector<std::string> spare;
+};
+
+Sentences sentences_of(const Advice& advice);
+
+/// How long one node would have to be watched to prove the limit; nothing if the record is enough.
+std::optional<double> wanted_record_s(const Advice& advice);
+
+/// Whether there are lines to paste: none for a missed target, and none for a value that only an
+/// assumption leads beyond what makers ship.
+bool offers_paste(const Advice& advice);
+
+/// The comment above those lines. REQUIRES: advice.chosen.
+std::vector<std::string> comment_on(const Advice& advice);
+
+/// The candidates up to this rank, in the columns that scripts get for this kind of question.
+results::Table rows_of(const Advice& advice, int rank);
+
+/// Empty where scripts get the rows.
+std::string json_of(const Advice& advice, const std::vector<std::string>& sentences);
+
+}  // namespace flatline::study
