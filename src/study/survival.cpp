@@ -32,13 +32,16 @@ Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& c
       is_fatal = outlasts(silence, *of_cuts);
     }
     if (!is_fatal) survival.survived.push_back(silence);
-    if (is_fatal && !survival.next) survival.next = silence;
+    if (!is_fatal || survival.next) continue;
+    survival.next = silence;
+    survival.is_close =
+        (silence.is_cut && of_cuts ? *of_cuts : stops).chance(silence.length.seconds()) < 0.5;
   }
   return survival;
 }
 
 std::string survival_sentence(const Survival& survival) {
-  const auto& [survived, next] = survival;
+  const auto& [survived, next, is_close] = survival;
   if (survived.empty())
     return next ? fmt::format("That is not enough even for {}.", with_length(*next)) : "";
   if (!next) return fmt::format("That is enough even for {}.", with_length(survived.back()));
@@ -47,8 +50,8 @@ std::string survival_sentence(const Survival& survival) {
                                  [](const auto& silence) { return !silence.is_cut; });
   const systems::Silence& longest =
       next->length < survived.back().length && stop != survived.rend() ? *stop : survived.back();
-  return fmt::format("That is enough for {}, but not for {}.", with_length(longest),
-                     with_length(*next));
+  return fmt::format("That is enough for {}, but not {}for {}.", with_length(longest),
+                     is_close ? "always " : "", with_length(*next));
 }
 
 std::string survives_text(std::optional<double> survives_s) {

@@ -116,10 +116,12 @@ std::string rounded_time(Duration time) {
 }
 
 std::string watched_for(double nodes, double seconds) {
-  const bool in_days = seconds >= 2 * kDay;
-  const std::string count = rounded_up(seconds / (in_days ? kDay : kHour));
+  const auto [unit, name] = seconds >= 2 * kDay ? std::pair(kDay, " day")
+                            : seconds >= kHour  ? std::pair(kHour, " hour")
+                                                : std::pair(60.0, " minute");
+  const std::string count = rounded_up(seconds / unit);
   return report::readable_count(nodes) + (nodes == 1 ? " node for " : " nodes for ") + count +
-         (in_days ? " day" : " hour") + (count == "1" ? "" : "s");
+         name + (count == "1" ? "" : "s");
 }
 
 std::string limit_text(const scenario::Target& target) {

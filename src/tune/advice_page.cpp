@@ -226,9 +226,9 @@ Answer answer_of(const Advice& advice) {
     page.tables.front() = table_of(advice, rank);
     report::ChartPage trial = page;
     const auto half = sentences.spare.begin() + std::ssize(sentences.spare) / 2;
-    if (fit_screen(trial, {sentences.spare.begin(), half})) break;
+    if (fit_screen(trial, {sentences.spare.begin(), half}, advice.origin.remarks)) break;
   }
-  fit_screen(page, sentences.spare);
+  fit_screen(page, sentences.spare, advice.origin.remarks);
 
   page.slider = slider_of(advice);
   if (auto chart = advice.chosen ? causes_chart(advice) : std::nullopt)

@@ -297,10 +297,17 @@ void explain_product(const Advice& advice, report::ChartPage& page) {
   if (page.tables.size() > tables) page.tables.back().is_aside = true;
 }
 
-bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare) {
+bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
+                const std::vector<std::string>& remarks) {
   // One line is left for the hint at --why, and one for the prompt.
-  constexpr std::ptrdiff_t kLines = 22;
-  const auto fits = [&] { return std::ranges::count(report::plain_text(page), '\n') <= kLines; };
+  constexpr std::ptrdiff_t kLines = 22, kMostRemarks = 3;
+  std::ptrdiff_t remarked = 0;
+  for (const std::string& remark : remarks)
+    remarked += std::ranges::count(report::wrapped(remark, 0), '\n');
+  const auto fits = [&] {
+    return std::ranges::count(report::plain_text(page), '\n') + std::min(remarked, kMostRemarks) <=
+           kLines;
+  };
   report::TextSection moved{"More on this answer", {}, false};
   for (const std::string& sentence : spare) {
     if (fits()) break;

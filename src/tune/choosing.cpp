@@ -124,8 +124,22 @@ class Picker {
     return first_where(from, top, ladder_.start, [&](std::size_t i) {
       constexpr double kNone = 1e-6;
       return appraiser_.count(id(i)).most <= least + kNone &&
-             (least > 0 || appraiser_.seems_quiet(id(i)));
+             (least > 0 || appraiser_.seems_quiet(id(i)) || is_far_beyond_record(i));
     });
+  }
+
+  // The tail of a few minutes, drawn out to a month, names timeouts that nobody would run. No
+  // estimate leads further than ten times the longest silence, or further than makers go if that is
+  // three times as long.
+  bool is_far_beyond_record(std::size_t i) {
+    constexpr double kFar = 10, kFarEnough = 3;
+    const std::optional<Duration> longest = request_.record->longest_silence();
+    if (!longest) return false;
+    const auto shipped = system(i) ? system(i)->shipped() : std::nullopt;
+    const bool is_at_end = shipped && shipped->values.size() > 1 &&
+                           size_of(system(i)->dial_value()) >= size_of(shipped->values.back());
+    const std::optional<double> survives = appraiser_.tolerance(id(i)).survives_s();
+    return !survives || *survives >= (is_at_end ? kFarEnough : kFar) * longest->seconds();
   }
 
   // The most patient step that is quick enough, where `wanted` is too slow.

@@ -116,6 +116,21 @@ void show_shipped(Ranking& ranking, std::ptrdiff_t chosen, std::size_t most) {
   if (above.size() > 1) ranking.show(above.back(), most);
 }
 
+// Rows without a false alarm all look alike, so the table shows where the record's alarms end.
+void show_last_alarms(Ranking& ranking, const Ladder& ladder, std::ptrdiff_t chosen,
+                      Appraiser& appraiser) {
+  constexpr double kHalf = 0.5;
+  const auto quiet =
+      std::partition_point(ladder.steps.begin(), ladder.steps.begin() + chosen,
+                           [&](Appraiser::Id id) { return appraiser.count(id).expected >= kHalf; });
+  const std::ptrdiff_t first = quiet - ladder.steps.begin();
+  // Nobody runs what is below the lowest value that makers ship.
+  const std::optional<systems::System>& system = ranking.at(first).system;
+  if (system && shipping_of(*system) == Shipping::below) return;
+  ranking.show(first - 1, 4);
+  ranking.show(first, 4);
+}
+
 }  // namespace
 
 Ladder ladder_of_product(const TuneRequest& request, const systems::System& today,
@@ -210,6 +225,8 @@ std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, c
     if (chosen > start + 1) ranking.show((start + chosen) / 2, most);
     for (const std::ptrdiff_t more : {2, 5, 8}) ranking.show(chosen + more, most);
   } else {
+    if (appraiser.basis() == Basis::recording && !is_dear)
+      show_last_alarms(ranking, ladder, chosen, appraiser);
     for (const std::ptrdiff_t apart : {-1, 2, -3, 5}) ranking.show(chosen + apart, most);
   }
   const bool is_offer = request.targets.empty() && request.survives.empty();

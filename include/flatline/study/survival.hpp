@@ -14,6 +14,7 @@ namespace flatline::study {
 struct Survival {
   std::vector<systems::Silence> survived;  ///< Ascending by length.
   std::optional<systems::Silence> next;    ///< The shortest silence that is not survived.
+  bool is_close = false;  ///< `next` is survived in most cases, though not in 99 of 100.
 };
 
 /// Calls `cuts` at most once, and only if a named cut could be survived.

@@ -70,7 +70,8 @@ std::string own_figures(const systems::System& system);
 void explain_product(const Advice& advice, report::ChartPage& page);
 
 /// Moves sentences from the summary and the closing into the details, in the order of `spare`,
-/// until the page fits a terminal of 80 x 24. Tells whether it fits.
-bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare);
+/// until the page fits a terminal of 80 x 24. `remarks` follow it there. Tells whether it fits.
+bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
+                const std::vector<std::string>& remarks = {});
 
 }  // namespace flatline::study
