@@ -165,7 +165,7 @@ std::string RateWords::phrase(const qos::Estimate& monthly) const {
                ? fmt::format("fewer than {} {}", rate.substr(1), unit())
                : fmt::format("{} {} {}", is_assumed_ ? "about" : "at least", rate, unit());
   }
-  if (!says_how_often(monthly) || *monthly.hi < rarest_)
+  if (!(monthly.mean > 0) || *monthly.hi < rarest_)
     return fmt::format("at most {} {}", bound(*monthly.hi), unit());
   return fmt::format("{} {} ({})", number(*monthly.mean), unit(), interval(monthly));
 }

@@ -196,7 +196,8 @@ class Adviser {
       }
       if (rows_.empty() && !base_) fail_as_useless();
       advice_.form = Advice::Form::offer;
-    } else if (appraiser_.basis() == Basis::recording || !request_.survives.empty()) {
+    } else if (appraiser_.basis() == Basis::recording || !request_.survives.empty() ||
+               (request_.seen && !request_.search_interval && !request_.losses)) {
       on_each_line(today ? &*today : nullptr);
     } else {
       take(best_setting(request_, question_, options_));

@@ -49,6 +49,12 @@ Appraiser::Appraiser(const TuneRequest& request, const Question& question,
       basis_(basis_of(request, bar)) {
   has_stops_apart_ = basis_ == Basis::recording || (request.system && !request.evidence());
   options_.is_final = true;
+  // Where no limit has to be told from a rate, an overview of the rates is enough.
+  constexpr double kOverview = 0.2;
+  if (!request.losses && std::ranges::none_of(request.targets, &scenario::Target::is_rate)) {
+    options_.monthly = 0;
+    options_.precision = kOverview;
+  }
   if (has_stops_apart_) options_.silences = nullptr;
   if (request.seen) {
     const scenario::Target& count = request.seen->count;

@@ -210,7 +210,8 @@ std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, c
   Ranking ranking(ladder, pick.chosen, appraiser);
   ranking.put(chosen, 0);
   for (std::ptrdiff_t i = 0; ladder.is_given && i < std::ssize(ladder.steps); ++i)
-    ranking.put(i, ladder.steps.size() <= 12 || std::abs(i - chosen) <= 2 ? 0 : Candidate::kAside);
+    ranking.put(
+        i, static_cast<int>(std::min<std::ptrdiff_t>(std::abs(i - chosen), Candidate::kAside)));
   if (ladder.is_given) return ranking.rows();
   if (pick.other_end) ranking.put(static_cast<std::ptrdiff_t>(*pick.other_end), 0);
   if (request.system || ranking.at(start).is_now) ranking.put(start, 0);
