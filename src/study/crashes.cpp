@@ -39,18 +39,25 @@ Crashes crashes_in(const results::Table& table, const std::string& own_state) {
 }
 
 // Few nodes for a short time are enough: every moment is tried as that of a crash. In many worlds,
-// for a node that sends as often as somebody looks stays in step with him for as long as it runs.
+// because a node that sends as often as its monitor looks keeps its phase for a whole run.
 Loaded without_trouble(const systems::System& system, const std::vector<std::string>& changes) {
-  constexpr std::int64_t kHeartbeats = 100, kWorlds = 40;
-  // Settings that follow the size of the cluster stay as they are.
+  constexpr std::int64_t kHeartbeats = 100, kWorlds = 40, kFewNodes = 3;
+  constexpr std::int64_t kMostPeers = 32, kPairsOfPeers = 3000, kFewestWorlds = 8;
   Overrides quiet{{"/faults=[]"}, {}, {}};
-  if (const auto sizes = system.places("nodes"); !sizes.empty())
-    quiet.set.push_back(sizes.front().pointer + "=3");
   quiet.set.insert(quiet.set.end(), changes.begin(), changes.end());
-  const Duration interval =
-      load_text(system.scenario(), system.name(), {}, quiet).scenario.push.interval;
-  quiet.set.push_back("/duration=" + format_duration(interval * kHeartbeats));
-  quiet.set.push_back("/replications=" + std::to_string(kWorlds));
+  const protocol::PushSettings push =
+      load_text(system.scenario(), system.name(), {}, quiet).scenario.push;
+  // Where all watch each other, the first verdict comes the sooner the more nodes there are.
+  const bool are_peers = push.from == push.to;
+  const std::int64_t nodes =
+      are_peers ? std::min<std::int64_t>(std::ssize(push.from), kMostPeers) : kFewNodes;
+  const std::int64_t worlds =
+      are_peers ? std::max(kFewestWorlds, kPairsOfPeers / (nodes * nodes)) : kWorlds;
+  // Settings that follow the size of the cluster stay as they are.
+  if (const auto sizes = system.places("nodes"); !sizes.empty())
+    quiet.set.push_back(sizes.front().pointer + "=" + std::to_string(nodes));
+  quiet.set.push_back("/duration=" + format_duration(push.interval * kHeartbeats));
+  quiet.set.push_back("/replications=" + std::to_string(worlds));
   return load_text(system.scenario(), system.name(), {}, quiet);
 }
 
