@@ -74,7 +74,7 @@ flatline_room(recordings USES base detect qos scenario systems trace fit sim res
 flatline_room(tune     USES base random world qos oracle scenario systems trace sim rare results sweep report study recordings
               PRIVATE nlohmann_json::nlohmann_json fmt::fmt-header-only)
 flatline_room(explain  USES base detect qos oracle scenario systems results sweep report study
-              PRIVATE nlohmann_json::nlohmann_json)
+              PRIVATE nlohmann_json::nlohmann_json fmt::fmt-header-only)
 flatline_room(evidence USES base qos scenario sim results sweep report study PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(shards   USES base results sweep report study           PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(check    USES base qos scenario config systems trace sweep report study recordings tune

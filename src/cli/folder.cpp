@@ -22,8 +22,7 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
   if (!wide.empty()) print_remark(wide);
   int code = kOk;
   if (view.prints_rows())
-    code =
-        print_cells(folder.path() + "/cells.csv", judging, view.format, view.quiet || view.summary);
+    code = print_cells(folder.path(), judging, view.format, view.quiet || view.summary);
   if (!view.summary) return code;
   const report::Conclusion conclusion = study::conclude(folder.path(), judging);
   const std::string page = offer_page(folder.path(), conclusion, view);

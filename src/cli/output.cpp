@@ -11,6 +11,7 @@
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
+#include "flatline/study/cell_survival.hpp"
 
 namespace flatline::cli {
 
@@ -78,10 +79,12 @@ void print_rows(const results::Table& table, const std::string& format) {
   print_lots([&](const report::UseLot& use) { return use(table); }, format);
 }
 
-int print_cells(const std::string& path, const study::Judging& judging, const std::string& format,
+int print_cells(const std::string& folder, const study::Judging& judging, const std::string& format,
                 bool quiet) {
+  const std::string path = folder + "/cells.csv";
+  const auto survival = format == "csv" ? nullptr : study::CellSurvival::of(folder);
   if (format != "csv" || !judging.targets.empty())
-    return print_cells(report::file_lots(path), judging, format, quiet);
+    return print_cells(report::file_lots(path), judging, format, quiet, survival.get());
   value_or_fail(results::read_pieces(path, [](std::string_view piece) { print_as("csv", piece); }),
                 kInputOutput);
   return kOk;
@@ -101,7 +104,7 @@ std::vector<scenario::Target> targets_of(const po::variables_map& values) {
 }
 
 int print_cells(const report::TableLots& rows, const study::Judging& judging,
-                const std::string& format, bool quiet) {
+                const std::string& format, bool quiet, study::CellSurvival* survival) {
   bool has_pairs = false;
   const report::TableLots looked_at = [&](const report::UseLot& use) {
     return rows([&](const results::Table& lot) {
@@ -109,7 +112,11 @@ int print_cells(const report::TableLots& rows, const study::Judging& judging,
       return use(lot);
     });
   };
-  print_lots(judging.targets.empty() ? looked_at : study::judged(looked_at, judging), format);
+  const report::TableLots judged =
+      judging.targets.empty() ? looked_at : study::judged(looked_at, judging);
+  print_lots(survival != nullptr ? survival->beside(judged) : judged, format);
+  if (survival != nullptr && !quiet && !survival->left_out().empty())
+    print_remark(survival->left_out());
   if (has_pairs && format == "table" && !quiet) print_remark(std::string(report::kPairsAndNodes));
   if (judging.targets.empty()) return kOk;
   const study::Outcome outcome = value_or_fail(study::outcome_of(rows, judging), kInputOutput);

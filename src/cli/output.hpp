@@ -10,6 +10,10 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/tune/judging.hpp"
 
+namespace flatline::study {
+class CellSurvival;
+}
+
 namespace flatline::cli {
 
 /// Adds --format.
@@ -29,9 +33,10 @@ std::vector<scenario::Target> targets_of(const boost::program_options::variables
 /// Prints rows of cells.csv, some in memory at a time. If there are targets, it adds how each row
 /// stands to them and says what follows. Gives the exit code.
 int print_cells(const report::TableLots& rows, const study::Judging& judging,
-                const std::string& format, bool quiet);
-/// The same for the file.
-int print_cells(const std::string& path, const study::Judging& judging, const std::string& format,
+                const std::string& format, bool quiet, study::CellSurvival* survival = nullptr);
+/// The same for a results folder. The rows of a product also get the pause that they survive,
+/// except in CSV, which stays the stored table.
+int print_cells(const std::string& folder, const study::Judging& judging, const std::string& format,
                 bool quiet);
 
 /// A line on work that goes on: rewritten on a terminal, a new one every ten seconds elsewhere,

@@ -1,4 +1,7 @@
-// `explain system`: what is known of a product, and how soon it notices a crash.
+// `explain system`: what is known of a product, how soon it notices a crash, and which pause it
+// survives.
+
+#include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
@@ -9,11 +12,37 @@
 #include "flatline/study/chain.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
+#include "flatline/study/survival.hpp"
 
 namespace flatline::study {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+struct Survives {
+  std::optional<double> seconds;
+  Survival named;
+};
+
+Survives survives_of(const systems::System& system) {
+  const Tolerance stops = tolerance_of(system, Interruption::stop);
+  return {stops.survives_s(),
+          survival_of(stops, [&] { return tolerance_of(system, Interruption::cut); })};
+}
+
+std::string survives_said(const systems::System& system, const Survives& survives) {
+  if (survives.seconds == 0.0) return "These settings make false alarms even without any pause.";
+  return fmt::format("A healthy {} survives a pause of {} in 99 of 100 cases. {}", system.watched(),
+                     survives_text(survives.seconds), survival_sentence(survives.named));
+}
+
+void add_survives(Json& out, const Survives& survives) {
+  out["survives_s"] = survives.seconds ? Json(*survives.seconds) : Json(nullptr);
+  out["survived_silences"] = Json::array();
+  for (const systems::Silence& silence : survives.named.survived)
+    out["survived_silences"].push_back(silence.name);
+  out["next_silence"] = survives.named.next ? Json(survives.named.next->name) : Json(nullptr);
+}
 
 void add_list(std::vector<std::string>& page, const std::string& head,
               const std::vector<std::string>& sentences) {
@@ -31,7 +60,7 @@ std::vector<std::string> changes_of(const systems::System& system) {
 }
 
 report::ChartPage page_about(const systems::System& system, const Noticed& noticed,
-                             const std::vector<ChainStep>& chain) {
+                             const Survives& survives, const std::vector<ChainStep>& chain) {
   report::ChartPage page;
   page.kind = "flatline explain";
   page.version = FLATLINE_VERSION;
@@ -44,7 +73,7 @@ report::ChartPage page_about(const systems::System& system, const Noticed& notic
   page.summary = {system.title() + release + ": a " + system.watched() + " that crashes is " +
                       system.verdict() + " after " + report::readable_time(noticed.mean) +
                       " on average and " + most + ", with the settings below on a quiet network.",
-                  assumptions(system, changes_of(system))};
+                  survives_said(system, survives), assumptions(system, changes_of(system))};
   for (std::string& sentence : cure_of(system)) page.summary.push_back(std::move(sentence));
   for (const std::string& sentence : {system.fixed(), rollout_of(system)}) {
     if (!sentence.empty()) page.summary.push_back(sentence);
@@ -84,7 +113,7 @@ Json chain_json(const std::vector<ChainStep>& chain) {
   return out;
 }
 
-Json json_about(const systems::System& system, const Noticed& noticed,
+Json json_about(const systems::System& system, const Noticed& noticed, const Survives& survives,
                 const std::vector<ChainStep>& chain) {
   Json out{{"name", system.name()},
            {"title", system.title()},
@@ -95,6 +124,7 @@ Json json_about(const systems::System& system, const Noticed& noticed,
            {"advice", system.advice().empty() ? Json(nullptr) : Json(system.advice())},
            {"dial", system.dial().name}};
   out["detection_time_s"] = {{"mean", noticed.mean}, {"p50", noticed.p50}, {"max", noticed.most}};
+  add_survives(out, survives);
   out["chain"] = chain_json(chain);
   out["parameters"] = Json::array();
   for (const systems::Parameter& one : system.parameters()) {
@@ -119,9 +149,10 @@ Answer explain_system(const systems::System& system) {
   const Crashes crashes = crashes_of(system);
   const Noticed& noticed = crashes.verdict;
   const std::vector<ChainStep> chain = chain_of(system, crashes);
+  const Survives survives = survives_of(system);
   Answer answer;
-  answer.page = page_about(system, noticed, chain);
-  answer.json = json_about(system, noticed, chain).dump(2) + "\n";
+  answer.page = page_about(system, noticed, survives, chain);
+  answer.json = json_about(system, noticed, survives, chain).dump(2) + "\n";
   answer.rows.columns = {"setting", "value", "default", "range", "meaning"};
   for (const systems::Parameter& one : system.parameters())
     answer.rows.rows.push_back({one.name, one.value, one.usual, one.range, one.meaning});

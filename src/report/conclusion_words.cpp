@@ -156,6 +156,9 @@ class ConclusionWriter {
     } else if (!is_single() || !c_.asked.limits.empty()) {
       text += "It notices " + time_words(grid_) + " " + time_said(best) + ". ";
     }
+    // A single setting has no table.
+    if (is_single() && !has_conditions() && c_.asked.survives)
+      text += "It survives a pause of " + c_.asked.survives(best.cell) + ". ";
     text += alarms_said(best);
     if (const std::string note = average_note(c_); !note.empty()) text += " " + note;
     if (best.messages > 0)

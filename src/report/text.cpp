@@ -154,7 +154,14 @@ Result<std::vector<Column>> columns_of(const results::Table& lot, const Shape& s
   Result<Rows> rows = read_rows(lot);
   if (!rows) return rows.problems();
   rows.value().parameters = shape.parameters;
-  return columns_of(rows.value(), shape);
+  std::vector<Column> columns = columns_of(rows.value(), shape);
+  if (const auto survives = lot.index_of("survives_s")) {
+    columns.push_back({"survives\npauses of", true, {}});
+    for (const auto& row : lot.rows)
+      columns.back().values.push_back(
+          readable_time(results::cell_number(row[*survives]).value_or(kAbsent)));
+  }
+  return columns;
 }
 
 Result<Shape> shape_of(const TableLots& lots) {

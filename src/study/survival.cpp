@@ -12,6 +12,13 @@ std::string with_length(const systems::Silence& silence) {
   return fmt::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
 }
 
+// A setting may survive a stop and not a shorter cut, so a cut that is too long is called one.
+std::string too_long(const systems::Silence& silence) {
+  if (!silence.is_cut) return with_length(silence);
+  const std::string what = silence.what.substr(silence.what.starts_with("a ") ? 2 : 0);
+  return fmt::format("a {} network cut ({})", survives_text(silence.length.seconds()), what);
+}
+
 }  // namespace
 
 Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& cuts) {
@@ -45,31 +52,33 @@ std::string survival_sentence(const Survival& survival) {
   if (survived.empty())
     return next ? fmt::format("That is not enough even for {}.", with_length(*next)) : "";
   if (!next) return fmt::format("That is enough even for {}.", with_length(survived.back()));
-  // The figure before this sentence is about stops, so a shorter cut needs its reason.
+  // The figure before this sentence is about stops, so a stop stands beside a shorter cut.
   const auto stop = std::find_if(survived.rbegin(), survived.rend(),
                                  [](const auto& silence) { return !silence.is_cut; });
   const systems::Silence& longest =
       next->length < survived.back().length && stop != survived.rend() ? *stop : survived.back();
   return fmt::format("That is enough for {}, but not {}for {}.", with_length(longest),
-                     is_close ? "always " : "", with_length(*next));
+                     is_close ? "always " : "", too_long(*next));
 }
 
 std::string survives_text(std::optional<double> survives_s) {
-  constexpr std::int64_t kSecond = 1'000'000, kMinute = 60 * kSecond, kHour = 60 * kMinute;
+  constexpr std::int64_t kSecondUs = 1'000'000, kMinuteUs = 60 * kSecondUs,
+                         kHourUs = 60 * kMinuteUs;
   if (!survives_s) return "any length";
   const auto us = static_cast<std::int64_t>(std::floor(*survives_s * 1e6 + 1e-3));
-  if (us >= 100 * kMinute) {
-    const std::int64_t tens = us % kHour / (10 * kMinute);
-    return fmt::format("{} h", us / kHour) + (tens > 0 ? fmt::format(" {}0 min", tens) : "");
+  if (us >= 100 * kMinuteUs) {
+    const std::int64_t tens = us % kHourUs / (10 * kMinuteUs);
+    return fmt::format("{} h", us / kHourUs) + (tens > 0 ? fmt::format(" {}0 min", tens) : "");
   }
-  if (us >= 2 * kMinute) {
-    const std::int64_t tens = us >= 10 * kMinute ? 0 : us % kMinute / (10 * kSecond);
-    return fmt::format("{} min", us / kMinute) + (tens > 0 ? fmt::format(" {}0 s", tens) : "");
+  if (us >= 2 * kMinuteUs) {
+    const std::int64_t tens = us >= 10 * kMinuteUs ? 0 : us % kMinuteUs / (10 * kSecondUs);
+    return fmt::format("{} min", us / kMinuteUs) + (tens > 0 ? fmt::format(" {}0 s", tens) : "");
   }
   std::int64_t unit = 1;
   while (us / unit >= 100) unit *= 10;
   const std::int64_t kept = us / unit * unit;
-  if (kept > 0 && kept < kSecond / 10) return fmt::format("{} ms", static_cast<double>(kept) / 1e3);
+  if (kept > 0 && kept < kSecondUs / 10)
+    return fmt::format("{} ms", static_cast<double>(kept) / 1e3);
   return fmt::format("{} s", static_cast<double>(kept) / 1e6);
 }
 

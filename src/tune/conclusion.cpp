@@ -2,9 +2,9 @@
 
 #include <cmath>
 #include <memory>
-#include <sstream>
 
 #include "flatline/report/report.hpp"
+#include "flatline/study/cell_survival.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/episodes.hpp"
 #include "flatline/study/failure.hpp"
@@ -41,25 +41,6 @@ report::Asked asked_by(const Judging& given) {
   return out;
 }
 
-namespace {
-
-// The product that the folder's command named. Its scenario does not say which state it is judged
-// by.
-std::optional<systems::System> product_of(const report::Source& source) {
-  std::istringstream words(source.command);
-  for (std::string word; words >> word;) {
-    try {
-      if (word.starts_with('-') || !is_system(word)) continue;
-      if (systems::System system = system_named(word); system.name() == source.name) return system;
-    } catch (const Failure&) {
-      continue;  // The word names something else.
-    }
-  }
-  return std::nullopt;
-}
-
-}  // namespace
-
 Judging judging_in(const std::string& folder, const std::vector<scenario::Target>& given) {
   const report::Source source = value_or_fail(report::read_source(folder), kInputOutput);
   Judging out;
@@ -78,8 +59,11 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
 }
 
 report::Conclusion conclude(const std::string& folder, const Judging& judging) {
+  report::Asked asked = asked_by(judging);
+  if (const auto survival = CellSurvival::of(folder))
+    asked.survives = [survival](std::int64_t cell) { return survival->text(cell); };
   return value_or_fail(
-      report::conclude(value_or_fail(report::grid_input(folder), kInputOutput), asked_by(judging)),
+      report::conclude(value_or_fail(report::grid_input(folder), kInputOutput), std::move(asked)),
       kInputOutput);
 }
 

@@ -63,6 +63,8 @@ struct Asked {
   /// The upper bound, an hour, that a row would have without the one-off faults, if these made all
   /// of its false alarms or it has none. NaN if that is not known. May be unset.
   std::function<double(const Row&)> bound_without_one_offs;
+  /// The pause that the setting of a cell survives: "0.8 s". Set for products only.
+  std::function<std::string(std::int64_t)> survives;
 };
 
 }  // namespace flatline::report

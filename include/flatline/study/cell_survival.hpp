@@ -1,0 +1,49 @@
+#pragma once
+// Which pause each setting of a product's run or sweep survives. No results folder stores that, so
+// it is simulated for the settings that are shown.
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "flatline/report/source.hpp"
+#include "flatline/report/text.hpp"
+#include "flatline/sweep/plan.hpp"
+#include "flatline/systems/system.hpp"
+
+namespace flatline::study {
+
+/// The product that the folder's command named. Its scenario does not say which state it is judged
+/// by.
+std::optional<systems::System> product_of(const report::Source& source);
+
+class CellSurvival {
+ public:
+  /// Null unless the folder holds a simulation of a product that this flatline can plan again.
+  static std::shared_ptr<CellSurvival> of(const std::string& folder);
+  CellSurvival(sweep::Plan plan, std::string state);
+
+  /// As survives_text() says it; "-" if the cell has no row for the product's verdict.
+  [[nodiscard]] std::string text(std::int64_t cell);
+  /// The same rows with a last column "survives_s". It is filled in the row of each verdict, for
+  /// the first most_listed() cells. REQUIRES: this outlives the result.
+  [[nodiscard]] report::TableLots beside(const report::TableLots& rows);
+  /// A sentence if beside() leaves cells out; else empty.
+  [[nodiscard]] std::string left_out() const;
+
+ private:
+  struct Survived {
+    std::string state;  ///< Empty: the cell has no verdict.
+    std::optional<double> seconds;
+  };
+  const Survived& survived(std::int64_t cell);
+  [[nodiscard]] std::size_t most_listed() const;
+
+  sweep::Plan plan_;
+  std::string state_;
+  std::map<std::int64_t, Survived> known_;
+};
+
+}  // namespace flatline::study

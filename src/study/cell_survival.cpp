@@ -1,0 +1,103 @@
+#include "flatline/study/cell_survival.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <sstream>
+#include <utility>
+
+#include "flatline/results/judged_state.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/results_folder.hpp"
+#include "flatline/study/survival.hpp"
+
+namespace flatline::study {
+
+std::optional<systems::System> product_of(const report::Source& source) {
+  std::istringstream words(source.command);
+  for (std::string word; words >> word;) {
+    try {
+      if (word.starts_with('-') || !is_system(word)) continue;
+      if (systems::System system = system_named(word); system.name() == source.name) return system;
+    } catch (const Failure&) {
+      continue;  // The word names something else.
+    }
+  }
+  return std::nullopt;
+}
+
+std::shared_ptr<CellSurvival> CellSurvival::of(const std::string& folder) {
+  const auto source = report::read_source(folder);
+  const auto manifest = results::read_manifest(folder);
+  if (!source || !manifest || source.value().replayed) return nullptr;
+  const std::optional<systems::System> product = product_of(source.value());
+  if (!product) return nullptr;
+  try {
+    return std::make_shared<CellSurvival>(stored_plan(folder, manifest.value()),
+                                          product->dial().state);
+  } catch (const Failure&) {
+    return nullptr;  // The stored rows can still be shown.
+  }
+}
+
+CellSurvival::CellSurvival(sweep::Plan plan, std::string state)
+    : plan_(std::move(plan)), state_(std::move(state)) {}
+
+const CellSurvival::Survived& CellSurvival::survived(std::int64_t cell) {
+  const auto [entry, is_new] = known_.try_emplace(cell);
+  const auto number = static_cast<std::size_t>(cell);
+  if (!is_new || number >= plan_.cells) return entry->second;
+  const auto next = std::partition_point(plan_.worlds.begin(), plan_.worlds.end(),
+                                         [&](const auto& one) { return one.first_cell <= number; });
+  sweep::World world = plan_.world(static_cast<std::size_t>(next - plan_.worlds.begin()) - 1);
+  world.cells = {world.cells[number - world.first_cell]};
+  std::vector<std::string> states;
+  for (const sim::JudgedRow& row : sweep::judged_rows(world))
+    states.emplace_back(name_of(row.state));
+  if (const auto verdict = results::judged_state(states, state_)) {
+    world.scenario.detectors = {{world.cells.front().judged}};
+    entry->second = {states[*verdict],
+                     tolerance_of(world.scenario, state_, Interruption::stop).survives_s()};
+  }
+  return entry->second;
+}
+
+std::string CellSurvival::text(std::int64_t cell) {
+  const Survived& one = survived(cell);
+  return one.state.empty() ? "-" : survives_text(one.seconds);
+}
+
+// About three seconds of work.
+std::size_t CellSurvival::most_listed() const {
+  constexpr std::size_t kOfTeams = 8, kOfOthers = 64;
+  return plan_.base.team ? kOfTeams : kOfOthers;
+}
+
+report::TableLots CellSurvival::beside(const report::TableLots& rows) {
+  return [this, rows](const report::UseLot& use) {
+    return rows([&](const results::Table& lot) {
+      results::Table out = lot;
+      out.columns.emplace_back("survives_s");
+      for (std::size_t r = 0; r < out.rows.size(); ++r) {
+        results::Cell& value = out.rows[r].emplace_back();
+        const auto cell = results::cell_number(lot.at(r, "cell"));
+        if (!cell || *cell >= static_cast<double>(most_listed())) continue;
+        const Survived& one = survived(static_cast<std::int64_t>(*cell));
+        if (one.state == results::cell_text(lot.at(r, "state")))
+          value = results::cell_of(one.seconds);
+      }
+      return use(out);
+    });
+  };
+}
+
+std::string CellSurvival::left_out() const {
+  if (plan_.cells <= most_listed()) return "";
+  return fmt::format(
+      "The survived pause is simulated for the first {} of {} settings. --summary shows it for the "
+      "best ones.",
+      most_listed(), plan_.cells);
+}
+
+}  // namespace flatline::study
