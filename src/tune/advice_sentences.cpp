@@ -77,7 +77,8 @@ class Speaker {
 
   void lead_with_range() {
     const auto [quick, slow] = std::ranges::minmax(
-        advice_.candidates, {}, [](const Candidate& one) { return one.detection_p99.mean; });
+        advice_.candidates, {},
+        [](const Candidate& one) { return one.detection_p99.mean.value_or(1e300); });
     const std::string first = time_text(advice_, quick.detection_p99.mean),
                       last = time_text(advice_, slow.detection_p99.mean);
     if (advice_.candidates.size() == 1)
@@ -288,7 +289,9 @@ class Speaker {
   }
 
   [[nodiscard]] std::string other_end(const Candidate& other) const {
-    const char* suffices = advice_.survives.empty() ? "is quiet enough" : "waits long enough";
+    const char* suffices = !advice_.survives.empty() ? "waits long enough"
+                           : advice_.seen ? "is quiet enough if your count was a lucky one"
+                                          : "is quiet enough";
     return fmt::format("Only {} {}, but it needs {} for a crash{}.",
                        name_of(other, &advice_.choice()), suffices,
                        time_text(advice_, other.detection_p99.mean),
@@ -315,9 +318,12 @@ class Speaker {
         return;
       case Basis::count:
         say(out_.closing,
-            fmt::format("{}, so the estimates assume how long your troubles last.",
-                        advice_.record ? "The log has no lengths of alarms"
-                                       : "Only today's row is counted"),
+            fmt::format(
+                "{}, so the estimates {}.",
+                advice_.record ? "The log has no lengths of alarms" : "Only today's row is counted",
+                advice_.seen && !advice_.seen->lengths.empty()
+                    ? "rest on the lengths that you gave"
+                    : "assume how long your troubles last"),
             Need::much);
         break;
       case Basis::recording:
@@ -346,8 +352,8 @@ class Speaker {
                       advice_.kept_silence->what, rounded_time(advice_.kept_silence->length)));
     } else if (advice_.record->kind() == trace::Kind::pauses) {
       say(out_.closing,
-          "A log of pauses shows nothing of the network. " +
-              advice_.assumed.substr(0, system_ != nullptr ? 0 : std::string::npos),
+          "A log of pauses shows nothing of the network." +
+              (system_ != nullptr ? "" : " " + advice_.assumed),
           Need::much);
     }
   }
@@ -426,7 +432,7 @@ class Speaker {
           "To try other settings, add --axis KEY=A,B. The keys:  flatline explain protocol " +
               advice_.candidates.front().detector,
           Need::some);
-    if (wishes() == 0 && (system_ == nullptr || system_->fixed().empty()))
+    if (wishes() == 0 && !advice_.weighs_losses && (system_ == nullptr || system_->fixed().empty()))
       say(out_.closing, "Say what you need with --survives, --within or --at-most.", Need::some);
   }
 

@@ -121,7 +121,8 @@ RateWords::RateWords(const Advice& advice)
   is_weekly_ = unit != nullptr && unit->is_weekly;
   times_ = (is_of_all ? nodes : 1) / (is_weekly_ ? kWeeksOfMonth : 1);
   if (rate != advice.targets.end()) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;
-  if (advice.evidence) rarest_ = advice.evidence->rarest_per_hour * kHoursOfMonth;
+  // What the user counts is not in the record.
+  if (advice.evidence && !advice.seen) rarest_ = advice.evidence->rarest_per_hour * kHoursOfMonth;
 }
 
 std::string RateWords::number(double monthly) const {

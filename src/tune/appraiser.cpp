@@ -28,6 +28,11 @@ Basis basis_of(const TuneRequest& request, Bar bar) {
   return is_scaled ? Basis::count : Basis::alarms;
 }
 
+// "0.5/month" is one false alarm in two months.
+std::int64_t whole_events(const Seen& seen) {
+  return std::max<std::int64_t>(1, static_cast<std::int64_t>(seen.events));
+}
+
 // Of false alarms with such lengths, the share that a longer wait does not spare.
 double share_longer(const std::vector<Lengths>& alarms, double longer_s) {
   double sum = 0;
@@ -58,7 +63,8 @@ Appraiser::Appraiser(const TuneRequest& request, const Question& question,
   if (has_stops_apart_) options_.silences = nullptr;
   if (request.seen) {
     const scenario::Target& count = request.seen->count;
-    node_months_ = request.seen->events / (count.most * monthly_per(count, request.nodes()));
+    node_months_ = static_cast<double>(whole_events(*request.seen)) /
+                   (count.most * monthly_per(count, request.nodes()));
   } else if (request.record) {
     node_months_ = request.record->allowed({"false_alarms_per_node_month", 1, "", ""});
   }
@@ -216,9 +222,7 @@ double Appraiser::share_of_today(Id id) {
 // many it makes is an estimate, unless the wait outlasts all lengths that the user has told.
 Count Appraiser::scaled(Id id) {
   if (id == today_) {
-    if (request_.seen)
-      return plain_count(std::max<std::int64_t>(1, std::llround(request_.seen->events)));
-    return recorded(id);
+    return request_.seen ? plain_count(whole_events(*request_.seen)) : recorded(id);
   }
   Count out = count(today_);
   const auto noticed = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
@@ -229,9 +233,15 @@ Count Appraiser::scaled(Id id) {
     return out;
   }
   const bool has_lengths = request_.seen && !request_.seen->lengths.empty();
-  const double share =
-      has_lengths ? share_longer(request_.seen->lengths, longer_s) : share_of_today(id);
-  if (has_lengths && share == 0) return plain_count(0);
+  const double told = has_lengths ? share_longer(request_.seen->lengths, longer_s) : 0;
+  // The troubles of a scenario go on, also those that the user has not met yet.
+  const double share = std::max(told, has_lengths && has_stops_apart_ ? 0 : share_of_today(id));
+  if (has_lengths && told == 0) {
+    Count none = plain_count(0);
+    none.expected = none.most = share * out.most;
+    none.bounds.hi += none.most;
+    return none;
+  }
   // Alarms whose reason no timeout spares are never scaled.
   out.least = request_.record
                   ? static_cast<double>(beyond_timeout_in(request_.record->observed().alarms()))

@@ -99,7 +99,9 @@ class Picker {
   // long a wait.
   std::size_t highest() {
     const std::size_t far = ladder_.start + kTenfold;
-    if (!is_counted_today() || ladder_.is_given || far + 1 >= size()) return size() - 1;
+    // A scenario's troubles may be of any length.
+    if (!is_counted_today() || !request_.system || ladder_.is_given || far + 1 >= size())
+      return size() - 1;
     if (!asks(false) || !is_quick(far)) return far;
     return first_where(far, size(), far, [&](std::size_t i) { return !is_quick(i); }) - 1;
   }

@@ -9,6 +9,7 @@
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "flatline/tune/advice_words.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "tune/space.hpp"
 #include "tune/strain.hpp"
@@ -17,9 +18,9 @@ namespace flatline::study {
 namespace {
 
 // "a heartbeat every 3 s, pauses and 0.1 % loss"
-std::string world_text(const scenario::Scenario& scenario) {
-  std::vector<std::string> parts{"a heartbeat every " +
-                                 said(detect::Value(scenario.push.interval))};
+std::string world_text(const scenario::Scenario& scenario, const Advice& advice) {
+  const Duration interval = advice.chosen ? advice.choice().interval : scenario.push.interval;
+  std::vector<std::string> parts{"a heartbeat every " + said(detect::Value(interval))};
   for (const auto& fault : list_of(scenario.world.faults)) {
     const std::string kind = fault.kind == world::FaultKind::stall ? "pauses" : "outages";
     if (fault.silences() && !holds(parts, kind)) parts.push_back(kind);
@@ -77,10 +78,20 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
   if (request.system && !evidence) {
     advice.assumed = assumptions(*request.system, request.set_besides);
   } else if (!evidence) {
-    advice.assumed = fmt::format("The scenario is taken as true: {}.", world_text(request.base()));
+    advice.assumed =
+        fmt::format("The scenario is taken as true: {}.", world_text(request.base(), advice));
   } else if (evidence->heartbeats == 0) {
     // A log of pauses does not say how heartbeats fare.
-    advice.assumed = fmt::format("Assumed: {}.", world_text(request.base()));
+    advice.assumed = fmt::format("Assumed: {}.", world_text(request.base(), advice));
+  }
+  if (advice.evidence)
+    advice.assumed = fmt::format("The scenario was fitted to a record of {}.{}{}",
+                                 long_time(advice.evidence->record.seconds()),
+                                 advice.assumed.empty() ? "" : " ", advice.assumed);
+  for (const std::size_t asked : advice.asked) {
+    if (!advice.candidates[asked].detection_mean.mean)
+      advice.cautions.push_back(fmt::format("With {} no crash is noticed: that cannot work.",
+                                            name_of(advice.candidates[asked])));
   }
   if (request.system) {
     for (const Candidate& one : advice.candidates) {
@@ -97,6 +108,9 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
         "You count {} times {} false alarms than the {} makes, so yours may have other causes.",
         rounded(std::max(times, 1 / times)), times > 1 ? "more" : "fewer",
         evidence ? "recording" : "scenario"));
+  if (request.seen && request.seen->lengths.empty())
+    advice.asides.push_back(fmt::format(
+        "If you know how long the alarms last:  --seen \"{}: 5s to 30s\"", request.seen->text));
 }
 
 void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,

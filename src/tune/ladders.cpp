@@ -223,6 +223,10 @@ std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, c
   if (appraiser.basis() == Basis::assumed) {
     show_shipped(ranking, chosen, most);
   } else if (begins_today) {
+    // A user who upgrades wants to know of the new default.
+    for (std::ptrdiff_t i = start; i < std::ssize(ladder.steps); ++i) {
+      if (!ranking.at(i).default_of.empty()) ranking.show(i, most);
+    }
     if (chosen > start + 1) ranking.show((start + chosen) / 2, most);
     for (const std::ptrdiff_t more : {2, 5, 8}) ranking.show(chosen + more, most);
   } else {
