@@ -5,20 +5,34 @@
 #include <tuple>
 
 #include "flatline/study/load.hpp"
+#include "flatline/study/months.hpp"
 
 namespace flatline::study {
 namespace {
 
-enum class Change { no_worse, unsure, worse };
+using systems::Machines;
+
+enum class Change : std::uint8_t { no_worse, unsure, worse };
 
 // Simulations of one seed differ by less than this where the change has no effect.
-Change change_of(const qos::Estimate& before, const qos::Estimate& now, bool is_rate) {
-  constexpr double kSameTime = 1.01, kSameRate = 1.1;
-  if (!is_rate && !now.mean) return before.mean ? Change::worse : Change::unsure;
-  if (!is_rate && !before.mean) return Change::no_worse;
-  const double was = before.mean.value_or(0), is = now.mean.value_or(0);
-  if (is <= was * (is_rate ? kSameRate : kSameTime)) return Change::no_worse;
-  return now.lo.value_or(is) > before.hi.value_or(was) ? Change::worse : Change::unsure;
+constexpr double kSameTime = 1.01, kSameRate = 1.1;
+
+// In place of "survives any length".
+constexpr double kAny = 1e300;
+
+// Of a figure that is better if it is smaller. Nothing stands for "never".
+Change change_of(const qos::Estimate& before, const qos::Estimate& now, double same) {
+  if (!now.mean) return before.mean ? Change::worse : Change::unsure;
+  if (!before.mean || *now.mean <= *before.mean * same) return Change::no_worse;
+  return now.lo.value_or(*now.mean) > before.hi.value_or(*before.mean) ? Change::worse
+                                                                       : Change::unsure;
+}
+
+// Of the silence that is survived. Nothing stands for "any length".
+Change change_of_patience(const std::optional<double>& before, const std::optional<double>& now) {
+  constexpr double kClearly = 1.04;
+  if (!now || (before && *now * kSameTime >= *before)) return Change::no_worse;
+  return before && *now * kClearly >= *before ? Change::unsure : Change::worse;
 }
 
 Promise promise_of(Standing standing) {
@@ -26,89 +40,154 @@ Promise promise_of(Standing standing) {
   return standing == Standing::missed ? Promise::broken : Promise::cannot_tell;
 }
 
+// Why a rate that seems to be met does not count.
+Reason objection_to(const Advice& advice) {
+  const Candidate& one = advice.choice();
+  if (advice.basis == Basis::assumed) {
+    const bool is_mild = one.system->machines().value_or(Machines::rough) != Machines::rough;
+    return is_mild && shipping_of(*one.system) == Shipping::below ? Reason::unshipped
+                                                                  : Reason::figure;
+  }
+  if (!advice.given_up_silence || advice.record->kind() != trace::Kind::pauses)
+    return Reason::figure;
+  // Who leaves no time to outlast the silence has given it up, as in `tune`.
+  const double lacking_s =
+      advice.given_up_silence->length.seconds() - one.detection_mean.mean.value_or(0);
+  for (std::size_t t = 0; t < advice.targets.size(); ++t) {
+    if (!advice.targets[t].is_rate() &&
+        one.targets[t].found.mean.value_or(0) + lacking_s > advice.targets[t].most)
+      return Reason::figure;
+  }
+  return Reason::own_silence;
+}
+
+// A shorter wait must keep the rate on all machines on which the old one kept it.
+void hold_margin(const scenario::Target& target, Finding& finding) {
+  const auto &was = finding.before->figures().on_machines, &is = finding.now.figures().on_machines;
+  const bool is_of_verdict =
+      target.state.empty() || target.state == finding.now.setup->system.dial().state;
+  if (!was || !is || !is_of_verdict || !finding.is_shortened()) return;
+  const double limit = target.most * monthly_per(target, finding.now.advice->nodes);
+  for (const Machines kind : systems::kAllMachines) {
+    const auto k = static_cast<std::size_t>(kind);
+    if (was->at(k) > limit || is->at(k) <= limit) continue;
+    // Each of the two rates is known to a tenth.
+    const Promise promise =
+        is->at(k) > was->at(k) * kSameRate * kSameRate ? Promise::broken : Promise::cannot_tell;
+    if (promise <= finding.promise) continue;
+    finding.promise = promise;
+    finding.reason = Reason::margin;
+    finding.lost = kind;
+    finding.is_excused = false;
+  }
+}
+
 class Judge {
  public:
-  Judge(const CheckRequest& request, const Configuration& now, const std::optional<Record>& record)
-      : request_(request), besides_(now.besides), record_(record) {}
+  Judge(const CheckRequest& request, const Configuration& now, std::shared_ptr<const Record> record)
+      : request_(request), besides_(now.besides), record_(std::move(record)) {}
 
   Finding finding_of(const Setup& setup, const Setup* old) {
     Finding out;
     out.is_changed = old == nullptr || !differences(setup, *old).empty();
     if (old != nullptr && old->unknown.empty()) out.before = standings_of(*old, *old);
     out.now = standings_of(setup, out.before ? *old : setup);
-    if (!setup.unknown.empty() || request_.targets.empty()) {
-      out.is_excused = !out.is_changed && !request_.targets.empty();
+    if (out.now.each.empty()) {
+      out.is_excused = !out.is_changed && !(request_.targets.empty() && request_.survives.empty());
       out.promise = out.is_excused ? Promise::held : Promise::cannot_tell;
       return out;
     }
     std::vector<Finding> by_target;
-    for (std::size_t t = 0; t < request_.targets.size(); ++t)
-      by_target.push_back(judged_by(t, out));
+    for (std::size_t t = 0; t < out.now.each.size(); ++t) by_target.push_back(judged_by(t, out));
     return weakest_of(by_target);
   }
 
  private:
-  const Assessment& simulated(const systems::System& system) {
-    const auto [known, is_new] = simulated_.try_emplace(system.scenario());
-    if (!is_new) return known->second;
-    const Loaded loaded = load(system, {besides_, {}, request_.seed, {}});
+  // `ran` wrote the evidence, which matters only to a log of alarms.
+  std::shared_ptr<const Advice> appraised(const systems::System& system,
+                                          const systems::System& ran) {
+    const bool has_alarms = record_ && record_->kind() == trace::Kind::alarms;
+    const std::string own = system.scenario(), theirs = has_alarms ? ran.scenario() : own;
+    auto& known = advices_[{own, theirs, system.remarks()}];
+    if (known) return known;
+    const Overrides besides{besides_, {}, request_.seed, {}};
+    const Loaded loaded = load(system, besides);
     TuneRequest asked;
     asked.plans = {plan_of(loaded, false)};
     asked.system = loaded.system;
+    asked.set_besides = besides_;
     asked.targets = request_.targets;
+    asked.survives = request_.survives;
+    asked.record = record_;
     asked.execute = request_.execute(asked.plans.front());
-    if (simulated_.size() == 1 && request_.on_product) request_.on_product(system, asked.nodes());
-    return known->second = assess(asked);
+    if (advices_.size() == 1 && request_.on_product) request_.on_product(system, asked.nodes());
+    if (record_) asked.cluster = record_->cluster();
+    if (theirs != own) {
+      const Loaded old = load(ran, besides);
+      asked.choices = {{"", "", "now", *old.system, plan_of(old, false), false}};
+    }
+    return known = std::make_shared<const Advice>(appraise(asked, Bar::count));
   }
 
-  Tried tried(const systems::System& system) {
-    const bool needs_tolerance = record_ && record_->kind() != trace::Kind::alarms;
-    return {load(system, {besides_, {}, request_.seed, {}}).scenario,
-            needs_tolerance ? tolerance_of(system, Interruption::stop) : Tolerance{},
-            simulated(system).detection_mean.mean, system.back_after()};
-  }
-
-  // `running`: the setup that wrote the evidence.
-  Standings standings_of(const Setup& setup, const Setup& running) {
-    Standings out{&setup, {}, {}, {}};
-    if (!setup.unknown.empty()) return out;
-    out.simulated = simulated(setup.system);
-    out.each = out.simulated.standings;
-    if (!record_) return out;
-    const Count counted = record_->count(tried(setup.system), tried(running.system));
-    out.counted = counted;
-    for (std::size_t t = 0; t < out.each.size(); ++t) {
-      if (!request_.targets[t].is_rate()) continue;
-      const Standing standing = record_->standing(counted, request_.targets[t], Bar::count);
-      out.each[t] = standing == Standing::undecided ? Standing::beyond_evidence : standing;
+  Standings standings_of(const Setup& setup, const Setup& ran) {
+    if (!setup.unknown.empty()) return {&setup, {}, {}};
+    Standings out{&setup, appraised(setup.system, ran.system), {}};
+    for (const Judged& one : out.figures().targets) {
+      const bool is_void = is_rate(out.each.size()) && one.standing != Standing::missed &&
+                           objection_to(*out.advice) != Reason::figure;
+      out.each.push_back(is_void ? Standing::beyond_evidence : one.standing);
     }
     return out;
   }
 
+  [[nodiscard]] bool is_rate(std::size_t t) const {
+    return t < request_.targets.size() && request_.targets[t].is_rate();
+  }
+
+  [[nodiscard]] Change change_in(const Finding& finding) const {
+    const std::size_t t = finding.target;
+    const Candidate &was = finding.before->figures(), &is = finding.now.figures();
+    const qos::Estimate &before = was.targets[t].found, &now = is.targets[t].found;
+    if (!finding.is_changed) return Change::no_worse;
+    if (t >= request_.targets.size()) return change_of_patience(before.mean, now.mean);
+    const Change change = change_of(before, now, is_rate(t) ? kSameRate : kSameTime);
+    // A record and a mild assumption may have no silence between the two waits.
+    const bool is_blind = is_rate(t) && (record_ || finding.reason != Reason::figure);
+    return is_blind ? std::max(change, change_of_patience(was.survives_s, is.survives_s)) : change;
+  }
+
   [[nodiscard]] Finding judged_by(std::size_t t, Finding finding) const {
-    const scenario::Target& target = request_.targets[t];
-    const Standings& now = finding.now;
+    const Judged& judged = finding.now.figures().targets[t];
+    const std::size_t targets = request_.targets.size();
+    const Standing now = finding.now.each[t];
     finding.target = t;
-    finding.excess = now.simulated.asked[t].mean.value_or(0) / target.most;
-    finding.promise = promise_of(now.each[t]);
-    if (!finding.before || finding.promise == Promise::held) return finding;
-    const Standings& before = *finding.before;
+    finding.promise = promise_of(now);
+    if (now != judged.standing) finding.reason = objection_to(*finding.now.advice);
+    if (t < targets) {
+      finding.excess = judged.found.mean.value_or(0) / request_.targets[t].most;
+    } else if (judged.found.mean) {
+      finding.excess = request_.survives[t - targets].length.seconds() / *judged.found.mean;
+    }
+    if (!finding.before) return finding;
     // What was met and is missed has got worse, by however little.
-    if (before.each[t] == Standing::met && now.each[t] == Standing::missed) return finding;
-    const Change change = finding.is_changed ? change_of(before.simulated.asked[t],
-                                                         now.simulated.asked[t], target.is_rate())
-                                             : Change::no_worse;
-    finding.is_excused = change == Change::no_worse && before.each[t] != Standing::met;
-    if (finding.is_excused) finding.promise = Promise::held;
-    if (change == Change::unsure && before.each[t] == Standing::missed)
-      finding.promise = Promise::cannot_tell;
+    const Standing before = finding.before->each[t];
+    if (now != Standing::met && before != Standing::met) {
+      const Change change = change_in(finding);
+      finding.is_excused = change == Change::no_worse;
+      if (finding.is_excused) finding.promise = Promise::held;
+      if (change == Change::unsure && before == Standing::missed)
+        finding.promise = Promise::cannot_tell;
+    }
+    if (is_rate(t)) hold_margin(request_.targets[t], finding);
     return finding;
   }
 
   const CheckRequest& request_;
   const std::vector<std::string>& besides_;
-  const std::optional<Record>& record_;
-  std::map<std::string, Assessment> simulated_;  // by scenario
+  std::shared_ptr<const Record> record_;
+  std::map<std::tuple<std::string, std::string, std::vector<std::string>>,
+           std::shared_ptr<const Advice>>
+      advices_;
 };
 
 // What a block was before: itself unchanged, else the block of its name, else one that was renamed.
@@ -132,6 +211,21 @@ const Setup* former_of(const Setup& setup, const Configuration& now, const Confi
 }
 
 }  // namespace
+
+bool Finding::is_shortened() const {
+  return before && now.advice &&
+         now.figures().survives_s.value_or(kAny) < before->figures().survives_s.value_or(kAny);
+}
+
+bool Finding::operator<(const Finding& other) const {
+  // A record may have no false alarm for either, and then the shorter wait is the weaker.
+  const auto weakness = [](const Finding& one) {
+    const double survives_s =
+        one.now.each.empty() ? 0 : one.now.figures().survives_s.value_or(kAny);
+    return std::tuple(one.promise, one.is_excused, one.excess, -survives_s);
+  };
+  return weakness(*this) < weakness(other);
+}
 
 bool counts_leaders(const Record& record) {
   return record.kind() == trace::Kind::alarms && record.observed().alarms().leader_changes;
@@ -161,7 +255,7 @@ std::vector<std::string> differences(const Setup& a, const Setup& b) {
 
 std::vector<Finding> findings_of(const CheckRequest& request, const Configuration& now,
                                  const std::optional<Configuration>& before,
-                                 const std::optional<Record>& record) {
+                                 const std::shared_ptr<const Record>& record) {
   Judge judge(request, now, record);
   std::vector<Finding> out;
   out.reserve(now.setups.size());
@@ -171,11 +265,7 @@ std::vector<Finding> findings_of(const CheckRequest& request, const Configuratio
 }
 
 const Finding& weakest_of(const std::vector<Finding>& findings) {
-  return *std::max_element(findings.begin(), findings.end(),
-                           [](const Finding& a, const Finding& b) {
-                             return std::tie(a.promise, a.is_excused, a.excess) <
-                                    std::tie(b.promise, b.is_excused, b.excess);
-                           });
+  return *std::max_element(findings.begin(), findings.end());
 }
 
 }  // namespace flatline::study

@@ -2,6 +2,8 @@
 // What is found of each block of a configuration, before it is put into words.
 
 #include <cstddef>
+#include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,16 +11,25 @@
 #include "check/configuration.hpp"
 #include "flatline/check/check.hpp"
 #include "flatline/recordings/record.hpp"
-#include "flatline/tune/tune.hpp"
+#include "flatline/tune/advice.hpp"
 
 namespace flatline::study {
 
-/// A setup against the targets.
+/// A setup against the targets. They are numbered as in Candidate::targets.
 struct Standings {
   const Setup* setup = nullptr;
-  Assessment simulated;            ///< Empty if the setup has an unknown value.
-  std::optional<Count> counted;    ///< In the evidence, which then judges the rates.
-  std::vector<Standing> each;      ///< By target.
+  std::shared_ptr<const Advice> advice;  ///< Null if the setup has an unknown value.
+  std::vector<Standing> each;            ///< With what `check` holds against a rate that is met.
+
+  [[nodiscard]] const Candidate& figures() const { return advice->choice(); }
+};
+
+/// What decides.
+enum class Reason : std::uint8_t {
+  figure,       ///< The figure of the target.
+  unshipped,    ///< Only a mild assumption keeps the rate, and the dial is below what makers ship.
+  own_silence,  ///< Only a log of pauses keeps the rate, and it cannot show the product's silence.
+  margin        ///< The change gives up the rate on some kind of machines.
 };
 
 struct Finding {
@@ -27,8 +38,15 @@ struct Finding {
   Promise promise = Promise::held;
   std::size_t target = 0;  ///< The one that decides, or that comes nearest to its limit.
   double excess = 0;       ///< Its figure over its limit.
+  Reason reason = Reason::figure;
+  systems::Machines lost = systems::Machines::rough;  ///< With Reason::margin: on these.
   bool is_changed = true;
   bool is_excused = false;  ///< It does not meet the target, but the change is not to blame.
+
+  /// Whether the change makes the setting survive less.
+  [[nodiscard]] bool is_shortened() const;
+  /// The weaker one is the greater.
+  bool operator<(const Finding& other) const;
 };
 
 /// Whether the record counts every change of the leader, because it does not tell which were
@@ -38,7 +56,7 @@ bool counts_leaders(const Record& record);
 /// One for each setup. REQUIRES: all arguments outlive the result.
 std::vector<Finding> findings_of(const CheckRequest& request, const Configuration& now,
                                  const std::optional<Configuration>& before,
-                                 const std::optional<Record>& record);
+                                 const std::shared_ptr<const Record>& record);
 
 /// The one that decides. REQUIRES: there is one.
 const Finding& weakest_of(const std::vector<Finding>& findings);

@@ -1,118 +1,186 @@
 #include "check/words.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <cmath>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
-#include "flatline/report/units.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {
 
-std::string asked_value(const Setup& setup, const std::string& name) {
-  for (const systems::Parameter& one : setup.system.parameters()) {
-    if (one.name == name) return one.asked;
-  }
-  return "";
-}
-
-std::string time_clause(const scenario::Target& target, const qos::Estimate& time) {
-  if (!time.mean) return "simulated crashes are over before they are noticed";
-  const std::string when = report::readable_time(*time.mean);
+std::string time_clause(const Advice& advice, const scenario::Target& target,
+                        const std::optional<double>& seconds) {
+  if (!seconds) return "simulated crashes are over before they are noticed";
+  const std::string when = time_text(advice, seconds);
   if (target.measure == "detection_time_mean_s")
-    return "a crash is noticed after " + when + " on average";
+    return fmt::format("a crash is noticed after {} on average", when);
   if (target.measure == "detection_time_max_s") return "a crash is noticed within " + when;
   std::string share = quantile_digits(target);
   if (share.size() > 2) share.insert(2, ".");
-  return share + " % of crashes are noticed within " + when;
+  return fmt::format("{} % of crashes are noticed within {}", share, when);
 }
 
-std::string rate_clause(const systems::System& system, const scenario::Target& target,
-                        const qos::Estimate& rate) {
-  return "a healthy " + system.watched() + " is " + system.verdict() + " " +
-         (target.of_cluster() ? often(rate, Period::week) + " in the cluster" : often(rate));
-}
-
-std::string counted_clause(const Record& record, const Count& counted,
+std::string counted_clause(const Record& record, const Count& count,
                            const scenario::Target& target) {
-  const std::int64_t least = std::llround(counted.least), most = std::llround(counted.most);
-  const std::string what =
-      counts_leaders(record) ? so_many(most, "change") + " of the leader" : false_alarms_text(most);
-  const std::string from = counted.may_be_more ? (least == most && most > 0 ? "at least " : "")
-                           : least == most     ? ""
-                           : least == 0        ? "at most "
-                                               : std::to_string(least) + " to ";
-  return "the evidence " +
-         std::string(record.kind() == trace::Kind::alarms ? "has " : "would make ") + from + what +
-         " in " + long_time(record.extent().seconds) + "; the limit for that time is " +
-         rounded(record.allowed(target)) +
-         (record.extent().may_allow_more(target) ? " for each node" : "");
+  const bool is_log = record.kind() == trace::Kind::alarms;
+  const std::int64_t least = std::llround(count.least), most = std::llround(count.most);
+  const bool is_range = least != most && is_log && !count.may_be_more;
+  const std::string from = is_range ? (least == 0 ? "at most " : fmt::format("{} to ", least))
+                           : count.may_be_more && least == most && most > 0 ? "at least "
+                                                                            : "";
+  // A pause counts with its chance to make a false alarm.
+  const bool is_whole = is_log || count_text(count.most) == "none" || count_text(count.most) == "1";
+  return fmt::format("the {} {}{} in {}; the limit for that time is {}{}",
+                     is_log ? "log has" : "record would make", from,
+                     counts_leaders(record) ? so_many(most, "change") + " of the leader"
+                     : is_whole             ? false_alarms_text(most)
+                                            : count_text(count.most) + " false alarms",
+                     long_time(record.extent().seconds), rounded(record.allowed(target)),
+                     record.extent().may_allow_more(target) ? " for each node" : "");
 }
 
-std::string clause_of(const CheckRequest& request, const Standings& standings, std::size_t t,
-                      const std::optional<Record>& record) {
-  const scenario::Target& target = request.targets[t];
-  if (target.is_rate() && record && standings.counted)
-    return counted_clause(*record, *standings.counted, target);
-  const qos::Estimate& figure = standings.simulated.asked[t];
-  return (target.is_rate() ? rate_clause(standings.setup->system, target, figure)
-                           : time_clause(target, figure)) +
-         "; the limit is " + limit_text(target);
+std::string margin_clause(const Finding& finding) {
+  const RateWords rates(*finding.now.advice);
+  const auto k = static_cast<std::size_t>(finding.lost);
+  const std::string limit = fmt::format("the limit of {} {} {}", rates.limit(), rates.unit(),
+                                        finding.promise == Promise::broken ? "is" : "may be");
+  const std::string now = rates.number(finding.now.figures().on_machines->at(k));
+  return fmt::format(
+      "{} missed on {} machines, where the old setting kept it{}", limit, name_of(finding.lost),
+      finding.promise == Promise::broken ? fmt::format(": {} rise to about {}", rates.alarms(), now)
+                                         : "");
 }
 
-// The settings that a sentence names: those that changed, else the dial and all that are not usual.
+std::string why_unsure(const Finding& finding) {
+  const Advice& advice = *finding.now.advice;
+  if (finding.now.each[finding.target] == Standing::missed)
+    return "The change may have made that worse.";
+  const scenario::Target& target = advice.targets[finding.target];
+  if (!target.is_rate() || !advice.record) return "That is too close to tell.";
+  const Record& record = *advice.record;
+  const Count& count = *advice.choice().count;
+  const Standing read = record.as_read(count, target, Bar::count);
+  const double allowed = record.allowed(target);
+  if (read == Standing::met || read == Standing::missed)
+    return "But there is a doubt about the evidence.";
+  if (record.extent().may_allow_more(target)) return "But the number of nodes is not known.";
+  if (count.may_be_more) return "The evidence cannot show how many more so short a wait makes.";
+  if (count.most <= 1 && allowed < 1)
+    return fmt::format("It takes {} to tell.",
+                       long_time(record.extent().seconds / std::max(allowed, 1e-12)));
+  return count.least < count.most && record.kind() == trace::Kind::alarms
+             ? "The log does not show how many of them were false."
+             : "Chance can still explain that.";
+}
+
+// "inter 1 s (before: 3 s) in backend shop (haproxy.cfg:7)"
+std::string setting_text(const CheckRequest& request, const Finding& finding,
+                         const std::vector<std::string>& names) {
+  const Setup& setup = *finding.now.setup;
+  std::vector<std::string> parts;
+  for (const std::string& name : names) {
+    const std::string is = asked_value(setup, name).brief;
+    const std::string was = finding.before ? asked_value(*finding.before->setup, name).brief : is;
+    parts.push_back(fmt::format("{} {}{}{}", name, is, is_set(request, name) ? " (--set)" : "",
+                                was == is || was.empty() ? "" : " (before: " + was + ")"));
+  }
+  // The line is cited only if it has one of the settings that are named.
+  const config::Given at = line_of(finding);
+  return joined(parts, " and ") + (setup.block.name.empty() ? "" : " in " + setup.block.name) +
+         (holds(names, at.name) ? fmt::format(" ({}:{})", at.file, at.line) : "");
+}
+
+std::string reason_of(const CheckRequest& request, const Finding& finding) {
+  const systems::System& system = finding.now.setup->system;
+  if (!finding.now.advice) {
+    const config::Given at = line_of(finding);
+    if (!system.has(at.name)) return fmt::format("{} ({}:{}).", at.value, at.file, at.line);
+    return fmt::format(
+        "{0} is {1} ({2}:{3}), which is decided elsewhere; give its value with --set {0}=VALUE.",
+        at.name, at.value, at.file, at.line);
+  }
+  const Advice& advice = *finding.now.advice;
+  const std::vector<std::string> names = named_settings(finding);
+  const std::string setting = setting_text(request, finding, names);
+  if (finding.now.each.empty())
+    return fmt::format("there is no target for {}. Give --survives, --within or --at-most.",
+                       setting);
+  if (finding.reason == Reason::unshipped)
+    return fmt::format("{} is {}. Assumed rates are no proof for such a value.",
+                       setting_text(request, finding, {system.dial().name}), beyond_text(system));
+  if (finding.reason == Reason::own_silence)
+    return fmt::format(
+        "with {}, {} ({}) makes a false alarm. A log of pauses cannot show how often that happens.",
+        setting, advice.given_up_silence->what, rounded_time(advice.given_up_silence->length));
+  if (finding.reason == Reason::margin)
+    return fmt::format("with {}, {}.", setting, margin_clause(finding));
+  if (finding.promise == Promise::held && !finding.is_excused)
+    return fmt::format("{} {} your target{}.", setting, names.size() == 1 ? "meets" : "meet",
+                       finding.now.each.size() == 1 ? "" : "s");
+  return fmt::format("with {}, {}.{}", setting, clause_of(advice, finding.target),
+                     finding.promise == Promise::cannot_tell ? " " + why_unsure(finding) : "");
+}
+
+}  // namespace
+
+const char* name_of(Promise promise) {
+  constexpr std::array kNames{"held", "cannot_tell", "broken"};
+  return kNames.at(static_cast<std::size_t>(promise));
+}
+
+std::vector<Shown> settings_of(const CheckRequest& request, const Setup& setup) {
+  std::vector<Shown> out;
+  for (const systems::Parameter& one : setup.system.parameters()) {
+    if (const config::Given* given = setup.block.find(one.name)) {
+      out.push_back(
+          {one.name, setup.unknown.empty() ? one.asked : given->value,
+           given->is_assumed ? "assumed" : given->file + ":" + std::to_string(given->line),
+           !given->is_variable});
+    } else if (is_set(request, one.name)) {
+      out.push_back({one.name, one.asked, "--set"});
+    } else if (one.is_setting || one.name == setup.system.dial().name) {
+      out.push_back({one.name, one.value, "default"});
+    }
+  }
+  return out;
+}
+
+std::vector<std::string> defaults_of(const CheckRequest& request, const Setup& setup) {
+  std::vector<std::string> out;
+  for (const Shown& one : settings_of(request, setup)) {
+    if (one.from == "default") out.push_back(one.name);
+  }
+  return out;
+}
+
 std::vector<std::string> named_settings(const Finding& finding) {
   const Setup& setup = *finding.now.setup;
   std::vector<std::string> names;
   if (finding.before) names = differences(setup, *finding.before->setup);
   if (!names.empty()) return names;
   names = {setup.system.dial().name};
+  const std::vector<std::string> turned = setup.system.turned();
   for (const systems::Parameter& one : setup.system.parameters()) {
-    if (one.is_setting && one.name != names.front() && one.asked != one.usual)
+    if (holds(turned, one.name) && one.name != names.front() && one.asked != one.usual)
       names.push_back(one.name);
   }
   return names;
 }
 
-// "inter 1s (before: 3s) in backend shop"
-std::string setting_text(const CheckRequest& request, const Finding& finding) {
-  const Setup& setup = *finding.now.setup;
-  const bool tells_change = finding.before && !differences(setup, *finding.before->setup).empty();
-  std::vector<std::string> parts;
-  for (const std::string& name : named_settings(finding)) {
-    const std::string was =
-        tells_change && finding.before ? asked_value(*finding.before->setup, name) : "";
-    parts.push_back(name + " " + asked_value(setup, name) +
-                    (is_set(request, name) ? " (--set)" : "") +
-                    (was.empty() ? "" : " (before: " + was + ")"));
+NamedValue asked_value(const Setup& setup, const std::string& name) {
+  for (const systems::Parameter& one : setup.system.parameters()) {
+    if (one.name != name) continue;
+    return one.asked == one.value ? named_value(setup.system, name)
+                                  : NamedValue{name, one.asked, one.asked};
   }
-  return joined(parts, " and ") + (setup.block.name.empty() ? "" : " in " + setup.block.name);
+  return {name, "", ""};
 }
-
-std::string why_unsure(const CheckRequest& request, const Finding& finding,
-                       const std::optional<Record>& record) {
-  const scenario::Target& target = request.targets[finding.target];
-  if (finding.now.each[finding.target] == Standing::missed)
-    return ", and the change may have made that worse";
-  if (!target.is_rate() || !record || !finding.now.counted) return ", which is too close to tell";
-  const Count& counted = *finding.now.counted;
-  const Standing read = record->as_read(counted, target, Bar::count);
-  if (read == Standing::met || read == Standing::missed)
-    return ", but there is a doubt about the evidence";
-  if (record->extent().may_allow_more(target)) return ", and the number of nodes is not known";
-  if (counted.may_be_more) return ", and it cannot show how many more this setting makes";
-  if (counted.most <= std::max(1.0, record->allowed(target)) && record->allowed(target) < 1)
-    return ", so it takes " +
-           long_time(record->extent().seconds / std::max(record->allowed(target), 1e-12)) +
-           " to tell";
-  return counted.least < counted.most ? ", and it does not show how many of them were false"
-                                      : ", which chance can still explain";
-}
-
-}  // namespace
 
 bool is_set(const CheckRequest& request, const std::string& name) {
   return std::any_of(request.set.begin(), request.set.end(),
@@ -136,49 +204,37 @@ config::Given line_of(const Finding& finding) {
   return {"", "", setup.block.file, setup.block.line, false};
 }
 
-std::string sentence_of(const CheckRequest& request, const Finding& finding,
-                        const std::optional<Record>& record) {
-  constexpr std::array kWords{"Held: ", "Cannot tell: ", "Broken: "};
-  const std::string verdict = finding.is_excused
-                                  ? "No worse than before: "
-                                  : kWords.at(static_cast<std::size_t>(finding.promise));
-  const config::Given at = line_of(finding);
-  const std::string place = " (" + at.file + ":" + std::to_string(at.line) + ")";
-  const Setup& setup = *finding.now.setup;
-  if (!setup.unknown.empty()) {
-    if (!setup.system.has(at.name)) return verdict + at.value + place + ".";
-    return verdict + at.name + " is " + at.value + place +
-           ", which is decided elsewhere; give its value with --set " + at.name + "=VALUE.";
+std::string clause_of(const Advice& advice, std::size_t target) {
+  const Candidate& one = advice.choice();
+  const qos::Estimate& found = one.targets[target].found;
+  if (target >= advice.targets.size()) {
+    const systems::Silence& silence = advice.survives[target - advice.targets.size()];
+    const std::string length = survives_text(silence.length.seconds());
+    return fmt::format(
+        "a healthy {} survives a {} of {}; the target is {}", one.system->watched(),
+        silence.is_cut ? "network cut" : "pause", survives_text(found.mean),
+        silence.name.empty() ? length : fmt::format("{} ({})", silence.what, length));
   }
-  // The line is cited only if it has one of the settings that are named.
-  const std::vector<std::string> names = named_settings(finding);
-  const bool is_cited = std::count(names.begin(), names.end(), at.name) > 0;
-  const std::string with =
-      "with " + setting_text(request, finding) + (is_cited ? place : "") + ", ";
-  if (request.targets.empty()) {
-    scenario::Target usual;
-    usual.measure = "detection_time_p99_s";
-    return verdict + with + time_clause(usual, finding.now.simulated.detection_p99) + " and " +
-           rate_clause(setup.system, {}, finding.now.simulated.monthly) +
-           "; say what you want with --within and --at-most.";
-  }
-  if (finding.promise == Promise::held && !finding.is_excused)
-    return verdict + with +
-           (request.targets.size() == 1 ? "the target is met." : "the targets are met.");
-  return verdict + with + clause_of(request, finding.now, finding.target, record) +
-         (finding.promise == Promise::cannot_tell ? why_unsure(request, finding, record) : "") +
-         ".";
+  const scenario::Target& asked = advice.targets[target];
+  const std::string state = asked.state.empty() ? "" : " (" + asked.state + ")";
+  if (!asked.is_rate())
+    return fmt::format("{}{}; the limit is {}", time_clause(advice, asked, found.mean), state,
+                       limit_text(asked));
+  if (advice.record) return counted_clause(*advice.record, *one.count, asked);
+  const RateWords rates(advice);
+  const auto machines = one.system->machines();
+  const double monthly = found.mean.value_or(0) * monthly_per(asked, advice.nodes);
+  return fmt::format(
+      "{}{} {} come to {}; the limit is {}", rates.alarms(), state,
+      machines ? fmt::format("on {} machines", name_of(*machines)) : "from the assumed pauses",
+      rates.phrase({monthly, {}, {}}), rates.limit());
 }
 
-std::vector<std::string> figures_of(const CheckRequest& request, const Finding& finding,
-                                    const std::optional<Record>& record) {
-  std::vector<std::string> out;
-  const bool is_told = finding.promise != Promise::held || finding.is_excused;
-  for (std::size_t t = 0; t < finding.now.each.size(); ++t) {
-    if (is_told && t == finding.target) continue;
-    out.push_back(capital(clause_of(request, finding.now, t, record)) + ".");
-  }
-  return out;
+std::string sentence_of(const CheckRequest& request, const Finding& finding) {
+  constexpr std::array kWords{"Held: ", "Cannot tell: ", "Broken: "};
+  return fmt::format("{}{}{}", kWords.at(static_cast<std::size_t>(finding.promise)),
+                     finding.is_excused ? "no worse than before. But " : "",
+                     reason_of(request, finding));
 }
 
 }  // namespace flatline::study

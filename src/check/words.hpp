@@ -1,27 +1,53 @@
 #pragma once
-// What `check` found, in sentences.
+// What `check` found, for people: the verdict in a sentence (words.cpp), and the screen around it
+// (screen.cpp).
 
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "check/finding.hpp"
+#include "flatline/tune/advice_words.hpp"
 
 namespace flatline::study {
 
+/// "cannot_tell"
+const char* name_of(Promise promise);
+
 /// Whether --set gives the value of this setting.
 bool is_set(const CheckRequest& request, const std::string& name);
+
+/// A setting with where its value is from.
+struct Shown {
+  std::string name, value, from;
+  bool is_known = true;
+};
+std::vector<Shown> settings_of(const CheckRequest& request, const Setup& setup);
+
+/// The names of the settings that neither the file nor --set has.
+std::vector<std::string> defaults_of(const CheckRequest& request, const Setup& setup);
+
+/// The settings that an answer names: those that changed, else the dial and those that operators
+/// turn with it.
+std::vector<std::string> named_settings(const Finding& finding);
+
+/// As the file has it, whatever the product makes of that.
+NamedValue asked_value(const Setup& setup, const std::string& name);
 
 /// The line that a finding is about: of an unknown value, of the change, of the dial, or of any
 /// setting. Only `file` and `line` are set if the block has none.
 config::Given line_of(const Finding& finding);
 
-/// The verdict with its reason, in one sentence.
-std::string sentence_of(const CheckRequest& request, const Finding& finding,
-                        const std::optional<Record>& record);
+/// The figure of a target and its limit, as a part of a sentence.
+std::string clause_of(const Advice& advice, std::size_t target);
 
-/// What the setting does, by each target, with the limit.
-std::vector<std::string> figures_of(const CheckRequest& request, const Finding& finding,
-                                    const std::optional<Record>& record);
+/// The verdict with its reason.
+std::string sentence_of(const CheckRequest& request, const Finding& finding);
+
+/// Fills the page, and gives all its sentences, also those that only the details have room for.
+/// `record` may be null.
+std::vector<std::string> write_screen(const CheckRequest& request,
+                                      const Configuration& configuration, const Record* record,
+                                      const std::vector<Finding>& findings,
+                                      report::ChartPage& page);
 
 }  // namespace flatline::study

@@ -27,6 +27,7 @@ namespace {
 
 void add_check_options(po::options_description& options) {
   add_targets(options);
+  add_advice_options(options);
   options.add_options()(
       "system", takes("SYSTEM"),
       "the product, by name or file (default: the one whose settings are in the files)")(
@@ -54,6 +55,16 @@ std::vector<study::ConfigFile> config_files(const po::variables_map& values, con
   return out;
 }
 
+// Options that may be repeated, as a command line has them; each begins with a blank.
+std::string as_typed(const po::variables_map& values, std::initializer_list<const char*> options) {
+  std::string out;
+  for (const char* option : options) {
+    for (const std::string& text : texts_of(values, option))
+      out += " --" + std::string(option) + " " + study::for_shell(text);
+  }
+  return out;
+}
+
 // The evidence as `tune` would be given it.
 std::string evidence_arguments(const po::variables_map& values,
                                const std::vector<std::string>& names) {
@@ -67,11 +78,7 @@ std::string evidence_arguments(const po::variables_map& values,
     if (values.contains(option))
       out += " --" + std::string(option) + " " + study::for_shell(option_or(values, option));
   }
-  for (const char* option : {"down", "up"}) {
-    for (const std::string& pattern : texts_of(values, option))
-      out += " --" + std::string(option) + " " + study::for_shell(pattern);
-  }
-  return out;
+  return out + as_typed(values, {"down", "up"});
 }
 
 // Takes the logs out of the configurations.
@@ -142,11 +149,17 @@ int check_command(const Command& command, const Arguments& arguments) {
   if (!parse(command, arguments, options, {"file..."}, values)) return kOk;
   if (texts_of(values, "file").empty())
     fail(kUsage, "a configuration is missing; usage: flatline " + std::string(command.usage));
-  const Delivery delivery = delivery_of(values);
+  Delivery delivery = delivery_of(values);
+  delivery.has_why = true;
   const Simulation simulation = simulation_of(values);
   RulesFile rules(values);
   study::CheckRequest request;
   request.targets = targets_of(values);
+  request.survives = silences_of(values);
+  request.target_arguments = as_typed(values, {"within", "at-most", "survives"});
+  if (values.contains("system"))
+    request.system_argument = study::for_shell(option_or(values, "system"));
+  request.is_explained = delivery.tells_why || !delivery.html.empty() || !delivery.out.empty();
   request.files = config_files(values, "file");
   request.against = config_files(values, "against");
   request.evidence = evidence_of(values, request.files);
@@ -180,6 +193,7 @@ const Command commands::check{
     "check", "judge a product's configuration file: exit 0 held, 10 broken, 12 cannot tell",
     "check FILE... --within TIME --at-most RATE [options]",
     "  flatline check sentinel.conf --within 40s --at-most 1/month\n"
+    "  flatline check etcd.yaml --survives vmotion\n"
     "  flatline check haproxy.cfg --against <(git show main:haproxy.cfg) --within 15s --at-most "
     "1/month\n"
     "  flatline check cassandra.yaml --evidence *.log --in 30d --on 60 --at-most 1/month\n"

@@ -334,6 +334,10 @@ const AlarmExtent& Record::extent() const {
   return parts_->extent;
 }
 
+std::size_t Record::cluster() const {
+  return static_cast<std::size_t>(parts_->cluster);
+}
+
 const std::string& Record::form() const {
   return parts_->form;
 }

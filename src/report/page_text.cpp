@@ -94,6 +94,27 @@ std::string indented(const std::string& text) {
   return out;
 }
 
+// A command that is wider than the screen continues before an option, as a shell reads it.
+std::string folded(const std::string& command, std::size_t width) {
+  std::vector<std::string> parts{""};
+  bool is_quoted = false;
+  for (std::size_t i = 0; i < command.size(); ++i) {
+    if (!is_quoted && command.compare(i, 3, " --") == 0) parts.emplace_back();
+    const bool is_escaped = !is_quoted && i > 0 && command[i - 1] == '\\';
+    is_quoted = is_quoted != ((command[i] == '\'' || command[i] == '"') && !is_escaped);
+    parts.back() += command[i];
+  }
+  std::string out, line = std::string(kIndent, ' ') + parts.front();
+  for (std::size_t p = 1; p < parts.size(); ++p) {
+    if (width_of(line + parts[p]) + (p + 1 < parts.size() ? 2 : 0) > width) {
+      out += line + " \\\n";
+      line.assign(2 * kIndent - 1, ' ');
+    }
+    line += parts[p];
+  }
+  return out + line + "\n";
+}
+
 std::string plain_closing(const std::string& sentence, std::size_t width) {
   const auto [words, command] = words_and_command(sentence);
   std::string out = layout::paragraph(words, width);
@@ -101,7 +122,7 @@ std::string plain_closing(const std::string& sentence, std::size_t width) {
   const std::size_t needed = kIndent + width_of(command);
   if (!out.empty() && width_of(layout::lines_of(words, width).back()) + needed <= width)
     out.pop_back();
-  return out + std::string(kIndent, ' ') + command + "\n";
+  return out + folded(command, width);
 }
 
 std::string markdown_closing(const std::string& sentence) {

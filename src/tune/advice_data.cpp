@@ -193,11 +193,8 @@ void add_product(const Advice& advice, Json& out) {
   if (!offers_paste(advice)) out.update({{"snippet", nullptr}, {"snippets", Json::array()}});
   const auto machines = advice.basis == Basis::assumed ? system.machines() : std::nullopt;
   out["machines"] = machines ? Json(name_of(*machines)) : Json(nullptr);
-  constexpr std::array kShippings{"", "within", "below", "above"};
   const Shipping shipping = shipping_of(system);
-  out["shipped"] = shipping == Shipping::unknown
-                       ? Json(nullptr)
-                       : Json(kShippings.at(static_cast<std::size_t>(shipping)));
+  out["shipped"] = shipping == Shipping::unknown ? Json(nullptr) : Json(name_of(shipping));
 }
 
 void add_alarms(const Advice& advice, Json& out) {

@@ -17,24 +17,6 @@
 namespace flatline::study {
 namespace {
 
-std::vector<std::string> asked_for(const Advice& advice) {
-  const RateWords rates(advice);
-  std::vector<std::string> out{so_many(static_cast<std::int64_t>(advice.nodes), "watched node")};
-  for (const scenario::Target& target : advice.targets) {
-    if (target.is_rate()) {
-      out.push_back(fmt::format("limit of false alarms: {} {}", rates.limit(), rates.unit()));
-    } else if (target.measure == "detection_time_p99_s") {
-      out.push_back("asked for: 99 % of crashes noticed within " +
-                    report::readable_time(target.most));
-    } else {
-      out.push_back("asked for: " + target.text);
-    }
-  }
-  for (const systems::Silence& silence : advice.survives)
-    out.push_back(fmt::format("must survive {} ({})", silence.what, rounded_time(silence.length)));
-  return out;
-}
-
 report::Estimate drawn(const Advice& advice, const Candidate& one) {
   const qos::Estimate& e = one.monthly;
   if (one.on_machines) return {*e.mean, one.on_machines->front(), one.on_machines->back()};
@@ -145,35 +127,6 @@ std::string variant_sentence(const Advice& advice, const Variant& variant) {
                      RateWords(advice).phrase(variant.monthly));
 }
 
-report::TextSection certainty(const Advice& advice) {
-  report::TextSection out{"How sure is this?",
-                          {"Both times are simulated, and need no assumption on how often nodes "
-                           "pause. A setting survives a pause if that makes no false "
-                           "alarm in 99 of 100 cases, on a quiet network. flatline list silences "
-                           "tells how long real ones last."},
-                          false};
-  if (advice.basis == Basis::alarms) {
-    out.paragraphs.emplace_back(
-        "The alarms are counted: a setting that waits longer by some time spares each alarm that "
-        "ended within that time.");
-  } else if (advice.basis == Basis::recording) {
-    out.paragraphs.emplace_back(
-        "The false alarms are counted in the record. A pause that outlasts the setting only at "
-        "some phases of the heartbeats counts with that chance.");
-  } else {
-    out.paragraphs.push_back(advice.assumed);
-  }
-  if (advice.record)
-    out.paragraphs.emplace_back(
-        "\"At most\" is the upper end of a 95 % interval. Alarms that come together widen it.");
-  if (advice.chosen && advice.choice().estimate)
-    out.paragraphs.push_back(fmt::format(
-        "Estimated from the longest silences, false alarms come no more often than {} {}.",
-        RateWords(advice).number(*advice.choice().estimate), RateWords(advice).unit()));
-  std::erase(out.paragraphs, "");
-  return out;
-}
-
 void add_paste(const Advice& advice, report::ChartPage& page) {
   const systems::System& system = *advice.choice().system;
   std::string heading = "Paste this", commented;
@@ -204,6 +157,53 @@ void add_own_run(const Advice& advice, report::ChartPage& page) {
 }
 
 }  // namespace
+
+report::TextSection certainty(const Advice& advice) {
+  report::TextSection out{"How sure is this?",
+                          {"Both times are simulated, and need no assumption on how often nodes "
+                           "pause. A setting survives a pause if that makes no false "
+                           "alarm in 99 of 100 cases, on a quiet network. flatline list silences "
+                           "tells how long real ones last."},
+                          false};
+  if (advice.basis == Basis::alarms) {
+    out.paragraphs.emplace_back(
+        "The alarms are counted: a setting that waits longer by some time spares each alarm that "
+        "ended within that time.");
+  } else if (advice.basis == Basis::recording) {
+    out.paragraphs.emplace_back(
+        "The false alarms are counted in the record. A pause that outlasts the setting only at "
+        "some phases of the heartbeats counts with that chance.");
+  } else {
+    out.paragraphs.push_back(advice.assumed);
+  }
+  if (advice.record)
+    out.paragraphs.emplace_back(
+        "\"At most\" is the upper end of a 95 % interval. Alarms that come together widen it.");
+  if (advice.chosen && advice.choice().estimate)
+    out.paragraphs.push_back(fmt::format(
+        "Estimated from the longest silences, false alarms come no more often than {} {}.",
+        RateWords(advice).number(*advice.choice().estimate), RateWords(advice).unit()));
+  std::erase(out.paragraphs, "");
+  return out;
+}
+
+std::vector<std::string> asked_for(const Advice& advice) {
+  const RateWords rates(advice);
+  std::vector<std::string> out{so_many(static_cast<std::int64_t>(advice.nodes), "watched node")};
+  for (const scenario::Target& target : advice.targets) {
+    if (target.is_rate()) {
+      out.push_back(fmt::format("limit of false alarms: {} {}", rates.limit(), rates.unit()));
+    } else if (target.measure == "detection_time_p99_s") {
+      out.push_back("asked for: 99 % of crashes noticed within " +
+                    report::readable_time(target.most));
+    } else {
+      out.push_back("asked for: " + target.text);
+    }
+  }
+  for (const systems::Silence& silence : advice.survives)
+    out.push_back(fmt::format("must survive {} ({})", silence.what, rounded_time(silence.length)));
+  return out;
+}
 
 Answer answer_of(const Advice& advice) {
   const Sentences sentences = sentences_of(advice);

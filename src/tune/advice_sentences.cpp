@@ -19,16 +19,6 @@ bool is_unshipped(const Advice& advice, const Candidate& one) {
   return shipping == Shipping::below || shipping == Shipping::above;
 }
 
-// "more than makers ship (1000 to 5000)". REQUIRES: is_unshipped().
-std::string beyond_text(const systems::System& system) {
-  const char* side = shipping_of(system) == Shipping::above ? "more" : "less";
-  const std::string basis = system.shipped()->basis;
-  if (basis == "default only")
-    return fmt::format("{} than makers ship (only the default, {})", side, shipped_text(system));
-  return fmt::format("{} than makers {} ({})", side, basis == "shipped" ? "ship" : "ship or advise",
-                     shipped_text(system));
-}
-
 class Speaker {
  public:
   explicit Speaker(const Advice& advice)
@@ -445,6 +435,15 @@ class Speaker {
 };
 
 }  // namespace
+
+std::string beyond_text(const systems::System& system) {
+  const char* side = shipping_of(system) == Shipping::above ? "more" : "less";
+  const std::string basis = system.shipped()->basis;
+  if (basis == "default only")
+    return fmt::format("{} than makers ship (only the default, {})", side, shipped_text(system));
+  return fmt::format("{} than makers {} ({})", side, basis == "shipped" ? "ship" : "ship or advise",
+                     shipped_text(system));
+}
 
 std::optional<double> wanted_record_s(const Advice& advice) {
   const double node_months =

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/tune/advice.hpp"
+#include "flatline/tune/advice_words.hpp"
 #include "tune/trial.hpp"
 
 namespace flatline::study {
@@ -51,9 +51,6 @@ Step step_now(const TuneRequest& request);
 
 /// The value of a setting as the product writes it.
 std::string value_in(const systems::System& system, const std::string& setting);
-
-/// The same as people read it: "1000 (1 s)", "50 s".
-NamedValue named_value(const systems::System& system, const std::string& setting);
 
 /// Each value of an axis over a setting, and the product with it. Throws Failure(kUsage).
 std::vector<std::pair<std::string, systems::System>> along(const systems::System& product,

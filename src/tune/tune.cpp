@@ -54,6 +54,11 @@ Shipping shipping_of(const systems::System& system) {
   return value > size_of(shipped->values.back()) ? Shipping::above : Shipping::within;
 }
 
+const char* name_of(Shipping shipping) {
+  constexpr std::array kNames{"unknown", "within", "below", "above"};
+  return kNames.at(static_cast<std::size_t>(shipping));
+}
+
 Assessment assess(const TuneRequest& request) {
   const Candidate one = appraise(request, Bar::proof).choice();
   Assessment out{{}, {}, one.detection_mean, one.detection_p99, one.monthly};

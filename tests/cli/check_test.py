@@ -2,10 +2,12 @@
 """check turns red for a change that breaks a target, and holds a month's log against the promise."""
 
 import json
+import re
+import shlex
 from datetime import datetime, timedelta, timezone
 
 from config_forms import HAPROXY, SENTINEL
-from program import ProgramTest, main
+from program import ProgramTest, flowing, main
 
 TARGETS = ["--within", "40s", "--at-most", "1/month"]
 HELD, BROKEN, CANNOT_TELL = 0, 10, 12
@@ -28,6 +30,12 @@ def spread(count, days=30):
     return [((i + 0.5) * days * DAY // count, i % 10) for i in range(count)]
 
 
+def pause_log(length_ms, days=90):
+    """A pause every six hours."""
+    return "time,pause_ms\n" + "".join(f"{(BEGIN + timedelta(hours=6 * i)).isoformat()},{length_ms + i % 7}\n"
+                                       for i in range(4 * days + 1))
+
+
 class CheckTest(ProgramTest):
     def judged(self, code, *arguments):
         done = self.flatline("check", *arguments, "--format", "json")
@@ -36,14 +44,22 @@ class CheckTest(ProgramTest):
         self.assertEqual(answer["verdict"], VERDICTS[code])
         return answer
 
-
-class Changes(CheckTest):
     def sentinel(self, value):
         return self.write(f"{value}/sentinel.conf", SENTINEL.format(value))
 
+    def proposal(self, answer):
+        """What the command of the last sentence answers."""
+        done = self.flatline(*shlex.split(answer["sentences"][-1].split("  flatline ")[1]), "--format", "json")
+        self.assertIn(done.code, (0, 10), done)
+        return json.loads(done.out)
+
+
+class Changes(CheckTest):
     def test_each_target_can_be_broken(self):
         self.judged(HELD, self.sentinel(30000), *TARGETS)
-        self.assertIn("times a month", self.judged(BROKEN, self.sentinel(3000), *TARGETS)["sentence"])
+        self.assertRegex(self.judged(BROKEN, self.sentinel(3000), "--at-most", "1/year")["sentence"],
+                         r"on usual machines come to about 0\.\d a month; the limit is")
+        self.judged(BROKEN, self.sentinel(3000), "--survives", "azure-migration")
         self.assertIn("the limit is 40 s", self.judged(BROKEN, self.sentinel(60000), *TARGETS)["sentence"])
         self.assertIn("--within", self.judged(CANNOT_TELL, self.sentinel(30000))["sentence"])
 
@@ -56,7 +72,7 @@ class Changes(CheckTest):
                 self.judged(code, self.sentinel(now), "--against", self.sentinel(before), *TARGETS)
 
     def test_a_new_file_is_judged_by_itself(self):
-        self.judged(BROKEN, self.sentinel(3000), "--against", "/dev/null", *TARGETS)
+        self.judged(BROKEN, self.sentinel(60000), "--against", "/dev/null", *TARGETS)
 
     def test_a_line_that_is_taken_out_brings_the_default(self):
         self.write("before.conf", "cluster-node-timeout 5000\n")
@@ -71,13 +87,102 @@ class Changes(CheckTest):
         self.assertIn("backend shop", self.judged(BROKEN, "now.cfg", "--against", "before.cfg", *TARGETS)["sentence"])
 
     def test_github_is_told_the_line(self):
-        self.write("a,b/sentinel.conf", SENTINEL.format(3000))
+        self.write("a,b/sentinel.conf", SENTINEL.format(60000))
         done = self.flatline("check", "./a,b/sentinel.conf", *TARGETS, GITHUB_ACTIONS="true")
         self.assertRegex(done.out, r"(?m)^::error file=a%2Cb/sentinel.conf,line=4,title=flatline check::Broken: ")
         self.assertNotIn("::", self.flatline("check", "a,b/sentinel.conf", *TARGETS, GITHUB_ACTIONS="").out)
 
     def test_a_product_without_metrics_gets_no_rules(self):
         self.refuse(2, ["check", self.sentinel(30000), *TARGETS, "--rules", "rules.yml"], "etcd", "--evidence")
+
+
+class Assumptions(CheckTest):
+    RATE = ["--at-most", "1/month"]
+
+    def test_a_change_must_keep_the_rate_on_rough_machines(self):
+        self.judged(HELD, self.sentinel(10000), *self.RATE)
+        answer = self.judged(BROKEN, self.sentinel(10000), "--against", self.sentinel(30000), *self.RATE)
+        self.assertIn("rough machines", answer["sentence"])
+        self.assertLess(answer["before"]["on_machines"]["rough"], 1)
+        self.assertGreater(answer["on_machines"]["rough"], 1)
+        self.judged(HELD, self.sentinel(8000), "--against", self.sentinel(10000), *self.RATE)
+        better = self.proposal(answer)["setting"]["down-after-milliseconds"]
+        self.judged(HELD, self.sentinel(better), "--against", self.sentinel(30000), *self.RATE)
+
+    def test_a_tiny_step_across_the_limit_is_not_broken(self):
+        rough = self.judged(HELD, self.sentinel(30000), *self.RATE)["on_machines"]["rough"]
+        asked = ["--against", self.sentinel(30000), "--at-most", f"{rough * 1.005:.5f}/month"]
+        for now, code in ((30000, HELD), (30100, HELD), (29500, CANNOT_TELL), (20000, BROKEN)):
+            with self.subTest(now=now):
+                self.judged(code, self.sentinel(now), *asked)
+
+    def test_a_mild_assumption_holds_no_value_below_what_makers_ship(self):
+        low, loose = self.sentinel(3000), ["--at-most", "1000/month"]
+        answer = self.judged(CANNOT_TELL, low, *self.RATE)
+        self.assertEqual((answer["shipped"], answer["machines"]), ("below", "usual"))
+        self.assertIn("less than makers", answer["sentence"])
+        self.judged(CANNOT_TELL, low, *loose, "--set", "machines=calm")
+        self.judged(BROKEN, low, *self.RATE, "--set", "machines=rough")
+        self.judged(HELD, low, *loose, "--set", "machines=rough")
+        self.judged(HELD, low, *self.RATE, "--set", "pause_every=1d", "--set", "pause_length=50ms")
+        self.judged(HELD, low, *self.RATE, "--evidence", self.write("gc.csv", pause_log(100)))
+        self.judged(HELD, low, "--within", "10s", "--survives", "vmotion")
+        self.judged(CANNOT_TELL, low, "--against", self.sentinel(3200), *loose)
+
+    def test_a_silence_is_a_target(self):
+        answer = self.judged(HELD, self.sentinel(30000), "--survives", "full-gc", "--survives", "25s")
+        self.assertEqual([one["target"] for one in answer["targets"]], ["survives >= full-gc", "survives >= 25s"])
+        self.assertAlmostEqual(answer["survives_s"], 29.5, delta=1)
+        self.assertIn("network cut", self.judged(BROKEN, self.sentinel(30000), "--survives", "lacp")["sentence"])
+        for before, now, code in ((30000, 15000, BROKEN), (15000, 10000, BROKEN), (10000, 15000, HELD),
+                                  (10000, 10000, HELD), (30000, 25000, HELD)):
+            with self.subTest(before=before, now=now):
+                answer = self.judged(code, self.sentinel(now), "--against", self.sentinel(before), "--survives", "20s")
+                self.assertAlmostEqual(answer["before"]["survives_s"], before / 1000, delta=1.5)
+        self.refuse(2, ["check", self.sentinel(30000), "--survives", "vmotoin"], "vmotion")
+
+    def test_tune_states_the_same_figures(self):
+        answer = self.judged(HELD, self.sentinel(30000), *TARGETS)
+        tuned = json.loads(self.succeed("tune", "redis-sentinel", *TARGETS, "--format", "json").out)
+        self.assertEqual((tuned["machines"], tuned["shipped"]), (answer["machines"], answer["shipped"]))
+        for own, theirs in ((answer["survives_s"], tuned["survives_s"]),
+                            *zip(answer["on_machines"].values(), tuned["on_machines"].values()),
+                            *((a["value"], b["value"]) for a, b in zip(answer["targets"], tuned["targets"]))):
+            self.assertAlmostEqual(own / theirs, 1, delta=0.01)
+
+
+class Screen(CheckTest):
+    def screen(self, *arguments):
+        out = self.flatline("check", *arguments).out
+        self.assertRegex(out, "^(Held|Broken|Cannot tell): ")
+        self.assertLessEqual(len(out.splitlines()), 23, out)
+        self.assertLessEqual(max(map(len, out.splitlines())), 80, out)
+        return out
+
+    def test_the_verdict_and_the_facts_come_first(self):
+        out = self.screen(self.sentinel(3000), "--against", self.sentinel(30000), *TARGETS, "--survives", "vmotion")
+        self.assertRegex(flowing(out), r"notices 99 % of crashes within [\d.]+ s and survives a pause of [\d.]+ s")
+        self.assertRegex(out, r"calm +usual +rough machines\n  30000, before .*\n> 3000, after ")
+        self.assertNotIn("interval", out)
+        # A long command continues as a shell reads it.
+        command = re.search(r"(?s)flatline tune .*?[^\\]\n", out)[0].replace("\\\n", "")
+        self.succeed(*shlex.split(command)[1:])
+        self.assertIn("survives a pause", flowing(self.screen(self.sentinel(30000))))
+
+    def test_many_blocks_leave_the_weakest_on_the_screen(self):
+        self.write("haproxy.cfg", "".join(f"backend b{i}\n  server a 10.0.0.1:80 check inter {9 if i == 77 else 2}s\n"
+                                          for i in range(300)))
+        self.assertRegex(self.screen("haproxy.cfg", "--within", "20s"), r"(?s)> backend b77 .*broken.*300 blocks")
+        self.assertIn("backend b299", self.flatline("check", "haproxy.cfg", "--within", "20s", "--why").out)
+        rows = self.flatline("check", "haproxy.cfg", "--within", "20s", "--format", "csv").out.splitlines()
+        self.assertEqual((rows[0], len(rows)), ("system,block,file,line,verdict,survives_s", 301))
+
+    def test_a_doubt_stays_on_the_screen(self):
+        self.write("a.log", haproxy_log(spread(2)))
+        self.write("b.log", "words that nobody knows\n" * 20)
+        asked = [self.write("haproxy.cfg", HAPROXY.format("1s")), "--evidence", "a.log", "b.log", *TARGETS]
+        doubts = self.judged(CANNOT_TELL, *asked)["doubts"]
+        self.assertIn(doubts[0][1:], flowing(self.screen(*asked)))
 
 
 class Evidence(CheckTest):
@@ -111,6 +216,32 @@ class Evidence(CheckTest):
 
     def test_alarms_that_come_together_are_one_piece_of_evidence(self):
         self.month(CANNOT_TELL, haproxy_log([(day * DAY, server) for day in (3, 9) for server in range(10)]))
+
+    def test_the_proposed_command_counts_the_same_alarms(self):
+        answer = self.month(BROKEN, haproxy_log(spread(40)), "--on", "10")
+        tuned = self.proposal(answer)
+        self.assertEqual(tuned["verdict"], "met")
+        for end in ("lo", "hi"):
+            self.assertAlmostEqual(answer["targets"][0][end], tuned["now"]["false_alarms_per_node_month"][end])
+        self.write("new.cfg", tuned["snippet"])
+        self.judged(HELD, "new.cfg", "--system", "haproxy", "--against", "haproxy.cfg", "--evidence", "log",
+                    "--on", "10", "--at-most", "1/month")
+
+    def test_a_shorter_wait_is_worse_though_the_evidence_shows_no_difference(self):
+        self.write("new.cfg", "backend shop\n  server s0 10.0.0.1:80 check inter 1s\n")
+        for log, limit in ((haproxy_log(spread(3)), "1/month"), (pause_log(100, days=5), "1/year")):
+            asked = ["--evidence", self.write("log", log), "--at-most", limit]
+            self.judged(CANNOT_TELL, "new.cfg", "--against", "haproxy.cfg", *asked)
+            self.judged(HELD, "haproxy.cfg", "--against", "new.cfg", *asked)
+
+    def test_pauses_show_no_dead_connection(self):
+        asked = ["--evidence", self.write("gc.csv", pause_log(100, days=200)), "--at-most", "1/month"]
+        self.judged(HELD, self.write("flags", "--node-monitor-grace-period=50s\n"), *asked)
+        answer = self.judged(CANNOT_TELL, self.write("flags", "--node-monitor-grace-period=20s\n"), *asked)
+        self.assertIn("(45 s)", answer["sentence"])
+        self.assertEqual(self.proposal(answer)["verdict"], "met")
+        # No setting that outlasts it is so quick, and tune gives it up too.
+        self.assertIn("gives up", " ".join(self.judged(HELD, "flags", *asked, "--within", "30s")["sentences"]))
 
     def test_heartbeats_are_held_against_the_setting(self):
         seconds = [at for at in range(0, 2 * DAY, 2) if at % 3600 >= 30 or at == 0]

@@ -47,7 +47,7 @@ class Configs(ProductTest):
 
     def test_a_slip_in_a_name_and_an_assumed_number_are_named(self):
         text = "sentinel monitor db 10.0.0.5 6379 5\nsentinel down-after-miliseconds db 9000\n"
-        told = " ".join(self.flatline("check", self.write("sentinel.conf", text)).out.split())
+        told = " ".join(self.flatline("check", self.write("sentinel.conf", text), "--why").out.split())
         self.assertIn("sentinel.conf:2 has down-after-miliseconds, which is not read. Did you mean down-after-", told)
         self.assertIn("sentinels 9 assumed", told)
         self.assertNotIn("are assumed", self.flatline("check", "sentinel.conf", "--set", "sentinels=7").out)

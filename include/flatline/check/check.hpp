@@ -45,6 +45,10 @@ struct CheckRequest {
   std::function<sweep::ExecuteOptions(const sweep::Plan&)> execute;
   /// Before anything is simulated: the product, and how many of its nodes are watched at once.
   std::function<void(const systems::System&, std::size_t)> on_product;
+  std::vector<systems::Silence> survives = {};  ///< Further targets: each must make no false alarm.
+  /// For the command that the answer proposes: the targets and --system as the user typed them.
+  std::string target_arguments = {}, system_argument = {};
+  bool is_explained = false;  ///< The details are shown, so the steps after a crash are simulated.
 };
 
 /// In the order in which one spoils the whole.

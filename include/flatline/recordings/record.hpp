@@ -62,6 +62,8 @@ class Record {
   [[nodiscard]] trace::Kind kind() const { return observed().kind(); }
   /// `seconds` is the mean time for which each node was watched.
   [[nodiscard]] const AlarmExtent& extent() const;
+  /// The nodes that are watched at once, however many were recorded.
+  [[nodiscard]] std::size_t cluster() const;
   /// "a log of cassandra"
   [[nodiscard]] const std::string& form() const;
   [[nodiscard]] const std::vector<trace::Doubt>& doubts() const;

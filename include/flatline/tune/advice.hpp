@@ -143,6 +143,8 @@ struct Advice {
 };
 
 Shipping shipping_of(const systems::System& system);
+/// "within"
+const char* name_of(Shipping shipping);
 
 /// Finds the setting. Throws Failure.
 Advice advise(const TuneRequest& request);

@@ -41,6 +41,9 @@ class RateWords {
 /// False alarms in a record: "none", "0.4", "1,234".
 std::string count_text(double alarms);
 
+/// The value of a setting as people read it: "1000 (1 s)", "50 s".
+NamedValue named_value(const systems::System& system, const std::string& setting);
+
 /// The values in which a candidate differs from another; all if it does not, or `other` is null.
 std::vector<NamedValue> values_apart(const Candidate& candidate, const Candidate* other);
 
@@ -58,6 +61,15 @@ std::string facts_of(const Advice& advice, const Candidate& candidate);
 
 /// "1000 to 5000", "9000". REQUIRES: the product has shipped().
 std::string shipped_text(const systems::System& system);
+
+/// "more than makers ship (1000 to 5000)". REQUIRES: the dial lies outside that range.
+std::string beyond_text(const systems::System& system);
+
+/// The question, for the head of a page.
+std::vector<std::string> asked_for(const Advice& advice);
+
+/// What the figures rest on, for the details.
+report::TextSection certainty(const Advice& advice);
 
 /// The candidates up to this rank, with the chosen one marked.
 report::PageTable table_of(const Advice& advice, int rank);

@@ -1,0 +1,326 @@
+// The screen and the page of `check`: the verdict, the two facts, a table, where the values are
+// from, and what to do next.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "build_info.hpp"
+#include "check/words.hpp"
+#include "flatline/base/holds.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/verdict_words.hpp"
+
+namespace flatline::study {
+namespace {
+
+// The setting before the change and after it, by the values that differ.
+Advice comparison_of(const Finding& finding) {
+  Advice out = *finding.now.advice;
+  out.candidates.clear();
+  const bool has_both = finding.before && finding.is_changed;
+  const auto add = [&](const Standings& standings, const char* label) {
+    Candidate& one = out.candidates.emplace_back(standings.figures());
+    one.values.clear();
+    for (const std::string& name : named_settings(finding))
+      one.values.push_back(asked_value(*standings.setup, name));
+    // A table names only the last value of a single row.
+    if (!has_both) std::ranges::reverse(one.values);
+    one.is_now = false;
+    one.default_of.clear();
+    one.values.back().brief += label;
+  };
+  if (has_both) add(*finding.before, ", before");
+  add(finding.now, has_both ? ", after" : "");
+  out.chosen = out.candidates.size() - 1;
+  out.base = has_both ? std::nullopt : out.chosen;
+  return out;
+}
+
+// The weakest come first.
+report::PageTable table_of_blocks(const std::vector<Finding>& findings) {
+  std::vector<const Finding*> all;
+  all.reserve(findings.size());
+  for (const Finding& finding : findings) all.push_back(&finding);
+  std::ranges::stable_sort(all, [](const Finding* a, const Finding* b) { return *b < *a; });
+  const std::string& dial = all.front()->now.setup->system.dial().name;
+  report::PageTable table;
+  table.is_early = true;
+  table.marked = {0};
+  table.columns = {"block", "line", dial, "survives", "verdict"};
+  const bool is_one_file = std::ranges::all_of(findings, [&](const Finding& finding) {
+    return line_of(finding).file == line_of(findings.front()).file;
+  });
+  constexpr std::array kVerdicts{"held", "cannot tell", "broken"};
+  for (const Finding* finding : all) {
+    const Standings& now = finding->now;
+    const config::Given at = line_of(*finding);
+    table.rows.push_back(
+        {now.setup->block.name, (is_one_file ? "" : at.file + ":") + std::to_string(at.line),
+         now.advice ? asked_value(*now.setup, dial).brief : "not known",
+         now.advice ? survives_text(now.figures().survives_s) : "not known",
+         finding->is_excused ? "no worse"
+                             : kVerdicts.at(static_cast<std::size_t>(finding->promise))});
+  }
+  return table;
+}
+
+class Screen {
+ public:
+  Screen(const CheckRequest& request, const Finding& finding, report::ChartPage& page)
+      : request_(request),
+        finding_(finding),
+        setup_(*finding.now.setup),
+        system_(setup_.system),
+        page_(page) {}
+
+  void lead() {
+    page_.summary = {sentence_of(request_, finding_)};
+    if (!finding_.now.advice) return;
+    const Advice& advice = *finding_.now.advice;
+    const Candidate& one = advice.choice();
+    page_.summary.push_back(
+        fmt::format("This setting {}.{}", facts_of(advice, one),
+                    one.survives_s ? " " + survival_sentence(advice.survival) : ""));
+    const bool has_told = finding_.reason == Reason::figure &&
+                          (finding_.promise != Promise::held || finding_.is_excused);
+    for (std::size_t t = 0; t < one.targets.size(); ++t) {
+      const bool is_met = one.targets[t].standing == Standing::met;
+      const bool is_among_facts = t < advice.targets.size()
+                                      ? advice.targets[t].measure == "detection_time_p99_s"
+                                      : !advice.survives[t - advice.targets.size()].is_cut;
+      if (!(has_told && t == finding_.target) && !(is_met && is_among_facts))
+        say(capital(clause_of(advice, t)) + ".", is_met ? Need::some : Need::always, true);
+    }
+    if (advice.given_up_silence && advice.basis == Basis::recording &&
+        finding_.reason != Reason::own_silence)
+      say(fmt::format("It gives up {} ({}), which the default allows for.",
+                      advice.given_up_silence->what, rounded_time(advice.given_up_silence->length)),
+          Need::much, true);
+    const Shipping shipping = shipping_of(system_);
+    if ((shipping == Shipping::above || shipping == Shipping::below) &&
+        finding_.reason != Reason::unshipped)
+      say(fmt::format("The value of {} is {}.", system_.dial().name, beyond_text(system_)),
+          advice.record ? Need::little : Need::much, true);
+  }
+
+  void close_on_files(const Configuration& configuration) {
+    std::vector<std::string> read;
+    for (const Shown& one : settings_of(request_, setup_)) {
+      if (one.from == "assumed") {
+        say(
+            fmt::format("The file does not say how many {0} there are, so {1} are assumed; "
+                        "--set {0}=N gives the number.",
+                        one.name, one.value));
+      } else if (one.from != "default" && one.is_known &&
+                 !holds(named_settings(finding_), one.name)) {
+        read.push_back(fmt::format("{} {} ({})", one.name, one.value, one.from));
+      }
+    }
+    if (!read.empty()) say(fmt::format("Also read: {}.", joined(read, " and ")), Need::some);
+    if (const auto defaults = defaults_of(request_, setup_); !defaults.empty())
+      say(fmt::format("Not in the file, so judged with the default{}{}: {}.",
+                      system_.release().empty() ? "" : " ", system_.release(),
+                      joined(defaults, " and ")),
+          holds(defaults, system_.dial().name) ? Need::always : Need::much);
+    for (const std::string& note : configuration.notes) say(note);
+    for (const std::string& remark : system_.remarks()) say(remark);
+    constexpr std::size_t kMostNamed = 4;
+    std::vector<std::string> logs = request_.evidence.misplaced;
+    if (logs.size() > kMostNamed) {
+      logs[kMostNamed - 1] = fmt::format("{} more", logs.size() + 1 - kMostNamed);
+      logs.resize(kMostNamed);
+    }
+    if (!logs.empty())
+      say(fmt::format("Taken as evidence, not as {}: {}.",
+                      logs.size() == 1 ? "a configuration" : "configurations",
+                      joined(logs, " and ")),
+          Need::much);
+  }
+
+  void close_on_record(const Record& record) {
+    for (const std::string& doubt : sentences_on(record.doubts())) say(doubt);
+    if (const Advice* advice = finding_.now.advice.get()) {
+      const AlarmExtent& extent = record.extent();
+      const qos::Estimate& monthly = advice->choice().monthly;
+      const bool is_unproved =
+          finding_.promise == Promise::held && !finding_.is_excused &&
+          std::ranges::any_of(advice->targets, [&](const scenario::Target& target) {
+            return target.is_rate() &&
+                   record.as_read(*advice->choice().count, target, Bar::proof) != Standing::met;
+          });
+      say(fmt::format("Counted in {}, {}: {}.{}", record.form(),
+                      extent.is_of_leader || !extent.knows_nodes
+                          ? long_time(extent.seconds)
+                          : watched_for(static_cast<double>(extent.nodes), extent.seconds),
+                      monthly.hi || monthly.mean > 0 ? RateWords(*advice).phrase(monthly)
+                                                     : "no rate for this setting",
+                      is_unproved ? " The limit held in that time, but that is no proof for the "
+                                    "future."
+                                  : ""),
+          Need::much);
+      for (const std::string& caution : advice->cautions) say(caution, Need::much);
+      for (std::size_t c = 0; advice->causes && is_blamed() && c < advice->causes->sentences.size();
+           ++c)
+        say(advice->causes->sentences[c], c == 0 ? Need::some : Need::little);
+    }
+    for (const std::string& note : record.notes()) say(note, Need::much);
+  }
+
+  void close_on_next_step() {
+    const Advice* advice = finding_.now.advice.get();
+    if (advice == nullptr) return;
+    const std::string& look = system_.cure().first_look;
+    if (!advice->record) {
+      say(system_.machines() ? "The rates are assumed, not measured." : advice->assumed);
+      if (finding_.reason == Reason::margin)
+        say(fmt::format("{} machines: {}.", capital(std::string(name_of(finding_.lost))),
+                        meaning_of(finding_.lost)),
+            Need::little);
+      const OwnRecord own = own_record(system_);
+      // A log of alarms does not show what a shorter wait would do.
+      say(finding_.is_shortened()
+              ? "To judge a shorter wait on your own cluster, add --evidence with its GC logs or "
+                "heartbeats."
+          : own.command.empty() ? "For your own figures, add  --evidence " + own.file
+                                : fmt::format("For your own figures, add --evidence {} from:  {}",
+                                              own.file, own.command),
+          finding_.promise == Promise::cannot_tell ? Need::much : Need::some);
+    } else if (is_blamed() && !look.empty()) {
+      say("To find the cause, " + look, Need::little);
+    }
+    if (finding_.promise == Promise::broken) {
+      say(system_.fixed().empty() ? "To find a better setting:  " + tune_command(*advice)
+                                  : system_.fixed());
+    } else if (finding_.reason == Reason::unshipped && !finding_.is_excused) {
+      say("For a verdict without evidence, add  --set machines=rough");
+    } else if (finding_.reason == Reason::own_silence && !finding_.is_excused) {
+      say("A log of alarms shows it. To find a setting that outlasts it:  " +
+          tune_command(*advice));
+    }
+  }
+
+  // Those that may leave the screen, the least important first.
+  [[nodiscard]] std::vector<std::string> spare(bool is_thorough) const {
+    std::vector<std::string> out;
+    for (const Need need : {Need::little, Need::some, Need::much}) {
+      for (auto one = said_.rbegin(); one != said_.rend(); ++one) {
+        if (one->first == need && (is_thorough || need != Need::much)) out.push_back(one->second);
+      }
+    }
+    return out;
+  }
+
+ private:
+  // How much the screen needs a sentence.
+  enum class Need : std::uint8_t { little, some, much, always };
+
+  void say(const std::string& sentence, Need need = Need::always, bool leads = false) {
+    if (holds(page_.closing, sentence)) return;
+    (leads ? page_.summary : page_.closing).push_back(sentence);
+    said_.emplace_back(need, sentence);
+  }
+
+  // Whether false alarms break the promise.
+  [[nodiscard]] bool is_blamed() const {
+    return finding_.promise == Promise::broken && finding_.target < request_.targets.size() &&
+           request_.targets[finding_.target].is_rate();
+  }
+
+  // The same question to `tune`, from the same evidence.
+  [[nodiscard]] std::string tune_command(const Advice& advice) const {
+    const bool is_named = !request_.system_argument.empty() && request_.system &&
+                          request_.system->name() == system_.name();
+    std::string out = fmt::format("flatline tune {}{}",
+                                  advice.record ? request_.evidence.arguments + " --system " : "",
+                                  is_named ? request_.system_argument : system_.name());
+    // A log of alarms was written with the setting before the change.
+    const bool has_log = advice.basis == Basis::alarms;
+    const systems::System& ran =
+        has_log && finding_.before ? finding_.before->setup->system : system_;
+    const bool is_rougher = finding_.reason == Reason::margin;
+    for (const std::string& text : request_.set) {
+      if (text.starts_with("version=")) out += " --set " + text;
+    }
+    for (const systems::Parameter& one : ran.parameters()) {
+      const bool is_dial = one.name == ran.dial().name;
+      const bool is_assumption =
+          one.name.starts_with("pause_") || one.name == "machines" || one.name == ran.hang();
+      if (is_assumption && (advice.record || (is_rougher && one.name == "machines"))) continue;
+      if (one.asked != one.usual || (is_dial && has_log) || is_set(request_, one.name))
+        out += fmt::format(" --{} {}={}", one.is_setting || is_dial ? "now" : "set", one.name,
+                           one.asked);
+    }
+    if (is_rougher) out += fmt::format(" --set machines={}", name_of(finding_.lost));
+    return out + request_.target_arguments;
+  }
+
+  const CheckRequest& request_;
+  const Finding& finding_;
+  const Setup& setup_;
+  const systems::System& system_;
+  report::ChartPage& page_;
+  std::vector<std::pair<Need, std::string>> said_;
+};
+
+}  // namespace
+
+std::vector<std::string> write_screen(const CheckRequest& request,
+                                      const Configuration& configuration, const Record* record,
+                                      const std::vector<Finding>& findings,
+                                      report::ChartPage& page) {
+  const Finding& weakest = weakest_of(findings);
+  page.kind = "flatline check";
+  page.title = weakest.now.setup->system.title();
+  page.version = FLATLINE_VERSION;
+  page.leads_with_answer = true;
+  Screen screen(request, weakest, page);
+  screen.lead();
+  screen.close_on_files(configuration);
+  if (record != nullptr) screen.close_on_record(*record);
+  screen.close_on_next_step();
+  std::vector<std::string> sentences = page.summary;
+  sentences.insert(sentences.end(), page.closing.begin(), page.closing.end());
+
+  std::optional<Advice> shown;
+  if (weakest.now.advice) {
+    shown = comparison_of(weakest);
+    shown->is_explained = request.is_explained;
+    page.facts = asked_for(*shown);
+    page.tables = {table_of(*shown, 0)};
+  }
+  if (findings.size() > 1) {
+    // The screen has room for the weakest blocks.
+    constexpr std::size_t kMostRows = 6, kFewestRows = 2;
+    report::PageTable all = table_of_blocks(findings);
+    report::PageTable& few = page.tables.emplace_back(all);
+    for (std::size_t rows = std::min(kMostRows, findings.size()); rows >= kFewestRows; --rows) {
+      few.rows.resize(rows);
+      if (rows < findings.size())
+        few.note = fmt::format("These are the weakest of {} blocks.", findings.size());
+      report::ChartPage trial = page;
+      if (fit_screen(trial, screen.spare(false))) break;
+    }
+    all.heading = "All blocks";
+    all.is_aside = true;
+    all.is_early = false;
+    if (few.rows.size() < all.rows.size()) page.tables.push_back(std::move(all));
+  }
+  fit_screen(page, screen.spare(true));
+
+  report::PageTable& settings = page.tables.emplace_back();
+  settings.heading = "Where the values are from";
+  settings.is_aside = true;
+  settings.columns = {"setting", "value", "from"};
+  for (const Shown& one : settings_of(request, *weakest.now.setup))
+    settings.rows.push_back({one.name, one.value, one.from});
+  if (shown) {
+    page.sections.push_back(certainty(*shown));
+    explain_product(*shown, page);
+  }
+  return sentences;
+}
+
+}  // namespace flatline::study
