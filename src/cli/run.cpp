@@ -264,8 +264,7 @@ void lengthen_runs(Loaded& loaded) {
 
 int simulate(const RunRequest& request) {
   using Taken = results::ResultsFolder::Taken;
-  Loaded loaded =
-      load(study::as_begun(request.scenario, request.out), request.simulation.overrides);
+  Loaded loaded = study::load_as_begun(request.scenario, request.out, request.simulation.overrides);
   if (request.until_decided && loaded.scenario.down_to) {
     if (request.simulation.overrides.down_to)
       fail(kUsage,

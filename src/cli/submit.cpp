@@ -211,7 +211,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   what.shards = values.contains("shards") ? count_from_one(values, "shards") : 0;
   const std::optional<Duration> time = time_of(values);
   const std::vector<LoadedPlugin> plugins = load_plugins(values);
-  Loaded loaded = load(study::as_begun(scenario, option_or(values, "out")), overrides);
+  Loaded loaded = study::load_as_begun(scenario, option_or(values, "out"), overrides);
   print_remarks(loaded);
   work.plan = plan_to_run(loaded, true, false);
   work.plan.with_detection = !values.contains(kNoDetection);

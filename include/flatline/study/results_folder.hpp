@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "flatline/results/store.hpp"
+#include "flatline/study/load.hpp"
 #include "flatline/sweep/plan.hpp"
 
 namespace flatline::study {
@@ -78,5 +79,8 @@ results::Manifest finish_folder(const results::ResultsFolder& folder, const swee
 /// The scenario or product to load for this folder. A name such as "nomad" meant another product in
 /// the first edition, and still does for a folder from then.
 std::string as_begun(const std::string& given, const std::string& folder);
+/// Loads that. If the same command began the folder while the product assumed other faults, the
+/// scenario keeps those faults, so that the work can go on.
+Loaded load_as_begun(const std::string& given, const std::string& folder, Overrides overrides);
 
 }  // namespace flatline::study
