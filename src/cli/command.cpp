@@ -69,6 +69,7 @@ bool parse(const Command& command, const Arguments& arguments, po::options_descr
         values);
     po::notify(values);
   } catch (const po::unknown_option& error) {
+    require_no_own_service(command, error.get_option_name(), arguments, visible);
     fail(kUsage, unknown_option(error.get_option_name(), arguments, visible) + hint);
   } catch (const po::too_many_positional_options_error&) {
     require_no_bare_setting(command, arguments, visible);

@@ -109,8 +109,8 @@ const Command commands::schema{"schema", "print the JSON Schema of scenario file
                                "schema [options]", "", schema_command};
 
 const Command commands::list{
-    "list", "list detectors, distributions, measures, protocols, scenarios or systems",
-    "list [detectors|distributions|measures|protocols|scenarios|systems] [options]",
+    "list", "list systems, silences, scenarios, detectors, protocols and more",
+    "list [detectors|distributions|measures|protocols|scenarios|silences|systems] [options]",
     "  flatline list detectors\n  flatline list detectors --plugin ./libmine.so\n", list_command};
 
 const Command commands::version{

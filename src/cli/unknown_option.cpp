@@ -71,6 +71,34 @@ std::string unknown_option(const std::string& written, const Arguments& argument
   return out + (nearest.empty() ? "" : "; did you mean " + nearest + "?");
 }
 
+void require_no_own_service(const Command& command, const std::string& written,
+                            const Arguments& arguments,
+                            const boost::program_options::options_description& options) {
+  const systems::System service = study::system_named("heartbeat");
+  const std::string_view name = command.name;
+  if (name != "tune" && name != "run" && name != "sweep") return;
+  if (!service.has(taken_apart(written, arguments).name)) return;
+  Arguments right{command.name, service.name()};
+  for (std::size_t i = 0; i < arguments.size(); ++i) {
+    const std::string& word = arguments[i];
+    if (!word.starts_with('-') || word == "-") return;  // It names a product or a file.
+    const Written one = taken_apart(word, {arguments.begin() + std::ptrdiff_t(i), arguments.end()});
+    const auto* known = options.find_nothrow(word.starts_with("--") ? one.name : word, false);
+    const bool has_next = !one.value.empty() && word.find('=') == std::string::npos &&
+                          (known == nullptr || known->semantic()->max_tokens() > 0);
+    i += has_next ? 1 : 0;
+    if (known == nullptr && service.has(one.name)) {
+      right.insert(right.end(),
+                   {"--set", one.name + "=" + (one.value.empty() ? "VALUE" : one.value)});
+      continue;
+    }
+    right.push_back(word);
+    if (has_next) right.push_back(one.value);
+  }
+  fail(kUsage, "unknown option " + written.substr(0, written.find('=')) +
+                   "; a service of your own is the product heartbeat:" + on_a_line(right));
+}
+
 void require_no_bare_setting(const Command& command, const Arguments& arguments,
                              const boost::program_options::options_description& options) {
   if (options.find_nothrow("set", false) == nullptr) return;

@@ -16,4 +16,10 @@ std::string unknown_option(const std::string& written, const Arguments& argument
 void require_no_bare_setting(const Command& command, const Arguments& arguments,
                              const boost::program_options::options_description& options);
 
+/// Throws Failure(kUsage) with the right command if the unknown option `written` describes a
+/// service of one's own, and the line names no product or file: "tune --interval 5s --timeout 15s".
+void require_no_own_service(const Command& command, const std::string& written,
+                            const Arguments& arguments,
+                            const boost::program_options::options_description& options);
+
 }  // namespace flatline::cli

@@ -7,6 +7,7 @@
 
 #include "build_info.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/explain/explain.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/study/chain.hpp"
@@ -59,6 +60,27 @@ std::vector<std::string> changes_of(const systems::System& system) {
   return out;
 }
 
+// As the product writes them.
+std::vector<std::string> shipped_values(const systems::System& system) {
+  std::vector<std::string> out;
+  const auto shipped = system.shipped();
+  if (!shipped) return out;
+  for (const detect::Value& value : shipped->values) out.push_back(system.written(value));
+  return out;
+}
+
+std::string shipped_text(const systems::System& system) {
+  const auto shipped = system.shipped();
+  if (!shipped) return "";
+  const std::string& basis = shipped->basis;
+  const char* const whose = basis == "shipped"   ? "Makers and distributions ship "
+                            : basis == "advice"  ? "Manuals advise "
+                            : basis == "example" ? "Defaults and examples have "
+                                                 : "The maker ships ";
+  return whose + system.dial().name + " " + flatline::joined(shipped_values(system), " or ") + "." +
+         (shipped->note.empty() ? "" : " " + shipped->note);
+}
+
 report::ChartPage page_about(const systems::System& system, const Noticed& noticed,
                              const Survives& survives, const std::vector<ChainStep>& chain) {
   report::ChartPage page;
@@ -75,7 +97,7 @@ report::ChartPage page_about(const systems::System& system, const Noticed& notic
                       " on average and " + most + ", with the settings below on a quiet network.",
                   survives_said(system, survives), assumptions(system, changes_of(system))};
   for (std::string& sentence : cure_of(system)) page.summary.push_back(std::move(sentence));
-  for (const std::string& sentence : {system.fixed(), rollout_of(system)}) {
+  for (const std::string& sentence : {shipped_text(system), system.fixed(), rollout_of(system)}) {
     if (!sentence.empty()) page.summary.push_back(sentence);
   }
   add_lines_to_paste(system, {}, page);
@@ -83,6 +105,8 @@ report::ChartPage page_about(const systems::System& system, const Noticed& notic
   add_list(page.summary, "Not simulated:", system.not_simulated());
   add_list(page.summary, "Often said otherwise:", system.corrections());
   add_list(page.summary, "Sources:", system.sources());
+  if (const auto shipped = system.shipped())
+    add_list(page.summary, "Sources of the values that makers name:", shipped->sources);
   add_chain(system, chain, page);
   report::PageTable& table = page.tables.emplace_back();
   table.heading = "Settings";
@@ -102,6 +126,7 @@ Json chain_json(const std::vector<ChainStep>& chain) {
   Json out = Json::array();
   for (const auto& [stage, over, median] : chain) {
     out.push_back({{"stage", stage.name},
+                   {"title", stage.title},
                    {"after_verdict", stage.acts},
                    {"takes_s", median},
                    {"over_p50_s", over.p50},
@@ -133,6 +158,15 @@ Json json_about(const systems::System& system, const Noticed& noticed, const Sur
                                  {"default", one.usual},
                                  {"range", one.range},
                                  {"meaning", one.meaning}});
+  }
+  out["machines"] = system.machines() ? Json(name_of(*system.machines())) : Json(nullptr);
+  out["turned"] = system.turned();
+  out["shipped"] = nullptr;
+  if (const auto shipped = system.shipped()) {
+    out["shipped"] = {{"values", shipped_values(system)},
+                      {"basis", shipped->basis},
+                      {"note", shipped->note.empty() ? Json(nullptr) : Json(shipped->note)},
+                      {"sources", shipped->sources}};
   }
   out["simulated"] = system.simulated();
   out["not_simulated"] = system.not_simulated();

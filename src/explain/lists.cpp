@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "explain/reference.hpp"
+#include "flatline/base/text.hpp"
 #include "flatline/detect/registry.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/results/store.hpp"
@@ -100,6 +101,25 @@ Answer products() {
                    "flatline explain system NAME shows its settings and what is simulated.");
 }
 
+Answer named_silences() {
+  Answer answer;
+  answer.rows.columns = {"name", "meaning", "length_s", "kind", "source"};
+  report::PageTable table;
+  table.columns = {"silence", "length", "what it is"};
+  table.note =
+      "Each length is the upper end of what its source calls usual. tune and check take a name as "
+      "a target: flatline tune etcd --survives vm-snapshot";
+  for (const systems::Silence& one : systems::silences()) {
+    answer.rows.rows.push_back(
+        {one.name, one.what, one.length.seconds(), one.is_cut ? "cut" : "stop", one.source});
+    table.rows.push_back({one.name, format_number(one.length.seconds()) + " s",
+                          (one.is_cut ? "Cuts the network: " : "Stops the node: ") + one.what +
+                              ". " + one.source + "."});
+  }
+  answer.page.tables = {std::move(table)};
+  return answer;
+}
+
 Answer scenarios() {
   std::vector<Entry> entries;
   for (const std::string& name : shipped_scenarios()) {
@@ -123,7 +143,8 @@ Answer scenarios() {
 const std::vector<Topic>& topics() {
   static const std::vector<Topic> all{{"detectors", detectors}, {"distributions", distributions},
                                       {"measures", measures},   {"protocols", protocols},
-                                      {"scenarios", scenarios}, {"systems", products}};
+                                      {"scenarios", scenarios}, {"silences", named_silences},
+                                      {"systems", products}};
   return all;
 }
 

@@ -178,6 +178,7 @@ Loaded load(const systems::System& product, Overrides overrides) {
   require_different_axes(overrides.axes);
   systems::System system = with_settings(as_meant(product, overrides.named()), overrides.set);
   for (std::string& axis : overrides.axes) {
+    system = prepared_for(system, axis);
     const std::string given = std::exchange(axis, scenario_axis(system, axis));
     const std::string stale = overrides.is_searched ? "" : left_behind_by(system, given);
     if (!stale.empty()) system = system.with_remark(stale);

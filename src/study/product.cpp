@@ -280,6 +280,14 @@ std::string set_by(const std::string& input, const std::string& name) {
   }
 }
 
+systems::System prepared_for(const systems::System& system, const std::string& axis) {
+  const std::string name = axis.substr(0, axis.find('='));
+  if (!system.machines() || (name != "pause_every" && name != "pause_length")) return system;
+  const std::string source = "--axis " + axis;
+  const std::string first = value_or_blame(scenario::parse_axis(axis), source).values.front();
+  return value_or_blame(system.with(name, first), source);
+}
+
 std::string scenario_axis(const systems::System& system, const std::string& text) {
   const std::string name = text.substr(0, text.find('='));
   const std::string source = "--axis " + text;

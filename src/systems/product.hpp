@@ -130,6 +130,7 @@ struct Product {
   std::vector<Snippet> snippets;
   std::vector<Step> chain;  ///< Those before the verdict first.
   std::vector<std::vector<LogLine>> log;
+  bool shares_log = false;  ///< Its lines stand in the log of another product.
   Quantity back_after;
   std::vector<config::Way> ways;  ///< At least one.
   bool has_own_ways = false;

@@ -30,7 +30,7 @@ class ProductReader {
              "not_simulated", "corrections", "sources",    "log",         "record",  "like",
              "formerly",      "fixed",       "cure",       "false_alarm", "rollout", "config",
              "known_by",      "metrics",     "back_after", "machines",    "shipped", "turns",
-             "stand_in",      "alarms"}))
+             "stand_in",      "alarms",      "shared_log"}))
       return;
     out.name = reader_.text(whole_, "system", true);
     out.also = reader_.texts(whole_, "also");
@@ -41,6 +41,7 @@ class ProductReader {
     out.assumed = reader_.text(whole_, "assumed", !reader_.get(whole_, "machines"));
     out.advice = reader_.text(whole_, "advice");
     out.record = reader_.text(whole_, "record");
+    out.shares_log = reader_.flag(whole_, "shared_log");
     out.like = reader_.text(whole_, "like");
     out.fixed = reader_.text(whole_, "fixed");
     out.rollout = reader_.text(whole_, "rollout");

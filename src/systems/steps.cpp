@@ -134,8 +134,8 @@ class Ladder {
     // A dial that the product cuts to a multiple of a held setting is taken as it is cut.
     if (moves_given && product_.facts[dial_].step) values[dial_] = settings().granted(dial_);
     const Settings result = settings();
-    const bool is_clamped =
-        result.granted(dial_) != result.asked(dial_) || (!moves_given && !result.remarks().empty());
+    const bool is_clamped = result.granted(dial_) != result.asked(dial_) ||
+                            (!moves_given && result.remarks().size() > now_.remarks().size());
     const double moved = (result.granted(dial_) - now_.granted(dial_)) * (is_longer ? 1 : -1);
     if (is_clamped || moved < 0 || !result.refusals().empty() ||
         !dial_value_of(product_, result.granted(product_.dial_place)).ok())

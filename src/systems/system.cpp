@@ -191,6 +191,9 @@ const std::string& System::advice() const {
 const std::string& System::record() const {
   return product_->record;
 }
+bool System::has_own_log() const {
+  return !product_->record.empty() && !product_->shares_log;
+}
 const Dial& System::dial() const {
   return product_->dial;
 }
@@ -331,6 +334,12 @@ Result<detect::Value> dial_value_of(const Product& product, double amount) {
 
 namespace {
 
+double amount_of(const detect::Value& value) {
+  if (const auto* time = std::get_if<Duration>(&value)) return static_cast<double>(time->ns);
+  if (const auto* count = std::get_if<std::int64_t>(&value)) return static_cast<double>(*count);
+  return std::holds_alternative<double>(value) ? std::get<double>(value) : 0;
+}
+
 // Settings that belong to the dial follow it, unless the user has set them.
 void move_with_dial(const Product& product, std::size_t release,
                     std::vector<std::optional<double>>& values) {
@@ -349,12 +358,8 @@ void move_with_dial(const Product& product, std::size_t release,
 
 std::optional<System> System::dialled(const detect::Value& value) const {
   const std::size_t at = product_->dial_place;
-  double amount = 0;
-  if (const auto* time = std::get_if<Duration>(&value)) amount = static_cast<double>(time->ns);
-  if (const auto* number = std::get_if<double>(&value)) amount = *number;
-  if (const auto* count = std::get_if<std::int64_t>(&value)) amount = static_cast<double>(*count);
   System out = *this;
-  out.values_[at] = rounded(product_->facts[at].unit, amount);
+  out.values_[at] = rounded(product_->facts[at].unit, amount_of(value));
   if (out.values_[at] != Settings(*product_, release_, values_).asked(at)) {
     if (!product_->fixed.empty()) return std::nullopt;
     move_with_dial(*product_, release_, out.values_);
@@ -374,6 +379,10 @@ std::optional<System> System::dialled(const detect::Value& value) const {
 detect::Value System::dial_value() const {
   const std::size_t at = product_->dial_place;
   return dial_value_of(*product_, Settings(*product_, release_, values_).granted(at)).value();
+}
+
+std::string System::written(const detect::Value& value) const {
+  return format_amount(product_->facts[product_->dial_place], amount_of(value));
 }
 
 detect::Value System::usual_dial_value() const {

@@ -36,6 +36,7 @@ NOTICED = {
     "haproxy": (10, 12),  # a host that is silent; refused checks take 4 to 6 s
     "hazelcast": (60 - 5, 65),
     "hdfs": (630 - 3, 930),
+    "heartbeat": (15 - 5, 15),
     "kafka-broker": (7, 9),
     "kafka-consumer": (42, 45),
     "kafka-consumer-protocol": (40, 45),
@@ -161,7 +162,7 @@ class Chain(ProductTest):
                           ["tune", "kubernetes", "--set", "nodes=5", *wish, "--html", "t.html"],
                           ["run", "kubernetes", "--set", "duration=1d"]):
             done = self.succeed(*arguments)
-            self.assertRegex(done.out, r"(?s)From the crash on.*heartbeat .*= verdict .*action +5 min ")
+            self.assertRegex(done.out, r"(?s)From the crash on.*heartbeat .*= verdict .*eviction +5 min ")
         for page in ("e.html", "t.html"):
             self.assertIn("time since the crash", (self.folder / page).read_text())
 

@@ -65,9 +65,12 @@ class Configs(ProductTest):
 
     def test_what_flatline_cannot_see_is_not_judged(self):
         for text in (SENTINEL.format("1000\n{% else %}\nsentinel down-after-milliseconds mymaster 30000"),
-                     "livenessProbe:\n  {{- toYaml .Values.probe | nindent 2 }}\nreadinessProbe:\n  periodSeconds: 5\n",
-                     'check {\n  interval = "5s"\n  failures_before_critical = 3\n}\n'):
+                     "livenessProbe:\n  {{- toYaml .Values.probe | nindent 2 }}\nreadinessProbe:\n  periodSeconds: 5\n"):
             self.assertEqual(self.read(self.write("template", text))["verdict"], "cannot_tell", text)
+
+    def test_consul_counts_failed_checks(self):
+        answer = self.read(self.write("web.hcl", 'check {\n  interval = "5s"\n  failures_before_critical = 3\n}\n'))
+        self.assertEqual(answer["settings"]["failures_before_critical"], "3")
 
     def test_refusals(self):
         self.write("nginx.conf", "server {\n  listen 80;\n}\n")

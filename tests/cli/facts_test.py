@@ -128,7 +128,7 @@ class Lines(FactsTest):
         self.assertEqual(shlex.split(self.pasted("patroni")[0])[:2], ["patronictl", "edit-config"])
 
     def test_a_check_of_consul_stays_in_its_service(self):
-        self.assertEqual(self.pasted("consul-checks"), ['interval = "10s"'])
+        self.assertEqual(self.pasted("consul-checks"), ['interval = "10s"\ntimeout = "10s"\nfailures_before_critical = 1'])
         self.assertIn("inside service { check { } }", self.page("consul-checks"))
 
     def test_sentinel_gets_no_second_monitor(self):
@@ -147,7 +147,8 @@ class Lines(FactsTest):
     def test_galera_keeps_its_other_options(self):
         running, stored = self.pasted("galera", "evs.inactive_check_period=250")
         self.assertNotIn("wsrep_provider_options", stored)
-        self.assertIn("evs.inactive_check_period=PT0.250S", stored)
+        self.assertIn("evs.inactive_check_period=PT0.25S", stored)
+        self.assertIn("evs.keepalive_period=PT1S", self.pasted("galera", "evs.keepalive_period=1000")[0])
         self.assertNotIn("evs.inactive_check_period", running)  # It can be set only at the start.
 
     def test_a_liveness_probe_gets_no_success_threshold(self):

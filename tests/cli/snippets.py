@@ -139,6 +139,7 @@ SNIPPETS = {
     "haproxy": (server_line, "inter"),
     "hazelcast": (yaml, "hazelcast.max.no.heartbeat.seconds"),
     "hdfs": (xml, "dfs.namenode.heartbeat.recheck-interval"),
+    "heartbeat": (properties, "timeout"),
     "kafka-broker": (properties, "broker.session.timeout.ms"),
     "kafka-consumer": (properties, "session.timeout.ms"),
     "kafka-consumer-protocol": (properties, "group.consumer.session.timeout.ms"),

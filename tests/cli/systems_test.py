@@ -9,7 +9,7 @@ from program import main
 from snippets import SNIPPETS, command, lines_of
 
 # Every product has these, beside its settings.
-COMMON = {"nodes", "pause_every", "pause_length", "pause_nodes"}
+COMMON = {"nodes", "machines", "pause_every", "pause_length", "pause_nodes"}
 
 # A value that each product takes, and one that it refuses. Nothing: it takes another one in its place, and says so.
 VALUES = {
@@ -46,7 +46,7 @@ VALUES = {
         "profile": ("wan", "moon"),
         "probe_interval": ("2s", "0s"), "probe_timeout": ("1s", "0s"), "suspicion_mult": ("6", "0"),
         "gossip_interval": ("0s", "5"), "gossip_nodes": ("4", "x"), "retransmit_mult": ("5", "0")},
-    "consul-checks": {"interval": ("30s", None), "timeout": ("500ms", "0s")},
+    "consul-checks": {"interval": ("30s", None), "timeout": ("500ms", "0s"), "failures_before_critical": ("3", None)},
     "corosync": {
         "token": ("10000", "0"), "token_coefficient": ("0", "-1"), "consensus": ("3600", "49"),
         "transport": ("udpu", "pigeon")},
@@ -69,6 +69,8 @@ VALUES = {
     "hazelcast": {
         "hazelcast.max.no.heartbeat.seconds": ("15", "0"), "hazelcast.heartbeat.interval.seconds": ("1", "0.5")},
     "hdfs": {"dfs.namenode.heartbeat.recheck-interval": ("45000", "0"), "dfs.heartbeat.interval": ("1", "0")},
+    "heartbeat": {
+        "interval": ("2s", "2"), "misses": ("4", "0"), "timeout": ("20s", "0s"), "check_every": ("1s", "-1s")},
     "kafka-broker": {"broker.session.timeout.ms": ("18000", "0"), "broker.heartbeat.interval.ms": ("500", "0")},
     "kafka-consumer": {"session.timeout.ms": ("6000", "5999"), "heartbeat.interval.ms": ("15000", "45000")},
     "kafka-consumer-protocol": {
@@ -199,7 +201,9 @@ class Systems(ProductTest):
                     if meaning.startswith("Not a "):  # of the network or the hosts: nothing to paste
                         self.assertNotIn(setting, lines_of(about["snippet"]))
                         continue
-                    self.assertRegex(about["snippet"], rf"(?:(?<![\w.])|PT|PT0\.|gossip_){re.escape(value)}(?![\d.])")
+                    if name == "galera" and setting.endswith("_period"):  # milliseconds, written as seconds
+                        value = f"{int(value) / 1000:g}"
+                    self.assertRegex(about["snippet"], rf"(?:(?<![\w.])|PT|gossip_){re.escape(value)}(?![\d.])")
 
     def test_a_setting_that_counts_for_another_is_counted(self):
         retries = "cluster.fault_detection.follower_check.retry_count"
@@ -244,7 +248,7 @@ class Systems(ProductTest):
             # The product's file says the same as the protocol.
             for one in self.explained("consul", f"profile={profile}")["parameters"]:
                 self.assertTrue(one["value"] == one["default"] or one["name"] == "profile", one)
-                if one["name"].startswith("pause_"):
+                if one["name"].startswith(("pause_", "machines")):
                     continue
                 self.assertEqual(one["value"], str(members.get(one["name"], "10")), one["name"])
         mine = self.members_of("suspicion_mult=4", "profile=wan")

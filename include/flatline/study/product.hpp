@@ -85,6 +85,10 @@ void require_own_name(const systems::System& system, const std::string& place,
 /// empty if there is none.
 std::string set_by(const std::string& input, const std::string& name);
 
+/// The product whose scenario the axis can change. An axis over pause_every or pause_length
+/// replaces the machines, as --set does. Throws Failure(kUsage).
+systems::System prepared_for(const systems::System& system, const std::string& axis);
+
 /// Translates an --axis over a setting of the product into one over the place in the scenario that
 /// it decides; any other stays as it is. Throws Failure(kUsage) if it decides several places.
 std::string scenario_axis(const systems::System& system, const std::string& axis);

@@ -169,6 +169,8 @@ class System {
   /// Where its users find the log that tells of false alarms: a path, or "COMMAND > FILE"; or
   /// nothing.
   [[nodiscard]] const std::string& record() const;
+  /// Whether a log is searched for its lines even if nobody names the product.
+  [[nodiscard]] bool has_own_log() const;
   [[nodiscard]] std::vector<Parameter> parameters() const;
   /// Whether with() knows it: also "version", where releases differ.
   [[nodiscard]] bool has(std::string_view parameter) const;
@@ -206,6 +208,8 @@ class System {
   [[nodiscard]] std::optional<System> dialled(const detect::Value& value) const;
   /// Where the dial stands, in the detector's terms.
   [[nodiscard]] detect::Value dial_value() const;
+  /// A value of the dial as the product writes it: "2500".
+  [[nodiscard]] std::string written(const detect::Value& value) const;
   /// Where it stands by default in the chosen release.
   [[nodiscard]] detect::Value usual_dial_value() const;
   /// The dial's defaults, with the releases that have them: {"40s", "default to 1.31"}.
