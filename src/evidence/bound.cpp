@@ -7,6 +7,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/qos/intervals.hpp"
 #include "flatline/report/units.hpp"
+#include "flatline/study/limit.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 
@@ -40,33 +41,24 @@ struct Wish {
   double per_second = 0;  ///< Of a node.
 };
 
-// What a count says of a wish.
-enum class Verdict : std::uint8_t { held, cannot_tell, broken };
+using report::Standing;
 
-const char* name_of(Verdict verdict) {
-  switch (verdict) {
-    case Verdict::held:
-      return "held";
-    case Verdict::cannot_tell:
-      return "cannot_tell";
-    case Verdict::broken:
-      break;
-  }
-  return "broken";
+const char* verdict_name(Standing standing) {
+  if (standing == Standing::met) return "held";
+  return standing == Standing::missed ? "broken" : "cannot_tell";
 }
 
 // What a count of events proves.
 class Proof {
  public:
   explicit Proof(const BoundRequest& request)
-      : request_(request),
-        per_second_(qos::garwood(request.seen, request.watched.node_seconds())) {}
+      : request_(request), count_(plain_count(request.seen)) {}
 
   /// Expected in so much time of a node.
   [[nodiscard]] qos::Estimate expected(double node_seconds) const {
-    const double seen = static_cast<double>(request_.seen);
-    return {seen / request_.watched.node_seconds() * node_seconds, per_second_.lo * node_seconds,
-            per_second_.hi * node_seconds};
+    const double watched = request_.watched.node_seconds();
+    return {count_.expected / watched * node_seconds, count_.bounds.lo / watched * node_seconds,
+            count_.bounds.hi / watched * node_seconds};
   }
 
   [[nodiscard]] Wish wish() const {
@@ -77,9 +69,8 @@ class Proof {
     return {count + " a week on " + nodes_said(request_.watched.nodes),
             target.most / kWeek / request_.watched.nodes};
   }
-  [[nodiscard]] Verdict verdict(const Wish& wish) const {
-    if (per_second_.hi <= wish.per_second) return Verdict::held;
-    return per_second_.lo > wish.per_second ? Verdict::broken : Verdict::cannot_tell;
+  [[nodiscard]] Standing verdict(const Wish& wish) const {
+    return hold(count_, allowed(wish), Bar::proof);
   }
   /// How many the wish allows in the time that was watched.
   [[nodiscard]] double allowed(const Wish& wish) const {
@@ -88,7 +79,7 @@ class Proof {
 
   /// How long these nodes have to be watched without a false alarm to claim it; infinite for zero.
   [[nodiscard]] double wanted_s(const Wish& wish) const {
-    return qos::garwood(0, 1).hi / wish.per_second / request_.watched.nodes;
+    return plain_count(0).bounds.hi / wish.per_second / request_.watched.nodes;
   }
   /// How long they have to be watched in all to claim it if false alarms stay as rare as they were.
   /// Nothing if that takes more than a thousand times as long. REQUIRES: some were seen.
@@ -96,7 +87,8 @@ class Proof {
     constexpr std::int64_t kLongest = 1000;
     const double of_each = allowed(wish) / static_cast<double>(request_.seen);
     const auto proves = [&](std::int64_t seen) {
-      return qos::garwood(seen, 1).hi <= of_each * static_cast<double>(seen);
+      return hold(plain_count(seen), of_each * static_cast<double>(seen), Bar::proof) ==
+             Standing::met;
     };
     std::int64_t few = request_.seen, enough = request_.seen * kLongest;
     if (!proves(enough)) return std::nullopt;
@@ -110,7 +102,7 @@ class Proof {
 
  private:
   const BoundRequest& request_;
-  qos::Bounds per_second_;
+  Count count_;
 };
 
 // "at most 45", "7.3 (2 to 19)".
@@ -155,9 +147,9 @@ std::string undecided_said(const Proof& proof, const BoundRequest& request, cons
 std::string wish_said(const Proof& proof, const BoundRequest& request) {
   const Wish wish = proof.wish();
   const std::string claim = "At most " + wish.text;
-  const Verdict verdict = proof.verdict(wish);
-  if (verdict == Verdict::held) return claim + ": held, that may be claimed.";
-  if (verdict == Verdict::broken) return claim + ": broken, there are certainly more.";
+  const Standing verdict = proof.verdict(wish);
+  if (verdict == Standing::met) return claim + ": held, that may be claimed.";
+  if (verdict == Standing::missed) return claim + ": broken, there are certainly more.";
   const double wanted = proof.wanted_s(wish);
   if (!std::isfinite(wanted)) {
     return claim +
@@ -219,8 +211,8 @@ std::string json_of(const BoundRequest& request, const Proof& proof,
                      : Json(nullptr);
   const Wish wish = proof.wish();
   out["at_most"] = {{"target", request.at_most ? request.at_most->text : wish.text},
-                    {"verdict", name_of(proof.verdict(wish))},
-                    {"may_be_claimed", proof.verdict(wish) == Verdict::held},
+                    {"verdict", verdict_name(proof.verdict(wish))},
+                    {"may_be_claimed", proof.verdict(wish) == Standing::met},
                     {"watch_without_any_s", number_json(proof.wanted_s(wish))}};
   out["sentences"] = sentences;
   return out.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
@@ -281,7 +273,7 @@ Answer bound(const BoundRequest& request) {
   answer.page.version = FLATLINE_VERSION;
   answer.rows = rows_of(request, proof);
   answer.json = json_of(request, proof, answer.page.summary);
-  answer.targets_met = !request.at_most || proof.verdict(proof.wish()) == Verdict::held;
+  answer.targets_met = !request.at_most || proof.verdict(proof.wish()) == Standing::met;
   return answer;
 }
 

@@ -1,7 +1,6 @@
 #include "flatline/recordings/alarm_count.hpp"
 
 #include <algorithm>
-#include <cmath>
 
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
@@ -74,12 +73,6 @@ Count count_beyond(const trace::AlarmLog& log, Duration spared) {
   });
   const Count sure = tally_of(log, left).count(days);
   return {sure.least, expected, possible.most, {sure.bounds.lo, possible.bounds.hi}};
-}
-
-AlarmsLeft alarms_left(const trace::AlarmLog& log, Duration spared) {
-  const Count count = count_beyond(log, spared);
-  return {std::llround(count.least), std::llround(count.expected), std::llround(count.most),
-          count.bounds};
 }
 
 void require_extent(const SaidExtent& said, double seconds, std::int64_t nodes) {

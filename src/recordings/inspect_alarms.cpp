@@ -1,6 +1,7 @@
 // flatline inspect of what a cluster has called dead.
 
 #include <algorithm>
+#include <cmath>
 
 #include "flatline/recordings/alarm_causes.hpp"
 #include "flatline/recordings/alarm_count.hpp"
@@ -95,7 +96,8 @@ nlohmann::ordered_json numbers_of_alarms(const trace::AlarmLog& log) {
   }
   Json remaining;
   for (const int longer : {10, 20, 30, 60})
-    remaining[std::to_string(longer) + "s"] = alarms_left(log, seconds(longer)).count;
+    remaining[std::to_string(longer) + "s"] =
+        std::llround(count_beyond(log, seconds(longer)).expected);
   const bool has_fates = tells_fates(log);
   const bool has_a_length = lengths.empty() || !log.false_alarm_lengths().empty();
   Json out{{"false_alarms", told(has_fates, log.count(trace::Fate::alive))},
@@ -133,7 +135,7 @@ std::vector<std::string> sentences_on_alarms(const trace::AlarmLog& log) {
   if (log.is_of_leader) out.push_back(changed + ".");
   if (false_alarms == 0) return out;
   const auto left = [&](int longer) {
-    return std::to_string(alarms_left(log, seconds(longer)).count);
+    return std::to_string(std::llround(count_beyond(log, seconds(longer)).expected));
   };
   out.push_back(tells_lengths(log) ? "With a timeout longer by 10 s, " + left(10) +
                                          " of the false alarms would be left; by 30 s, " +

@@ -177,6 +177,9 @@ struct Record::Parts {
     if (observed->kind() == trace::Kind::pauses)
       notes.emplace_back(
           "A log of pauses knows nothing of the network, which can cause false alarms too.");
+    if (read.heard_once() > 0)
+      notes.push_back(fmt::format("Left out: {} with a single heartbeat.",
+                                  so_many(read.heard_once(), "sender")));
     if (watches_leader)
       notes.emplace_back(
           "Only the leader is watched, so each node counts as if it had led all the time.");

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "flatline/sim/shadow.hpp"
+#include "flatline/study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -11,6 +12,23 @@ namespace {
 // A gap between heartbeats up to this length is ordinary.
 Duration ordinary_gap(Duration interval) {
   return interval + interval / 10;
+}
+
+// Without sequence numbers, silences stretch the mean gap. The median of the first gaps is then
+// nearer to the sender's interval.
+Duration interval_of(const TraceInput& sender, const TraceScan& scanned) {
+  constexpr std::size_t kGaps = 1001;
+  if (scanned.has_seq) return scanned.mean_interval();
+  std::vector<Duration> gaps;
+  ArrivalStream arrivals(sender);
+  for (LocalInstant last = scanned.first; gaps.size() < kGaps;) {
+    const auto next = value_or_fail(arrivals.next(), kInvalid);
+    if (!next) break;
+    if (next->arrival.at > last) gaps.push_back(next->arrival.at - last);
+    last = std::max(last, next->arrival.at);
+  }
+  std::sort(gaps.begin(), gaps.end());
+  return gaps.empty() ? scanned.mean_interval() : gaps[(gaps.size() - 1) / 2];
 }
 
 void sort_by_end(std::vector<Silence>& silences) {
@@ -80,15 +98,24 @@ void Silences::take_pauses(const Observed& observed) {
 }
 
 void Silences::take_heartbeats(const Observed& observed) {
+  std::vector<Failure> hardly_heard;
   for (const TraceInput& file : observed.traces(trace::Kind::heartbeats)) {
     for (const TraceInput& sender : senders_of(file)) {
-      const TraceScan& scanned = senders_.emplace_back(sender, scan(sender)).second;
-      expect_silences(sender, scanned);
-      zero_ = std::min(zero_, scanned.first);
+      try {
+        senders_.emplace_back(sender, scan(sender));
+      } catch (const Failure& failure) {
+        if (!sender.heard || sender.heard->arrivals.size() > 1) throw;
+        hardly_heard.push_back(failure);
+        continue;
+      }
+      expect_silences(sender, senders_.back().second);
+      zero_ = std::min(zero_, senders_.back().second.first);
     }
   }
+  if (senders_.empty() && !hardly_heard.empty()) throw Failure(hardly_heard.front());
+  heard_once_ = std::ssize(hardly_heard);
   for (const auto& [sender, scanned] : senders_) {
-    Node node{name_of(sender), scanned.last - scanned.first, scanned.mean_interval()};
+    Node node{name_of(sender), scanned.last - scanned.first, interval_of(sender, scanned)};
     days_.add(scanned.first - zero_, scanned.last - zero_);
     Duration last = scanned.first - zero_;
     for_each_arrival(sender, [&](const trace::Arrival& arrival, std::int64_t) {
@@ -115,13 +142,16 @@ double Silences::stop_s(const Silence& silence) const {
 
 std::optional<Silences::Alarming> Silences::replayed(const scenario::Scenario& scenario) const {
   const Duration interval = scenario.push.interval;
-  // Clocks differ, and lost heartbeats without numbers stretch the mean gap.
-  const auto is_other = [&](const Node& node) {
-    return std::abs((node.interval - interval).ns) > interval.ns / 20;
-  };
-  if (senders_.empty() || scenario.team || scenario.push.asks || scenario.push.gossips ||
-      std::any_of(nodes_.begin(), nodes_.end(), is_other))
+  if (senders_.empty() || scenario.team || scenario.push.asks || scenario.push.gossips)
     return std::nullopt;
+  // Clocks differ, and senders wait a little longer than they were told.
+  const auto is_other = [&](Duration own) {
+    return std::abs((own - interval).ns) > interval.ns / 20;
+  };
+  for (std::size_t i = 0; i < nodes_.size(); ++i) {
+    if (is_other(nodes_[i].interval) && is_other(senders_[i].second.mean_interval()))
+      return std::nullopt;
+  }
   const std::optional<Duration> timeout = plain_timeout(scenario.detectors.front());
   if (!timeout || *timeout < ordinary_gap(coarsest_))
     return shadowed(scenario.detectors.front(), interval);

@@ -55,6 +55,8 @@ class Silences {
   [[nodiscard]] const std::string& form() const { return form_; }
   /// Shorter stops need not show in the recorded heartbeats.
   [[nodiscard]] Duration coarsest() const { return coarsest_; }
+  /// Senders with a single heartbeat are left out.
+  [[nodiscard]] std::int64_t heard_once() const { return heard_once_; }
 
  private:
   void take_pauses(const Observed& observed);
@@ -71,6 +73,7 @@ class Silences {
   WatchedDays days_;
   std::string form_;
   Duration coarsest_{};
+  std::int64_t heard_once_ = 0;
 };
 
 }  // namespace flatline::study

@@ -51,7 +51,7 @@ std::vector<ParetoLaw> laws_of(const Tail& tail) {
 }  // namespace
 
 double cautious_count(const Tail& tail, const std::vector<Hurdle>& hurdles) {
-  constexpr double kSure = 0.95, kLogisticOfNormal = 1.7, kLogRange = 60;
+  constexpr double kSure = 0.93, kLogisticOfNormal = 1.7, kLogRange = 60;
   constexpr int kHalvings = 24;
   // The number of silences in the tail is uncertain too: its logarithm is about normal.
   const double silences = static_cast<double>(tail.lengths.size()) + tail.lump / 2;

@@ -91,6 +91,16 @@ Count AlarmTally::count(const WatchedDays& days) const {
   return {alarms_, alarms_, alarms_, bounds_of_events(alarms_, alarms_ * lump(days))};
 }
 
+// The margin grows a little faster than the standard deviation. For a Poisson process, the chance
+// that the upper end ever lies below the truth is 2.5 % before the first event, and stays below 5 %
+// for the first 10,000.
+Count AlarmTally::count_at_any_look(const WatchedDays& days) const {
+  const double size = lump(days), events = alarms_ / size;
+  Count out = count(days);
+  out.bounds.hi += size * std::sqrt(events) * (1 + portable::log1p(events) / 8);
+  return out;
+}
+
 report::Standing hold(const Count& count, double allowed, Bar bar) {
   // A log of 30 days that lacks its last minutes is still one of a month.
   constexpr double kRounding = 1.001;

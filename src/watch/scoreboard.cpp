@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "flatline/study/failure.hpp"
+#include "flatline/trace/alarms.hpp"
 
 namespace flatline::study {
 namespace {
@@ -56,6 +57,10 @@ void Scoreboard::advance(LocalInstant at, std::size_t place, bool begins_file) {
     if (usual.ns > 0 && gap > least && ((are_several && was_regular) || begins_file)) {
       offs_.push_back({now_, at});
       time_off_ += gap;
+      if (!begins_file && !off_after_ && gap <= trace::kLongestAbsence) {
+        ++times_guessed_;
+        guessed_from_ = now_;
+      }
     }
     if (gap > least) long_gap_ended_ = at;
   }
@@ -79,14 +84,38 @@ Duration Scoreboard::silence_before(LocalInstant at, Sender& sender) const {
   return std::min(std::max(longest, at - from), at - sender.last);
 }
 
-void Scoreboard::count(std::size_t row, Sender& sender, LocalInstant at) {
-  ++sender.alarms[row];
-  Total& total = totals_[row];
-  if (sender.last >= total.event_until) total.in_event = 0;
-  total.squares += 2 * total.in_event + 1;
-  ++total.in_event;
-  ++total.alarms;
-  total.event_until = std::max(total.event_until, at);
+// `silence` is what is left of the time since the sender's last heartbeat.
+void Scoreboard::count(std::size_t place, const sim::Arrival& beat, LocalInstant at,
+                       Duration silence) {
+  Sender& sender = senders_[place];
+  const Duration from = sender.last - first_, to = at - first_;
+  const bool is_judged = sender.arrived > 0 && shadow_.is_warm(place);
+  const bool is_crash = is_judged && to - from > trace::kLongestAbsence;
+  const bool is_guessed =
+      is_judged && !is_crash && silence < to - from && sender.last <= guessed_from_;
+  if (is_crash) {
+    crashed_s_ += silence.seconds();
+    absent_.add(from, to, -1);
+  }
+  if (is_guessed) {
+    guessed_s_ += (to - from - silence).seconds();
+    const std::span<const Duration> waits = shadow_.waits(place);
+    for (std::size_t row = 0; row < waits.size(); ++row) {
+      if (to - from > waits[row]) totals_[row].with_common.add(from, to);
+    }
+  }
+  for (const std::size_t row : shadow_.arrive(place, beat)) {
+    ++sender.alarms[row];
+    if (!is_crash) totals_[row].alarms.add(from, to);
+    if (!is_crash && !is_guessed) totals_[row].with_common.add(from, to);
+  }
+}
+
+WatchedDays Scoreboard::days() const {
+  WatchedDays out = absent_;
+  for (const Sender& one : senders_)
+    out.add(one.last - first_ - one.watched - one.left_out, one.last - first_);
+  return out;
 }
 
 void Scoreboard::sample_waits(std::size_t place) {
@@ -105,8 +134,8 @@ void Scoreboard::take(const trace::Arrival& arrival, const std::string& name, bo
   advance(arrival.at, place, begins_file);
   Sender& sender = senders_[place];
   const std::int64_t seq = arrival.seq.value_or(sender.arrived);
+  const Duration silence = sender.arrived > 0 ? silence_before(arrival.at, sender) : Duration{};
   if (sender.arrived > 0) {
-    const Duration silence = silence_before(arrival.at, sender);
     if (const Duration left_out = arrival.at - sender.last - silence; left_out.ns > 0) {
       sender.left_out += left_out;
       // Detectors that expect a heartbeat by its number must not miss those of that time either.
@@ -123,7 +152,7 @@ void Scoreboard::take(const trace::Arrival& arrival, const std::string& name, bo
   beat.at = arrival.at - sender.left_out;
   beat.sent_at = arrival.sent.value_or(arrival.at) - sender.left_out;
   beat.seq = seq - sender.numbers_left_out;
-  for (const std::size_t row : shadow_.arrive(place, beat)) count(row, sender, arrival.at);
+  count(place, beat, arrival.at, silence);
   if (sender.arrived % kSampleEvery == 1 && shadow_.is_warm(place)) sample_waits(place);
   ++sender.arrived;
   sender.last = arrival.at;

@@ -9,6 +9,7 @@
 
 #include "flatline/scenario/target.hpp"
 #include "flatline/sim/shadow.hpp"
+#include "flatline/study/limit.hpp"
 #include "flatline/trace/arrivals.hpp"
 #include "watch/candidates.hpp"
 
@@ -34,10 +35,9 @@ class Scoreboard {
 
   /// Of one candidate over all senders.
   struct Total {
-    double alarms = 0;
-    double squares = 0;  ///< Of the sizes of events: false alarms whose silences overlap.
-    double in_event = 0;
-    LocalInstant event_until = LocalInstant::before_all();
+    /// Both lack the silences that are so long that they count as crashes.
+    AlarmTally alarms;
+    AlarmTally with_common;        ///< As if the log had been on whenever that is only guessed.
     double waited_s = 0;           ///< Sum over the sample of heartbeats.
     std::vector<double> too_long;  ///< By target: waits of the sample that are beyond it.
   };
@@ -66,6 +66,14 @@ class Scoreboard {
   [[nodiscard]] LocalInstant now() const { return now_; }
   [[nodiscard]] std::size_t times_off() const { return offs_.size(); }
   [[nodiscard]] Duration time_off() const { return time_off_; }
+  /// Where only a common silence of all senders suggests that the log was off, that is believed
+  /// once. If it happens again, upper bounds count these silences.
+  [[nodiscard]] bool counts_common() const { return times_guessed_ > 1; }
+  /// The time of senders that was left out on such a guess.
+  [[nodiscard]] double guessed_s() const { return guessed_s_; }
+  /// The judged time of senders in silences that count as crashes.
+  [[nodiscard]] double crashed_s() const { return crashed_s_; }
+  [[nodiscard]] WatchedDays days() const;
 
  private:
   struct Off {
@@ -75,7 +83,7 @@ class Scoreboard {
   std::size_t place_of(std::size_t sender, const std::string& name);
   void advance(LocalInstant at, std::size_t place, bool begins_file);
   Duration silence_before(LocalInstant at, Sender& sender) const;
-  void count(std::size_t row, Sender& sender, LocalInstant at);
+  void count(std::size_t place, const sim::Arrival& beat, LocalInstant at, Duration silence);
   void sample_waits(std::size_t place);
 
   const WatchedCandidates* candidates_;
@@ -92,6 +100,10 @@ class Scoreboard {
   std::optional<LocalInstant> long_gap_ended_;
   std::vector<Off> offs_;
   Duration time_off_{};
+  std::size_t times_guessed_ = 0;
+  LocalInstant guessed_from_ = LocalInstant::before_all();  // the last such silence
+  double guessed_s_ = 0, crashed_s_ = 0;
+  WatchedDays absent_;  // negative
 };
 
 }  // namespace flatline::study

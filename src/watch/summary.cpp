@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "flatline/base/text.hpp"
-#include "flatline/study/event_bounds.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 
@@ -24,25 +23,37 @@ bool is_fast_enough(const Scoreboard& board, const Scoreboard::Total& total, std
   return total.too_long[t] <= (1 - share_within(target)) * board.sampled();
 }
 
+// `just_now`: false alarms that the last heartbeats themselves have raised.
 void hold_against_targets(const Scoreboard& board, const Scoreboard::Total& total,
-                          const WatchSummary& all, WatchSummary::Row& row) {
-  if (board.sampled() == 0 || all.judged_s == 0) return;
+                          std::int64_t just_now, const WatchedDays& days, const WatchSummary& all,
+                          WatchSummary::Row& row) {
+  const double on_s = all.judged_s - board.crashed_s(), with_common_s = on_s + board.guessed_s();
+  if (board.sampled() == 0 || on_s <= 0) return;
   row.wait_s = total.waited_s / board.sampled();
-  const double just_now = static_cast<double>(row.alarms) - total.alarms;
-  const double most = bounds_of_events(total.alarms + just_now, total.squares + just_now).hi;
-  row.most_monthly = most * kMonth / all.judged_s;
+  AlarmTally tally = board.counts_common() ? total.with_common : total.alarms;
+  const double counted_s = board.counts_common() ? with_common_s : on_s;
+  const Duration now = board.now() - board.first();
+  for (; just_now > 0; --just_now) tally.add(now, now);
+  row.most_monthly = tally.count(days).bounds.hi * kMonth / counted_s;
+  const Count count = tally.count_at_any_look(days), common = total.with_common.count(days);
   const std::size_t senders = board.senders().size();
   const auto heard = static_cast<double>(senders - all.silent_now.size());
+  bool is_proved = all.has_limit, is_refuted = false;
   for (std::size_t t = 0; t < board.targets().size(); ++t) {
     const scenario::Target& target = board.targets()[t];
-    if (target.is_rate()) {
-      const double needed_s = most * kMonth / (target.most * monthly_per(target, senders));
-      row.still_s = std::max(row.still_s, (needed_s - all.judged_s) / heard);
-    } else {
+    if (!target.is_rate()) {
       row.is_fast_enough = row.is_fast_enough && is_fast_enough(board, total, t);
+      continue;
     }
+    const double each_second = target.most * monthly_per(target, senders) / kMonth;
+    is_proved =
+        is_proved && hold(count, each_second * counted_s, Bar::proof) == report::Standing::met;
+    is_refuted = is_refuted ||
+                 hold(common, each_second * with_common_s, Bar::proof) == report::Standing::missed;
+    row.still_s = std::max({row.still_s, (count.bounds.hi / each_second - counted_s) / heard,
+                            (common.bounds.lo / each_second - with_common_s) / heard});
   }
-  row.can_promise = all.has_limit && row.is_fast_enough && row.still_s == 0;
+  row.can_promise = is_proved && row.is_fast_enough && !is_refuted;
 }
 
 }  // namespace
@@ -50,13 +61,17 @@ void hold_against_targets(const Scoreboard& board, const Scoreboard::Total& tota
 WatchSummary summary_of(const Scoreboard& board) {
   constexpr std::int64_t kFarLonger = 10;
   WatchSummary out;
+  std::vector<std::int64_t> just_now(board.totals().size());
   out.rows.resize(board.totals().size());
   out.has_limit = std::any_of(board.targets().begin(), board.targets().end(),
                               [](const scenario::Target& target) { return target.is_rate(); });
   for (std::size_t place = 0; place < board.senders().size(); ++place) {
     const Scoreboard::Sender& sender = board.senders()[place];
     const std::vector<std::int64_t> alarms = board.alarms_of(place);
-    for (std::size_t row = 0; row < alarms.size(); ++row) out.rows[row].alarms += alarms[row];
+    for (std::size_t row = 0; row < alarms.size(); ++row) {
+      out.rows[row].alarms += alarms[row];
+      just_now[row] += alarms[row] - sender.alarms[row];
+    }
     out.arrived += sender.arrived;
     out.judged_s += sender.judged.seconds();
     out.longest_s = std::max(out.longest_s, sender.judged.seconds());
@@ -66,8 +81,9 @@ WatchSummary summary_of(const Scoreboard& board) {
     if (sender.arrived > 1 && board.silent_for(sender) > sender.usual_gap() * kFarLonger)
       out.silent_now.push_back(&sender);
   }
+  const WatchedDays days = board.days();
   for (std::size_t row = 0; row < out.rows.size(); ++row) {
-    hold_against_targets(board, board.totals()[row], out, out.rows[row]);
+    hold_against_targets(board, board.totals()[row], just_now[row], days, out, out.rows[row]);
     if (out.rows[row].can_promise &&
         (!out.best || out.rows[row].wait_s < out.rows[*out.best].wait_s))
       out.best = row;

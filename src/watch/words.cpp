@@ -36,8 +36,9 @@ std::string promise_text(const Scoreboard& board, const WatchSummary& summary) {
         .append(limit_text(target));
   return name_of(board.candidates(), *summary.best) +
          " has been quiet for long enough to promise " + wanted +
-         (board.times_off() > 0 ? ", if the senders were not really silent while the log was off."
-                                : ".");
+         (board.times_off() > 0 && !board.counts_common()
+              ? ", if the senders were not really silent while the log was off."
+              : ".");
 }
 
 std::string silent_text(const Scoreboard& board, const WatchSummary& summary) {
@@ -75,7 +76,11 @@ report::PageTable table_of(const Scoreboard& board, const WatchSummary& summary)
 std::string off_text(const Scoreboard& board) {
   return "The log was off " +
          (board.times_off() == 1 ? "once" : std::to_string(board.times_off()) + " times") +
-         ", for " + rough_duration(board.time_off()) + "; that time is left out (see --off-after).";
+         ", for " + rough_duration(board.time_off()) +
+         (board.counts_common()
+              ? ", or all senders were silent at once. The false alarms leave that time out, but "
+                "upper bounds and promises count it (see --off-after)."
+              : "; that time is left out (see --off-after).");
 }
 
 std::string time_in_log(const Scoreboard& board, const WatchContext& context, LocalInstant at) {

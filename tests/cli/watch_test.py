@@ -135,6 +135,23 @@ class Counts(WatchTest):
         self.assertEqual([one["promise"] for one in told], [None] * 22 + ["timeout=1500ms"] * 3)
         self.assertIsNone(self.objects(as_log(beats(10, 1500, loss=0)), *options, "--within", "1s")[-1]["promise"])
 
+    def test_a_promise_after_an_alarm_has_a_margin_for_repeated_looks(self):
+        # One alarm proves less than 5.57 at one look, and less than 6.66 at any: 2,006 s and 2,397 s.
+        rows = [row for row in beats(10, 2500, loss=0) if row[1] != "worker-3" or not 100 < row[2] < 110]
+        told = self.objects(as_table(rows), "--axis", "timeout=5s", "--at-most", "1/1h")
+        within = [one["candidates"][0]["false_alarms_per_node_month_hi"] <= 720 for one in told]
+        self.assertEqual(within.index(True), 33)
+        self.assertEqual([bool(one["promise"]) for one in told], [False] * 39 + [True] * 3)
+
+    def test_common_silences_that_recur_stand_against_a_promise(self):
+        def silent(*begins):
+            return as_table(row for row in beats(3, 3000, loss=0) if not any(0 <= row[2] - at < 30 for at in begins))
+
+        options = ["--axis", "timeout=5s,40s", "--at-most", "2/1h"]
+        self.assertEqual(self.objects(silent(900), *options)[-1]["promise"], "timeout=5s")
+        self.assertEqual(self.objects(silent(900, 1800), *options)[-1]["promise"], "timeout=40s")
+        self.assertEqual(self.objects(silent(900, 1800), *options, "--off-after", "20s")[-1]["promise"], "timeout=5s")
+
     def test_a_damaged_line_is_left_out_and_named(self):
         lines = as_table(beats(2, 100, loss=0)).splitlines(keepends=True)
         lines[50] = "2026-03\n"

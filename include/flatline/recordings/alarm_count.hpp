@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "flatline/base/time.hpp"
-#include "flatline/qos/intervals.hpp"
 #include "flatline/scenario/target.hpp"
 #include "flatline/study/limit.hpp"
 #include "flatline/systems/system.hpp"
@@ -33,18 +32,6 @@ WatchedDays days_of(const trace::AlarmLog& log);
 /// The count of alarms_beyond(). Where a log tells only when the leader changed, every change
 /// counts as a false alarm.
 Count count_beyond(const trace::AlarmLog& log, Duration spared);
-
-/// The false alarms that a setting leaves.
-struct AlarmsLeft {
-  std::int64_t least = 0;  ///< These surely remain.
-  std::int64_t count = 0;  ///< With the false alarms whose length is not known.
-  std::int64_t most = 0;   ///< With the alarms that may be false: open ones, and of unknown fate.
-  qos::Bounds bounds{};    ///< 95 %, from `least` to `most`. Alarms of one event are one draw.
-};
-
-/// What is left if alarms up to this length are spared. 0 spares none. Where a log tells only when
-/// the leader changed, every change counts as a false alarm.
-AlarmsLeft alarms_left(const trace::AlarmLog& log, Duration spared);
 
 /// What the user says about the watching behind a log.
 struct SaidExtent {

@@ -52,6 +52,9 @@ class AlarmTally {
   [[nodiscard]] const std::map<std::int64_t, double>& by_day() const { return by_day_; }
   /// The count, if each of these alarms is surely false.
   [[nodiscard]] Count count(const WatchedDays& days) const;
+  /// The same for somebody who looks again and again, and stops at the first proof. Its upper end
+  /// is higher, so that fewer than 5 % of such proofs are wrong even if the truth is at the limit.
+  [[nodiscard]] Count count_at_any_look(const WatchedDays& days) const;
 
  private:
   double alarms_ = 0, squares_ = 0, in_event_ = 0;
