@@ -23,31 +23,35 @@ class Flapping(ProgramTest):
         found = self.known[asked]
         return float(found["setting"][GRACE].removesuffix("s")), " ".join(found["sentences"]), found
 
-    def test_a_looser_wish_gets_no_slower_setting(self):
-        strict, told, found = self.answer(*SEEN, *WISH, "--within", "65s")
-        self.assertEqual(found["verdict"], "met")
-        # A hang of 45 s and a renewal every 10 s: the silence lasts for 55 s at most.
-        self.assertTrue(53 <= strict <= 58, strict)
-        for looser in ([], ["--within", "100s"]):
-            self.assertEqual(self.answer(*SEEN, *WISH, *looser)[0], strict, looser)
+    def test_a_wish_that_does_not_bind_changes_nothing(self):
+        grace, told, found = self.answer(*SEEN, *WISH)
+        # A count at 40 s proves nothing of another setting.
+        self.assertEqual(found["verdict"], "undecided")
+        # A hang of 45 s and a renewal every 10 s: the silence lasts for 55 s at most. Rare stops last longer.
+        self.assertTrue(55 <= grace <= 70, grace)
+        self.assertEqual(self.answer(*SEEN, *WISH, "--within", "100s")[0], grace)
+        quick, _, found = self.answer(*SEEN, *WISH, "--within", "65s")
+        self.assertTrue(55 <= quick <= grace and found["targets"][0]["met"], found)
         # One false alarm in years is no number to divide by.
         self.assertNotRegex(told, r"00 times as many|[\d,]{4,} years")
 
-    def test_the_answer_says_how_long_false_alarms_last(self):
-        # Of hangs of 45 s and 0 to 10 s more, those that outlast 40 to 45 s do so by 7 s.
+    def test_the_answer_says_that_it_rests_on_how_long_false_alarms_last(self):
         told = self.answer(*SEEN, *WISH)[1]
-        self.assertRegex(told, r"false alarms that last about [78] s, as simulated with 40 s\. .* --set hang=100s\.")
-        grace, told, _ = self.answer(*SEEN, *WISH, "--set", "hang=100s", version="1.33")
-        self.assertTrue(106 <= grace <= 114, grace)
-        self.assertIn("hangs unnoticed for 100 s", told)
-        self.assertRegex(told, r"false alarms that last about 6\d s")
-        # Whatever lies between 40 and 100 s errs as often as 40 s.
-        self.assertNotIn("Milder", told)
+        self.assertIn("the estimates assume how long your troubles last", told)
+        self.assertIn('--seen "3/week per cluster: 5s to 30s"', told)
+        grace, _, found = self.answer(*SEEN, *WISH, "--set", "hang=100s", version="1.33")
+        self.assertTrue(106 <= grace <= 120, grace)
+        # Whatever lies between 40 and 100 s errs nearly as often as 40 s.
+        rates = [one["false_alarms_per_node_month"]["value"] for one in found["neighbours"]
+                 if one["detection_time_p99_s"] < 100]
+        self.assertGreater(min(rates), 0.8 * max(rates))
+        grace, told, _ = self.answer("--seen", "3/week per cluster: 50s to 70s", *SEEN[2:], *WISH)
+        self.assertTrue(100 <= grace <= 120, grace)
+        self.assertIn("rest on the lengths that you gave", told)
 
     def test_who_upgrades_is_told_of_the_new_default(self):
-        told = self.answer(*SEEN, *WISH, "--set", "hang=100s", version="1.33")[1]
-        self.assertIn("50 s (default since 1.32) is ", told)
-        self.assertNotIn("50 s (default", self.answer(*SEEN, *WISH)[1])
+        self.assertIn("50 s, default", self.succeed(*NODES, "--set", "version=1.33", *SEEN).out)
+        self.assertNotIn("50 s, default", self.succeed(*NODES, "--set", "version=1.30", *SEEN).out)
         axis = ["--axis", f"{GRACE}=60s", "--format", "csv"]
         done = self.succeed(*NODES, "--set", "version=1.33", *SEEN, *axis)
         self.assertEqual(sorted(row.split(",")[0] for row in done.out.splitlines()[1:]), ["40s", "50s", "60s"])

@@ -217,9 +217,10 @@ class Commands(ProgramTest):
         self.succeed(*command)
         self.succeed("run", self.write("loss=high.json", small()))
 
-    def test_now_without_a_count_proposes_an_axis_that_the_product_has(self):
-        axis = self.flatline("tune", "zookeeper", "--now", "sessionTimeout=10000").err.split()[-2:]
-        self.succeed("tune", "zookeeper", *axis)
+    def test_now_without_a_count_compares_today_with_the_proposal(self):
+        out = self.succeed("tune", "zookeeper", "--now", "sessionTimeout=10000").out
+        self.assertRegex(out, r"(?m)^  10000, now ")
+        self.assertRegex(out, r"(?m)^> \d+")
 
     def test_a_name_of_several_products_lists_them(self):
         self.refuse(4, ["tune", "postgres"], "patroni")

@@ -2,6 +2,7 @@
 """tune: names a setting, its price and its limits, and says so where none can be named."""
 
 import json
+import math
 import re
 import subprocess
 
@@ -49,8 +50,9 @@ class Tune(ProgramTest):
     def test_a_person_reads_what_to_set_and_what_it_costs(self):
         done = self.succeed("tune", self.write("s.json", lossy()), "--within", "30s", "--at-most", "300/month",
                             "--quiet")
-        self.assertRegex(done.out, r"^Set timeout to 4(\.\d+)? s\.\n  A crash is noticed after .* in 99 % of cases "
-                                   r"within .*\n  A healthy node is called dead .* a month")
+        self.assertRegex(done.out, r"^Set timeout to (4(\.\d+)?) s\.\nIt notices 99 % of crashes within \1 s and "
+                                   r"survives a pause of 3(\.\d)? s\.")
+        self.assertRegex(done.out, r"\nFalse alarms: \d+ a month \(\d+ to \d+\); your limit is 300\.\n")
         self.assertEqual(done.err, "")
 
     def test_what_cannot_be_met_is_missed_and_the_nearest_is_named(self):
@@ -69,7 +71,7 @@ class Tune(ProgramTest):
         self.assertEqual(timeout, 30)  # 50 ms on the way are not held against it
         text = " ".join(answer["sentences"])
         self.assertIn("33 minutes", text)
-        self.assertIn("less than once in 9 minutes", text)
+        self.assertIn("at most 4,800 a month", text)
         self.assertIn("watch 1 node for 120 days", text)  # 3.69 months in all
 
     def ping(self, interval):
@@ -86,17 +88,19 @@ class Tune(ProgramTest):
         done = self.flatline("tune", path, "--within", "30s", "--at-most", "1/month", "--quiet")
         self.assertEqual(done.code, 10, done)
         text = " ".join(done.out.split())
-        self.assertTrue(text.startswith("Set timeout to 30 s. That may be enough, but nothing proves it yet."), text)
-        self.assertIn("There was one silence of more than 2 s in 33 minutes, of 7 s.", text)
-        self.assertIn("33 minutes of ping say nothing about silences that occur less than once in 9 minutes. To "
-                      "promise one a month, watch 1 node for 120 days.", text)
+        self.assertTrue(text.startswith("Set timeout to 30 s. That is an estimate: the record is too short"), text)
+        self.assertIn("The longest silence was 7 s.", text)
+        self.assertIn("in 33 minutes of ping to one host: none. That is at most 4,800 a month", text)
+        self.assertIn("To prove your limit, watch 1 node for 120 days", text)
 
     def test_the_records_of_two_hosts_tell_twice_as_much(self):
         # 33 hours of each: one answer a minute is simulated sooner than one a second.
         path = self.ping(60)
-        both = self.flatline("tune", path, path, "--within", "30m", "--at-most", "1/month", "--quiet")
-        self.assertIn("less than once in 18 hours", " ".join(both.out.split()))
-        self.assertIn("watch 2 nodes for 56 days", " ".join(both.out.split()))
+        both = json.loads(self.flatline("tune", path, path, "--within", "30m", "--at-most", "1/month",
+                                        "--format", "json").out)
+        # No event in 67 hours bounds a rate to 3.69 in that time.
+        self.assertAlmostEqual(both["evidence"]["rarest_per_node_month"], 3.69 * MONTH / (2 * 2000 * 60), delta=0.1)
+        self.assertIn("watch 2 nodes for 56 days", " ".join(both["sentences"]))
 
     def test_pauses_that_no_model_expects_count_as_they_were_recorded(self):
         # Of twenty nodes seven stopped once for 30 s, beside short pauses: once a month and node.
@@ -113,7 +117,8 @@ class Tune(ProgramTest):
         answer = json.loads(done.out)
         monthly = answer["false_alarms_per_node_month"]
         self.assertTrue(monthly["lo"] <= 7 / (20 / 3) <= monthly["hi"], monthly)
-        self.assertIn("on 60 nodes", " ".join(answer["sentences"]))
+        self.assertEqual(answer["setting"]["nodes"], "60")
+        self.assertIn("20 hosts, 10 days each: 7.", " ".join(answer["sentences"]))
         self.assertIn("phi_convict_threshold", answer["setting"])
         self.assertIn("phi_convict_threshold: ", answer["snippet"])
 
@@ -144,11 +149,21 @@ class Tune(ProgramTest):
 
     def test_a_count_of_today_measures_the_troubles(self):
         scenario = lossy(link={"delay": "1ms"}, faults=[STALLS])
-        base = self.tuned(scenario, "--at-most", "360/month")
-        # 4320 exp(-10 / 5) = 585 are expected with 10 s; who counts a tenth has a tenth of the pauses, and 11.5 s less.
-        rare = self.tuned(scenario, "--at-most", "360/month", "--seen", "120/60d", "--now", "timeout=10s")
-        self.assertLess(float(rare["setting"]["timeout"].removesuffix("s")),
-                        float(base["setting"]["timeout"].removesuffix("s")) - 5)
+        # 4320 exp(-10 / 5) = 585 are expected with 10 s. A user who counts a tenth has a tenth of the pauses.
+        seen = ["--seen", "120/60d", "--now", "timeout=10s"]
+        kept = self.tuned(scenario, "--at-most", "360/month", *seen)
+        self.assertEqual((kept["setting"]["timeout"], kept["false_alarms_per_node_month"]["value"]), ("10s", 60))
+        stricter = self.tuned(scenario, "--at-most", "20/month", *seen, code=10)
+        timeout = float(stricter["setting"]["timeout"].removesuffix("s"))
+        expected = 60 * math.exp(-(timeout - 10) / 5)
+        self.assertTrue(7 < expected <= 20, timeout)
+        self.assertAlmostEqual(stricter["false_alarms_per_node_month"]["value"], expected, delta=expected / 4)
+
+    def test_a_count_that_is_no_whole_number_keeps_its_rate(self):
+        for count, monthly in (("0.5/month", 0.5), ("2.5/month", 2.5)):
+            answer = self.tuned(lossy(link={"delay": "1ms"}, faults=[STALLS]), "--at-most", "100/month", "--seen", count,
+                                "--now", "timeout=10s")
+            self.assertAlmostEqual(answer["now"]["false_alarms_per_node_month"]["value"], monthly)
 
     def test_the_length_of_false_alarms_tells_which_trouble_causes_them(self):
         scenario = {"name": "two troubles", "nodes": {"node": 1, "monitor": 1},
@@ -161,7 +176,11 @@ class Tune(ProgramTest):
         path = self.write("two.json", json.dumps(scenario))
         chosen, now = {}, ["--now", "timeout=5s"]
         for lengths in ("5s", "50s to 2m", "55s, 70s, 1m50s"):
-            answer = self.tuned(scenario, "--at-most", "5/month", "--seen", f"40/month: {lengths}", *now)
+            done = self.flatline("tune", path, "--at-most", "5/month", "--seen", f"40/month: {lengths}", *now,
+                                 "--format", "json")
+            answer = json.loads(done.out)
+            self.assertEqual((answer["verdict"], done.code), ("met", 0) if answer["targets"][0]["hi"] <= 5 else
+                             ("undecided", 10))
             minutes, seconds = re.fullmatch(r"(?:(\d+)m)?(?:([\d.]+)s)?", answer["setting"]["timeout"]).groups("0")
             chosen[lengths] = 60 * int(minutes) + float(seconds)
         self.assertLess(chosen["5s"], 16)
@@ -194,6 +213,7 @@ class Tune(ProgramTest):
         seconds = [sum(int(number) * units[unit] for number, unit in re.findall(r"(\d+)(h|ms|m|s)", timeout))
                    for timeout in (a["setting"]["timeout"] for a in (cheap, dear))]
         self.assertLess(seconds[0], seconds[1])
+        self.assertNotIn("Say what you need", " ".join(dear["sentences"]))
 
     def test_who_sets_what_is_searched_is_told(self):
         path = self.write("s.json", lossy())
@@ -206,8 +226,8 @@ class Tune(ProgramTest):
         for count, is_asked in (("360/month", True), ("360/month per node", False), ("360/month per cluster", False)):
             told = self.flatline("tune", path, "--at-most", "360/month", "--seen", count, "--now", "timeout=10s", "-q")
             words = " ".join(told.out.split())
-            self.assertEqual('Your 360/month is read as the count of each node. If all 30 nodes together have this '
-                             'many, write --seen "360/month per cluster".' in words, is_asked, told)
+            self.assertEqual('Your count is read as that of each node. For all 30 together: '
+                             '--seen "360/month per cluster"' in words, is_asked, told)
 
     def test_members_have_to_crash_to_tell_how_soon_that_is_noticed(self):
         scenario = small(nodes={"member": 5}, watch={"raft": {"members": "member"}})

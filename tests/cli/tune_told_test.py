@@ -8,7 +8,7 @@ import re
 import subprocess
 
 import program
-from program import ProgramTest, main, small
+from program import ProgramTest, flowing, main, small
 
 GRACE = "node-monitor-grace-period"
 
@@ -34,35 +34,35 @@ class Told(ProgramTest):
         self.assertEqual(answer["verdict"], "undecided")
         self.assertTrue(19 < float(answer["setting"]["timeout"].removesuffix("s")) <= 21, answer["setting"])
         told = " ".join(answer["sentences"])
-        self.assertTrue(told.startswith("This may be enough, but that is not proved: set timeout to "), told)
-        self.assertIn("you saw 6, but in another period it could be 2 or 14", told)
-        self.assertIn("clearly makes few enough false alarms", told)
+        self.assertRegex(told, r"^Set timeout to [\d.]+ s\. That is an estimate: ")
+        self.assertRegex(told, r"Only timeout 2\d s is quiet enough if your count was a lucky one")
+        self.assertAlmostEqual(answer["now"]["false_alarms_per_node_month"]["hi"], 30 * 13.06, delta=1)
 
-    def test_a_price_far_above_that_of_today_is_said_first(self):
+    def test_a_price_far_above_that_of_today_is_said(self):
         # From 6 a month to 0.06: 23 s later.
         dear = self.tuned("--seen", "600/3000d", "--now", "timeout=10s", "--at-most", "0.06/month",
-                          scenario=stalling(every="1h"))["sentences"]
-        self.assertRegex(dear[1], r"This has a high price: a crash goes unnoticed 3\.\d times as long as with 10 s\. A "
-                                  r"compromise is 1\d(\.\d)? s: it notices a crash after 1\d\.\d s on average, with a "
-                                  r"false alarm ")
-        near = self.tuned("--seen", "600/100d", "--now", "timeout=10s", "--at-most", "90/month")["sentences"]
-        self.assertNotIn("high price", " ".join(near))
+                          scenario=stalling(every="1h"), code=10)
+        self.assertRegex(" ".join(dear["sentences"]), r"The price: a crash goes unnoticed [34](\.\d)? times as long as "
+                                                      r"today\.")
+        between = [one for one in dear["neighbours"] if 12 < one["detection_time_mean_s"] < 25]
+        self.assertTrue(between, "a compromise is listed")
+        near = self.tuned("--seen", "600/100d", "--now", "timeout=10s", "--at-most", "90/month", code=10)["sentences"]
+        self.assertNotIn("The price", " ".join(near))
 
     def test_rates_are_said_as_they_were_asked(self):
-        path = self.write("s.json", stalling(30))
-        together = r"On all 30 nodes together a healthy one is called dead \d+ times a "
-        for wish, said in (("140/week per cluster", together + r"week \("),
-                           ("600/month", r"A healthy node is called dead \d+ times a month \(.*; on 30 nodes that is")):
-            told = " ".join(self.succeed("tune", path, "--at-most", wish, "--quiet").out.split())
-            self.assertRegex(told, said)
-            if "cluster" in wish:
-                self.assertRegex(told, r"makes (a false alarm )?[\d.,]+ times")
+        path = self.write("s.json", stalling(3))
+        for wish, unit in (("140/week per cluster", "a week on all 3 nodes"), ("600/month", "a month per node")):
+            told = flowing(self.succeed("tune", path, "--at-most", wish, "--quiet").out)
+            limit = int(wish.split("/")[0])
+            said = re.search(rf"False alarms: (\d+) {unit} \(\d+ to \d+\); your limit is {limit}\.", told)
+            self.assertTrue(said and 0.7 * limit < int(said[1]) <= limit, told)
+            self.assertIn(f"false alarms {unit}", told)
 
     def test_troubles_of_another_kind_are_told(self):
         # 585 a month are expected with 10 s.
         for count, is_strange in (("600/month", False), ("30000/month", True), ("12/month", True)):
-            answer = self.tuned("--seen", count, "--now", "timeout=10s", "--at-most", "10000/month")
-            self.assertEqual("have the same causes" in " ".join(answer["sentences"]), is_strange, count)
+            answer = self.tuned("--seen", count, "--now", "timeout=10s", "--at-most", "100000/month")
+            self.assertEqual("may have other causes" in " ".join(answer["sentences"]), is_strange, count)
 
     def test_a_count_that_is_far_from_a_recording_is_told(self):
         # Of 1000 heartbeats every hundredth is lost: 1.5 s takes each for a crash, 26,000 times a month.
@@ -72,14 +72,16 @@ class Told(ProgramTest):
         done = self.flatline("tune", path, "--seen", "3/week", "--now", "timeout=1500ms", "--within", "30s",
                              "--at-most", "1/month", "--quiet")
         told = " ".join(done.out.split())
-        self.assertRegex(told, r"You count [\d,]+ times fewer false alarms than the recording makes with "
-                               r"timeout=1500ms, so")
-        self.assertIn("rely on which setting makes fewer false alarms, not on how many each one makes", told)
+        self.assertEqual(done.code, 10, done)
+        self.assertIn("You count 13 a month;", told)
+        self.assertRegex(told, r"You count [\d,]+ times fewer false alarms than the recording makes, so yours may have "
+                               r"other causes")
 
     def test_a_page_on_values_answers_as_others_do(self):
         done = self.succeed("tune", "kubernetes", "--axis", f"{GRACE}=40s,60s", "--html", "page.html", "--quiet")
+        self.assertTrue(done.out.startswith(f"Of these values, {GRACE} 60 s is the quickest"), done)
         page = (self.folder / "page.html").read_text()
-        for part in (f"--{GRACE}=60s", "60s makes the fewest false alarms: 1.7 times a month", "<svg",
+        for part in (f"--{GRACE}=60s", "60 s is the quickest", "<svg",
                      "From the crash on", "How sure is this?"):
             self.assertTrue(part in page, part)
         self.assertIn(f"--{GRACE}=60s", done.out)
