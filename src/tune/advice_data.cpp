@@ -1,4 +1,5 @@
-// An advice for scripts: rows and JSON, in the shapes that each kind of question has.
+// An advice for scripts: rows and JSON, in the shapes that each kind of question has. The lines to
+// paste are among them.
 
 #include <algorithm>
 #include <cmath>
@@ -246,6 +247,43 @@ void add_evidence(const Advice& advice, Json& out) {
 
 std::string target_text(const systems::Silence& silence) {
   return "survives >= " + (silence.name.empty() ? format_duration(silence.length) : silence.name);
+}
+
+std::optional<double> wanted_record_s(const Advice& advice) {
+  const double node_months =
+      advice.evidence ? advice.evidence->record.seconds() / kMonth : advice.node_months.value_or(0);
+  std::optional<double> out;
+  for (const scenario::Target& target : advice.targets) {
+    if (!target.is_rate() || node_months <= 0) continue;
+    const double allowed = advice.record
+                               ? advice.record->allowed(target)
+                               : target.most * monthly_per(target, advice.nodes) * node_months;
+    if (allowed < kNoneSeen)
+      out = std::max(out.value_or(0), kNoneSeen / allowed * node_months * kMonth);
+  }
+  return out;
+}
+
+bool is_unshipped(const Advice& advice, const Candidate& one) {
+  if (advice.basis != Basis::assumed || !one.system) return false;
+  const Shipping shipping = shipping_of(*one.system);
+  return shipping == Shipping::below || shipping == Shipping::above;
+}
+
+bool offers_paste(const Advice& advice) {
+  return advice.chosen && advice.choice().system && advice.standing != Standing::missed &&
+         !is_unshipped(advice, advice.choice());
+}
+
+std::vector<std::string> comment_on(const Advice& advice) {
+  const Candidate& one = advice.choice();
+  std::vector<std::string> out{"flatline: this notices 99 % of crashes within " +
+                               time_text(advice, one.detection_p99.mean) + "."};
+  if (one.survives_s)
+    out.push_back("It survives a pause of " + survives_text(one.survives_s) + ".");
+  if (advice.standing != Standing::met)
+    out.emplace_back("It is not proved that it meets all targets.");
+  return out;
 }
 
 results::Table rows_of(const Advice& advice, int rank) {

@@ -8,16 +8,11 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/choosing.hpp"
 #include "tune/views.hpp"
 
 namespace flatline::study {
 namespace {
-
-bool is_unshipped(const Advice& advice, const Candidate& one) {
-  if (advice.basis != Basis::assumed || !one.system) return false;
-  const Shipping shipping = shipping_of(*one.system);
-  return shipping == Shipping::below || shipping == Shipping::above;
-}
 
 class Speaker {
  public:
@@ -35,7 +30,7 @@ class Speaker {
     }
     for (const std::string& doubt : sentences_on(advice_.origin.doubts))
       say(out_.closing, doubt, out_.closing.empty() ? Need::always : Need::much);
-    for (const std::string& caution : advice_.cautions) say(out_.closing, caution, Need::much);
+    close_on_causes();
     close_on_basis();
     close_on_question();
     for (const std::string& aside : advice_.origin.left_aside) say(out_.closing, aside, Need::some);
@@ -61,8 +56,9 @@ class Speaker {
   [[nodiscard]] const char* your_targets() const {
     return wishes() == 1 ? "your target" : "your targets";
   }
-  [[nodiscard]] bool is_counted() const {
-    return advice_.basis == Basis::recording || advice_.basis == Basis::alarms;
+
+  [[nodiscard]] bool blames_a_node() const {
+    return advice_.causes && advice_.causes->blames_a_node;
   }
 
   void lead_with_range() {
@@ -81,8 +77,7 @@ class Speaker {
   }
 
   void lead_with_choice(const Candidate& one) {
-    const bool blames_a_node = advice_.causes && advice_.causes->blames_a_node;
-    if (blames_a_node) say(out_.lead, advice_.causes->sentences.front());
+    if (blames_a_node()) say(out_.lead, advice_.causes->sentences.front());
     say(out_.lead, answer(one));
     std::string facts = fmt::format("It {}.", facts_of(advice_, one));
     if (one.survives_s) facts += " " + survival_sentence(advice_.survival);
@@ -92,6 +87,11 @@ class Speaker {
         advice_.basis == Basis::assumed && advice_.standing == Standing::met ? Need::little
                                                                              : Need::always);
     if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
+    if (advice_.standing == Standing::missed && base_ != nullptr && base_->is_now &&
+        base_->monthly.mean < one.monthly.mean &&
+        base_->detection_p99.mean > one.detection_p99.mean)
+      say(out_.lead, fmt::format("Today's {} makes fewer false alarms, but it is too slow.",
+                                 name_of(*base_, &one)));
     if (advice_.given_up_silence)
       say(out_.lead, fmt::format("It gives up {} ({}), which the default allows for.",
                                  advice_.given_up_silence->what,
@@ -106,9 +106,6 @@ class Speaker {
                       : base_->default_of.empty() ? "with your setting"
                                                   : "with the default"),
           Need::some);
-    for (std::size_t c = blames_a_node ? 1 : 0;
-         advice_.causes && c < advice_.causes->sentences.size(); ++c)
-      say(out_.closing, advice_.causes->sentences[c], c == 0 ? Need::much : Need::little);
   }
 
   // "Set a to 1 and b to 2", "Keep a at 1, the default"
@@ -131,7 +128,9 @@ class Speaker {
       return keeps ? fmt::format("Keep {}, with {}", detector, all)
                    : fmt::format("Use {}, and set {}", detector, all);
     return fmt::format("{} {}{}", keeps ? "Keep" : "Set", all,
-                       one.default_of.empty() ? "" : values.size() > 1 ? ", as by " + one.default_of : ", the " + one.default_of);
+                       one.default_of.empty() ? ""
+                       : values.size() > 1    ? ", as by " + one.default_of
+                                              : ", the " + one.default_of);
   }
 
   [[nodiscard]] std::string answer(const Candidate& one) const {
@@ -164,20 +163,32 @@ class Speaker {
     if (!beyond.empty() && !advice_.keeps())
       return fmt::format("{} would need {}{}. Measure before you go there.",
                          capital(your_targets()), name, beyond);
-    return order(one) + beyond + "." + reservation(one);
+    return order(one) + beyond + "." + reservation(one) + unusual(one);
+  }
+
+  // Evidence may lead out of the range that makers ship. The reader should know when it does.
+  [[nodiscard]] std::string unusual(const Candidate& one) const {
+    if (advice_.basis == Basis::assumed || advice_.keeps() || !one.system) return "";
+    const Shipping shipping = shipping_of(*one.system);
+    const bool rises = base_ != nullptr && base_->dial <= one.dial;
+    if ((shipping != Shipping::above && (shipping != Shipping::below || rises)) ||
+        one.system->shipped()->values.size() < 2)
+      return "";
+    return fmt::format(" This {} is {}.", advice_.dial, beyond_text(*one.system));
   }
 
   // Why the choice is no promise, or why it changes nothing.
   [[nodiscard]] std::string reservation(const Candidate& one) const {
-    if (wishes() == 0 && advice_.keeps() && one.count && one.count->expected >= 1 &&
-        advice_.basis != Basis::recording) {
-      const bool is_few = one.count->expected < 3;
+    if (wishes() == 0 && advice_.keeps() && one.count && one.count->expected >= 1) {
+      const bool is_few = are_few(one.count->expected, *advice_.node_months, advice_.nodes);
       return is_few ? " So few alarms are no reason to change it."
                     : " A somewhat longer wait would spare few of these alarms, so look for their "
                       "cause.";
     }
-    if (advice_.standing == Standing::met && !advice_.keeps() && base_ != nullptr && is_unshipped(advice_, *base_))
-      return fmt::format(" {} is {}.", capital(base_->is_now ? "today's value" : "your value"), beyond_text(*base_->system));
+    if (advice_.standing == Standing::met && !advice_.keeps() && base_ != nullptr &&
+        is_unshipped(advice_, *base_))
+      return fmt::format(" {} is {}.", capital(base_->is_now ? "today's value" : "your value"),
+                         beyond_text(*base_->system));
     if (advice_.standing == Standing::met) return "";
     if (!advice_.origin.doubts.empty() && advice_.standing == Standing::undecided &&
         (one.count ? holds_as_read(one) : true))
@@ -199,9 +210,18 @@ class Speaker {
           return " The record cannot tell how often so quick a setting errs.";
         if (one.count->most > 0 && one.count->least > 0)
           return " That may not be enough, and the record cannot tell.";
+        if (is_above_limit(one.estimate))
+          return " That may not be enough: the record is too short to prove your limit, and "
+                 "longer silences may come.";
         break;
     }
     return " That is an estimate: the record is too short to prove your limit.";
+  }
+
+  [[nodiscard]] bool is_above_limit(const std::optional<double>& monthly) const {
+    return std::ranges::any_of(advice_.targets, [&](const scenario::Target& target) {
+      return target.is_rate() && monthly > target.most * monthly_per(target, advice_.nodes);
+    });
   }
 
   [[nodiscard]] bool holds_as_read(const Candidate& one) const {
@@ -240,6 +260,14 @@ class Speaker {
                                             : "");
   }
 
+  // "The log has 20 changes of the leader in 19 hours"
+  [[nodiscard]] std::string logged_text() const {
+    const bool is_of_leader = advice_.record->observed().alarms().leader_changes.has_value();
+    return fmt::format("The log has {}{} in {}",
+                       so_many(std::llround(base_->count->most), is_of_leader ? "change" : "alarm"),
+                       is_of_leader ? " of the leader" : "", watched_text());
+  }
+
   [[nodiscard]] std::string rate_sentence(const Candidate& one) const {
     const std::string limit = rates_.limit().empty() ? "" : "; your limit is " + rates_.limit();
     const std::string rate = rates_.phrase(one.monthly);
@@ -255,12 +283,12 @@ class Speaker {
       case Basis::scenario:
         return fmt::format("{}: {}{}.", capital(rates_.alarms()), rate, limit);
       case Basis::count:
-        return fmt::format(
-            "You count {} {}{}{}.", rates_.bound(*base_->monthly.mean), rates_.unit(),
-            advice_.keeps()
-                ? ""
-                : "; this would make " + rate.substr(0, rate.rfind(" " + rates_.unit())),
-            limit);
+        return fmt::format("{} {} {}{}{}.", advice_.record ? logged_text() + ", or" : "You count",
+                           rates_.bound(*base_->monthly.mean), rates_.unit(),
+                           advice_.keeps() ? ""
+                                           : "; this would make " +
+                                                 rate.substr(0, rate.rfind(" " + rates_.unit())),
+                           limit);
       case Basis::recording:
         return fmt::format("False alarms in {}: {}. That is {}{}.", watched_text(),
                            count_text(one.count->expected), rate, limit);
@@ -290,6 +318,15 @@ class Speaker {
                            : "");
   }
 
+  void close_on_causes() {
+    for (std::size_t c = blames_a_node() ? 1 : 0;
+         advice_.causes && c < advice_.causes->sentences.size(); ++c)
+      say(out_.closing, advice_.causes->sentences[c], c == 0 ? Need::much : Need::little);
+    // The first line has named the worst node already.
+    for (const std::string& caution : advice_.cautions)
+      say(out_.closing, caution, blames_a_node() ? Need::some : Need::much);
+  }
+
   void close_on_basis() {
     const bool has_cure = system_ != nullptr && !system_->cure().first_look.empty();
     const std::string look = has_cure ? system_->cure().first_look : "";
@@ -315,6 +352,7 @@ class Speaker {
                     ? "rest on the lengths that you gave"
                     : "assume how long your troubles last"),
             Need::much);
+        if (advice_.record) close_on_alarms();
         break;
       case Basis::recording:
         close_on_recording();
@@ -323,23 +361,29 @@ class Speaker {
         close_on_alarms();
         break;
     }
-    if (is_counted())
+    if (advice_.record)
       close_on_length(*advice_.node_months, static_cast<double>(advice_.record->extent().nodes));
     if (has_cure && advice_.basis != Basis::recording && base_->count->expected >= 1)
       say(out_.closing, "To find the cause, " + look, Need::some);
   }
 
   void close_on_recording() {
+    const bool is_refuted = advice_.standing == Standing::missed &&
+                            advice_.choice().count->least > 0 &&
+                            is_above_limit(advice_.choice().monthly.lo);
     if (const auto longest = advice_.record->longest_silence())
       say(out_.closing,
-          fmt::format("The longest {} was {}.",
+          fmt::format("{} longest {} was {}.{}",
+                      advice_.chosen ? "The" : fmt::format("In {}, the", watched_text()),
                       advice_.record->kind() == trace::Kind::pauses ? "pause" : "silence",
-                      rounded_time(*longest)),
-          Need::some);
+                      rounded_time(*longest),
+                      is_refuted ? " Allow more time, or mend its cause." : ""),
+          is_refuted || !advice_.chosen ? Need::much : Need::some);
     if (advice_.kept_silence) {
       say(out_.closing,
-          fmt::format("The record alone would allow a shorter wait, but it cannot rule out {} ({}).",
-                      advice_.kept_silence->what, rounded_time(advice_.kept_silence->length)));
+          fmt::format(
+              "The record alone would allow a shorter wait, but it cannot rule out {} ({}).",
+              advice_.kept_silence->what, rounded_time(advice_.kept_silence->length)));
     } else if (advice_.record->kind() == trace::Kind::pauses) {
       say(out_.closing,
           "A log of pauses shows nothing of the network." +
@@ -358,11 +402,6 @@ class Speaker {
       say(out_.closing,
           "A log of alarms does not show silences that were shorter than today's wait.",
           Need::some);
-    if (!advice_.is_today_told)
-      say(out_.closing,
-          fmt::format("If another value than the default runs there, add  --now {}=VALUE",
-                      advice_.dial),
-          Need::much);
     const auto is_per_node = [](const auto& target) {
       return target.is_rate() && !target.of_cluster();
     };
@@ -372,6 +411,10 @@ class Speaker {
           extent.knows_nodes ? fmt::format("The log names {}. If you have more, add  --on N",
                                            so_many(extent.nodes, "node"))
                              : "The log names only sessions, so one node is assumed. Add  --on N",
+          advice_.standing == Standing::met ? Need::some : Need::always);
+    if (!advice_.is_today_told)
+      say(out_.closing,
+          fmt::format("If you do not run the default, add  --now {}=VALUE", advice_.dial),
           Need::much);
     const trace::AlarmLog& log = advice_.record->observed().alarms();
     if (log.product == "kubernetes" && log.form.find("event") != std::string::npos &&
@@ -386,6 +429,8 @@ class Speaker {
     constexpr double kFewWeeks = 3 * kWeek;
     nodes = std::max(1.0, nodes);
     const double seconds = node_months * kMonth / nodes;
+    // No longer record would mend a miss.
+    if (advice_.standing == Standing::missed) return;
     if (const auto wanted_s = wanted_record_s(advice_)) {
       say(out_.closing,
           fmt::format("To prove your limit, watch {} without a false alarm.",
@@ -393,8 +438,9 @@ class Speaker {
           Need::much);
     } else if (seconds < kFewWeeks) {
       say(out_.closing,
-          fmt::format("The record covers only {}, and may have missed a bad week.",
-                      long_time(seconds)),
+          fmt::format("The record covers only {}, {}.", long_time(seconds),
+                      seconds < 2 * kDay ? "which promises nothing for a month"
+                                         : "and may have missed a bad week"),
           Need::much);
     }
   }
@@ -445,39 +491,8 @@ std::string beyond_text(const systems::System& system) {
                      shipped_text(system));
 }
 
-std::optional<double> wanted_record_s(const Advice& advice) {
-  const double node_months =
-      advice.evidence ? advice.evidence->record.seconds() / kMonth : advice.node_months.value_or(0);
-  std::optional<double> out;
-  for (const scenario::Target& target : advice.targets) {
-    if (!target.is_rate() || node_months <= 0) continue;
-    const double allowed = advice.record
-                               ? advice.record->allowed(target)
-                               : target.most * monthly_per(target, advice.nodes) * node_months;
-    if (allowed < kNoneSeen)
-      out = std::max(out.value_or(0), kNoneSeen / allowed * node_months * kMonth);
-  }
-  return out;
-}
-
 Sentences sentences_of(const Advice& advice) {
   return Speaker(advice).speak();
-}
-
-bool offers_paste(const Advice& advice) {
-  return advice.chosen && advice.choice().system && advice.standing != Standing::missed &&
-         !is_unshipped(advice, advice.choice());
-}
-
-std::vector<std::string> comment_on(const Advice& advice) {
-  const Candidate& one = advice.choice();
-  std::vector<std::string> out{"flatline: this notices 99 % of crashes within " +
-                               time_text(advice, one.detection_p99.mean) + "."};
-  if (one.survives_s)
-    out.push_back("It survives a pause of " + survives_text(one.survives_s) + ".");
-  if (advice.standing != Standing::met)
-    out.emplace_back("It is not proved that it meets all targets.");
-  return out;
 }
 
 }  // namespace flatline::study

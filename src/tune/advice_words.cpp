@@ -203,14 +203,21 @@ std::vector<NamedValue> values_apart(const Candidate& candidate, const Candidate
 }
 
 std::string time_text(const Advice& advice, const std::optional<double>& seconds) {
-  constexpr double kShort = 10;
+  constexpr double kShort = 10, kInMinutes = 120;
+  constexpr int kMostDigits = 6;
   if (!seconds) return "never";
-  const double brief = *seconds < kShort ? report::in_digits(*seconds, 2) : *seconds;
-  const bool crosses = std::ranges::any_of(advice.targets, [&](const scenario::Target& target) {
-    return !target.is_rate() && (brief <= target.most) != (*seconds <= target.most);
-  });
-  return *seconds < kShort && !crosses ? report::plain_number(brief) + " s"
-                                       : waiting_time(*seconds);
+  const auto crosses = [&](double shown) {
+    return std::ranges::any_of(advice.targets, [&](const scenario::Target& target) {
+      return !target.is_rate() && (shown <= target.most) != (*seconds <= target.most);
+    });
+  };
+  int digits = *seconds < kShort ? 2 : 3;
+  const double brief =
+      *seconds < kInMinutes ? report::in_digits(*seconds, digits) : std::round(*seconds);
+  if (!crosses(brief))
+    return *seconds < kShort ? report::plain_number(brief) + " s" : waiting_time(*seconds);
+  while (digits < kMostDigits && crosses(report::in_digits(*seconds, digits))) ++digits;
+  return format_number(*seconds, digits) + " s";
 }
 
 std::string facts_of(const Advice& advice, const Candidate& candidate) {

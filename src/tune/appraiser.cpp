@@ -188,6 +188,8 @@ std::optional<std::array<double, systems::kAllMachines.size()>> Appraiser::on_ma
 
 Count Appraiser::recorded(Id id) {
   Count out = request_.record->count(tried(id), tried(basis_ == Basis::recording ? id : today_));
+  // A log without lengths cannot tell crashes from false alarms, so all of its alarms count.
+  if (basis_ == Basis::count) out.expected = out.most;
   if (basis_ != Basis::recording || !needs_network(id)) return out;
   // Pauses show no losses. Gaps of heartbeats at another interval show them only in part.
   const qos::Estimate network = times(figures(id).monthly, *node_months_);

@@ -20,7 +20,7 @@ class Picker {
   Pick pick() {
     const bool has_wish =
         !request_.targets.empty() || !request_.survives.empty() || request_.losses;
-    if (!has_wish && is_counted_today()) return {worth_it()};
+    if (!has_wish && appraiser_.node_months()) return {std::max(lowest(), worth_it())};
     const std::size_t least = lowest();
     const std::size_t from = stays() ? std::max(least, ladder_.start) : least;
     std::size_t wanted = first_patient(from);
@@ -158,9 +158,12 @@ class Picker {
         ladder_.steps.insert(ladder_.steps.begin() + static_cast<std::ptrdiff_t>(from + added++),
                              fine);
       }
-      wanted += added;
-      ladder_.start += ladder_.start >= from ? added : 0;
       slow = first_where(from, from + added, from + added / 2, is_slow);
+      // The table has no use for finer steps that are too slow.
+      ladder_.steps.erase(ladder_.steps.begin() + static_cast<std::ptrdiff_t>(slow),
+                          ladder_.steps.begin() + static_cast<std::ptrdiff_t>(from + added));
+      wanted += slow - from;
+      ladder_.start += ladder_.start >= from ? slow - from : 0;
       const std::size_t patient =
           first_where(from, slow, slow, [&](std::size_t i) { return is_patient(i); });
       if (patient < slow) return {patient};
@@ -221,7 +224,7 @@ class Picker {
   // Without targets: the first step that spares nearly all that a wait four times as long, or the
   // longest that makers ship, would spare. A change has to spare half of the alarms, and a few.
   std::size_t worth_it() {
-    constexpr double kNearlyAll = 0.9, kFew = 3;
+    constexpr double kNearlyAll = 0.9;
     std::size_t top =
         ladder_.is_given ? size() - 1 : std::min(size() - 1, ladder_.start + kFourfold);
     while (top + 1 < size() && system(top + 1) &&
@@ -229,7 +232,8 @@ class Picker {
       ++top;
     const auto left = [&](std::size_t i) { return appraiser_.count(id(i)).expected; };
     const double today = left(ladder_.start);
-    if (today < kFew || 2 * left(top) > today) return ladder_.start;
+    if (are_few(today, *appraiser_.node_months(), request_.nodes()) || 2 * left(top) > today)
+      return ladder_.start;
     const double enough = std::min(today / 2, today - kNearlyAll * (today - left(top)));
     return first_where(ladder_.start, top, ladder_.start + kFourfold / 2,
                        [&](std::size_t i) { return left(i) <= enough; });
@@ -242,6 +246,11 @@ class Picker {
 };
 
 }  // namespace
+
+bool are_few(double alarms, double node_months, std::size_t nodes) {
+  constexpr double kFew = 3;
+  return alarms < kFew || alarms * static_cast<double>(nodes) < node_months;
+}
 
 bool outlasts_own_silence(Appraiser& appraiser, Appraiser::Id id) {
   const std::optional<systems::System>& system = appraiser.step(id).candidate.system;

@@ -30,6 +30,10 @@ struct Pick {
 Pick pick(const TuneRequest& request, const Question& question, Appraiser& appraiser,
           Ladder& ladder);
 
+/// Whether so many counted false alarms are too few to change a setting for, where no limit is
+/// given: fewer than three, or fewer than one a month on all nodes.
+bool are_few(double alarms, double node_months, std::size_t nodes);
+
 /// Whether the setting outlasts the silence that belongs to its product, if there is one.
 bool outlasts_own_silence(Appraiser& appraiser, Appraiser::Id id);
 

@@ -21,6 +21,9 @@ Sentences sentences_of(const Advice& advice);
 /// How long one node would have to be watched to prove the limit; nothing if the record is enough.
 std::optional<double> wanted_record_s(const Advice& advice);
 
+/// Whether only an assumption speaks for a value beyond what makers ship.
+bool is_unshipped(const Advice& advice, const Candidate& one);
+
 /// Whether there are lines to paste: none for a missed target, and none for a value that only an
 /// assumption leads beyond what makers ship.
 bool offers_paste(const Advice& advice);
