@@ -190,15 +190,24 @@ int check_command(const Command& command, const Arguments& arguments) {
 }  // namespace
 
 const Command commands::check{
-    "check", "judge a product's configuration file: exit 0 held, 10 broken, 12 cannot tell",
-    "check FILE... --within TIME --at-most RATE [options]",
+    "check",
+    "judge a product's configuration file: exit 0 held, 10 broken, 12 cannot tell",
+    "check FILE... [options]",
     "  flatline check sentinel.conf --within 40s --at-most 1/month\n"
-    "  flatline check etcd.yaml --survives vmotion\n"
-    "  flatline check haproxy.cfg --against <(git show main:haproxy.cfg) --within 15s --at-most "
-    "1/month\n"
-    "  flatline check cassandra.yaml --evidence *.log --in 30d --on 60 --at-most 1/month\n"
     "  flatline check etcd.yaml --at-most 1/month --rules etcd.rules.yml\n"
     "  patronictl show-config | flatline check - --within 40s --at-most 1/month\n",
-    check_command};
+    check_command,
+    {"  flatline check etcd.yaml --survives vmotion --within 5s\n"
+     "  flatline check haproxy.cfg --against old/haproxy.cfg --at-most 1/month\n"
+     "  flatline check cassandra.yaml --evidence *.log --at-most 1/month\n",
+     "within    notice 99 % of crashes within this time: 30s\n"
+     "survives  outlast this pause: 10s, or one of flatline list silences\n"
+     "at-most   false alarms per node: 1/month, or \"2/week per cluster\"\n"
+     "against   the file before a change: only what got worse fails\n"
+     "evidence  a log of alarms, heartbeats or pauses to judge by\n"
+     "set       describe your cluster: nodes=300, machines=rough\n"
+     "system    the product, if the files do not show it\n"
+     "why       add the assumptions and the sources\n"
+     "html      also write the answer as a page\n"}};
 
 }  // namespace flatline::cli

@@ -294,12 +294,6 @@ void require_plain_question(const po::variables_map& values) {
     fail(kUsage, *option + " needs the simulation; expected no --preview");
 }
 
-// The playground's worker looks for this file whenever the next step is announced.
-void write_draft(const study::Answer& answer) {
-  value_or_fail(results::write_file("/draft.html", report::chart_page_html(answer.page)),
-                kInputOutput);
-}
-
 int tune_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_options(options);
@@ -333,7 +327,6 @@ int tune_command(const Command& command, const Arguments& arguments) {
   request.on_look = [&](const std::string& what) { meter.begin(what); };
   request.execute =
       execute_options(simulation, engine_of(simulation, request.plans.front()), meter);
-  if (kInBrowser) request.on_draft = write_draft;
   std::optional<study::SharedWork> shared;
   if (const auto shard = shard_of(values)) {
     if (delivery.out.empty())
@@ -355,8 +348,9 @@ int tune_command(const Command& command, const Arguments& arguments) {
 }  // namespace
 
 const Command commands::tune{
-    "tune", "recommend the setting that meets your targets, and show what it costs",
-    "tune SCENARIO|SYSTEM|TRACE... --within TIME --at-most RATE [options]",
+    "tune",
+    "recommend the setting that meets your targets, and show what it costs",
+    "tune SCENARIO|SYSTEM|TRACE... [options]",
     "  flatline tune scenario.json --within 30s --at-most 1/month\n"
     "  flatline tune ping.txt --within 30s --at-most 1/month\n"
     "  flatline tune gc-*.log --system cassandra --set nodes=60 --within 40s --at-most 1/month\n"
@@ -367,6 +361,19 @@ const Command commands::tune{
     "  flatline tune kubernetes --axis node-monitor-grace-period=40s,50s,60s\n"
     "  flatline tune scenario.json --false-alarm-costs 30s --crashes 1/90d\n"
     "  flatline tune scenario.json --at-most 1/month --seen 20/week --now timeout=40s\n",
-    tune_command};
+    tune_command,
+    {"  flatline tune etcd\n"
+     "  flatline tune zookeeper --survives full-gc --within 60s\n"
+     "  flatline tune heartbeat --set interval=5s --set misses=3 --set nodes=300\n"
+     "  flatline tune haproxy --now inter=1s --at-most 1/month --html decision.html\n"
+     "  flatline tune /var/log/haproxy.log --at-most 1/month\n",
+     "within    notice 99 % of crashes within this time: 30s\n"
+     "survives  outlast this pause: 10s, or one of flatline list silences\n"
+     "at-most   false alarms per node: 1/month, or \"2/week per cluster\"\n"
+     "now       the setting that you run today, to compare it\n"
+     "set       describe your cluster: nodes=300, machines=rough\n"
+     "system    the product that a log is for; see flatline list systems\n"
+     "why       add the assumptions, the rollout and the sources\n"
+     "html      also write the answer as a page\n"}};
 
 }  // namespace flatline::cli

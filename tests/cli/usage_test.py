@@ -132,6 +132,23 @@ class Usage(ProgramTest):
         self.assertEqual(self.succeed("-h").out, everything.out)
         self.assertIn("--axis", self.succeed("help", "sweep").out)
 
+    def test_the_help_of_a_large_command_fits_one_screen_and_all_shows_the_rest(self):
+        for command in ("tune", "check"):
+            with self.subTest(command=command):
+                short = self.succeed("help", command, COLUMNS="80").out
+                self.assertLess(len(short.splitlines()), 24)
+                self.assertLessEqual(max(map(len, short.splitlines())), 80)
+                self.assertIn(f"flatline help {command} --all", short)
+                whole = self.succeed("help", command, "--all").out
+                self.assertEqual(self.succeed(command, "--help", "--all").out, whole)
+                for option in ("--within", "--at-most", "--survives", "--why"):
+                    self.assertIn(f"\n  {option} ", short)
+                    self.assertIn(f"\n  {option} ", whole)
+                self.assertNotIn("--seq-column", short)
+                self.assertIn("--seq-column", whole)
+                self.refuse(2, [command, "--all"], "unknown option --all")
+        self.assertEqual(self.succeed("help", "init", "--all").out, self.succeed("help", "init").out)
+
     def test_version_says_how_it_was_built(self):
         out = self.succeed("version").out
         self.assertRegex(out, r"\Aflatline \d+\.\d+\.\d+\n")
