@@ -98,15 +98,16 @@ bool is_marked(const PageTable& table, std::size_t row) {
   return std::find(table.marked.begin(), table.marked.end(), row) != table.marked.end();
 }
 
+std::string last_part(const std::string& name) {
+  const std::size_t dot = name.rfind('.');
+  const bool has_parts = dot != std::string::npos && dot > 3 && name.find(' ') == std::string::npos;
+  return has_parts ? ".." + name.substr(dot) : name;
+}
+
 std::optional<std::string> answer_table(const PageTable& table, std::vector<Column> columns,
                                         std::size_t width) {
   if (auto text = in_best_form(table, columns, width)) return text;
-  // The sentences around the table have the full names: "a.b.timeout" becomes "...timeout".
-  for (Column& column : columns) {
-    const std::size_t dot = column.heading.rfind('.');
-    if (dot != std::string::npos && dot > 3 && column.heading.find(' ') == std::string::npos)
-      column.heading.replace(0, dot, "..");
-  }
+  for (Column& column : columns) column.heading = last_part(column.heading);
   return in_best_form(table, columns, width);
 }
 

@@ -32,23 +32,48 @@ std::string lead(const std::vector<std::string>& summary, std::size_t heading) {
 
 // The page of an answer puts all that the terminal shows on its first screen.
 bool is_answer(const ChartPage& page) {
-  return page.leads_with_answer && (page.is_record || !page.closing.empty());
+  const auto is_choice = [](const PageTable& table) { return !table.group.empty(); };
+  return page.leads_with_answer && page.headline < page.summary.size() &&
+         (page.is_record || !page.closing.empty() ||
+          std::any_of(page.tables.begin(), page.tables.end(), is_choice));
+}
+
+std::string facts_html(const ChartPage& page) {
+  std::string facts;
+  for (const std::string& fact : page.facts)
+    facts += (facts.empty() ? "" : " &middot; ") + escaped(fact);
+  return facts.empty() ? "" : "<p class=\"facts\">" + facts + "</p>\n";
+}
+
+// The heading of an answer is one sentence, unless that is only a word or two.
+std::string answer_lead(const ChartPage& page) {
+  constexpr std::size_t kShortestHeading = 16;
+  std::vector<std::string> summary = page.summary;
+  std::string& first = summary[page.headline];
+  std::size_t end = first.find(". ", kShortestHeading);
+  while (end != std::string::npos && !(first[end + 2] >= 'A' && first[end + 2] <= 'Z'))
+    end = first.find(". ", end + 1);
+  std::string out = element("h1", first.substr(0, end == std::string::npos ? end : end + 1));
+  first.erase(0, end == std::string::npos ? end : end + 2);
+  for (const std::string& sentence : summary) {
+    if (!sentence.empty()) out += "<p class=\"lead\">" + escaped(sentence) + "</p>\n";
+  }
+  return out;
 }
 
 std::string header(const ChartPage& page) {
-  std::string facts;
-  for (const std::string& fact : page.facts) {
-    facts += (facts.empty() ? "" : " &middot; ") + escaped(fact);
-  }
   const bool leads = page.leads_with_answer && page.headline < page.summary.size();
   const std::string kind =
       escaped(page.kind) + (leads && !page.title.empty() ? " &middot; " + escaped(page.title) : "");
-  std::string out = "<header><p class=\"kind\">" + kind + "</p>\n" +
-                    element("h1", leads                ? page.summary[page.headline]
-                                  : page.title.empty() ? page.kind
-                                                       : page.title);
-  if (leads) out += lead(page.summary, page.headline);
-  if (!facts.empty()) out += "<p class=\"facts\">" + facts + "</p>\n";
+  std::string out = "<header><p class=\"kind\">" + kind + "</p>\n";
+  if (is_answer(page)) {
+    out += answer_lead(page);
+  } else if (leads) {
+    out += element("h1", page.summary[page.headline]) + lead(page.summary, page.headline) +
+           facts_html(page);
+  } else {
+    out += element("h1", page.title.empty() ? page.kind : page.title) + facts_html(page);
+  }
   if (!page.warning.empty())
     out += "<p class=\"warning\" role=\"note\">" + escaped(page.warning) + "</p>\n";
   return out + "</header>\n";
@@ -97,16 +122,6 @@ std::string codes(const std::vector<CodeBlock>& blocks, const std::string& id,
   return out;
 }
 
-std::string closing_html(const ChartPage& page) {
-  std::string out;
-  for (const std::string& sentence : page.closing) {
-    const auto [words, command] = words_and_command(sentence);
-    out += "<p class=\"closing\">" + escaped(words) +
-           (command.empty() ? "" : " <code>" + escaped(command) + "</code>") + "</p>\n";
-  }
-  return out;
-}
-
 Chart beats_of(const BeatChart& beats) {
   constexpr std::size_t kMostLanes = 2;
   const Result<Timeline> timeline = read_timeline(beats.events, kMostLanes, beats.labels);
@@ -144,7 +159,8 @@ std::string answer_body(const ChartPage& page, const std::vector<Chart>& charts)
   const std::string record =
       page.is_record ? sections(page, on_record) + codes(page.codes, "code", true) : "";
   return "<div class=\"verdict\">\n" + header(page) + check_list_html(page.checks) +
-         tables(page, true) + codes(page.paste, "paste") + closing_html(page) + record +
+         tables(page, true) + codes(page.paste, "paste") + closing_html(page.closing) +
+         facts_html(page) + record +
          (page.is_record ? "</div>\n<div class=\"off-record\">\n" : "</div>\n<div>\n") +
          (page.slider ? slider_html(*page.slider) : "") + figures_html(early_charts_of(page)) +
          sections(page, std::not_fn(on_record)) +
@@ -155,9 +171,10 @@ std::string answer_body(const ChartPage& page, const std::vector<Chart>& charts)
 std::string plain_body(const ChartPage& page, const std::vector<Chart>& charts) {
   const auto is_question = [](const TextSection& one) { return one.is_question; };
   return header(page) + sections(page, is_question) + in_short(page) +
-         (page.slider ? slider_html(*page.slider) : "") + tables(page, true) + closing_html(page) +
-         figures_html(early_charts_of(page)) + sections(page, std::not_fn(is_question)) +
-         codes(page.paste, "paste") + last_parts(page, charts, std::nullopt);
+         (page.slider ? slider_html(*page.slider) : "") + tables(page, true) +
+         closing_html(page.closing) + figures_html(early_charts_of(page)) +
+         sections(page, std::not_fn(is_question)) + codes(page.paste, "paste") +
+         last_parts(page, charts, std::nullopt);
 }
 
 std::string page_html(const ChartPage& page, const std::vector<Chart>& charts, bool has_files) {

@@ -52,14 +52,29 @@ Mark mark_of(Verdict verdict) {
   return {"neutral", "Neither good nor bad: ", "M4 9.5h11"};
 }
 
+// A long name of a setting must not make its column wide: it may break between its parts.
+std::string heading_html(const std::string& heading) {
+  constexpr std::size_t kShortName = 10, kLongName = 30;
+  const std::size_t longest = layout::longest_word(heading);
+  if (longest <= kShortName) return escaped(heading);
+  std::string out;
+  for (const char c : escaped(longest > kLongName ? last_part(heading) : heading)) {
+    const char before = out.empty() ? ' ' : out.back();
+    const bool follows_word = before >= 'a' && before <= 'z';
+    if (follows_word && (c == '.' || c == '_' || (c >= 'A' && c <= 'Z'))) out += "<wbr>";
+    out += c;
+  }
+  return out;
+}
+
 std::string table_row(const std::vector<std::string>& cells, const std::vector<bool>& numbers,
-                      bool is_head, bool is_marked) {
+                      bool is_head, bool is_marked, bool is_brief = false) {
   std::string out = is_marked ? "<tr class=\"marked\">" : "<tr>";
   for (std::size_t i = 0; i < cells.size(); ++i) {
     const std::string tag = is_head || i == 0 ? "th" : "td";
     const std::string scope = is_head ? " scope=\"col\"" : i == 0 ? " scope=\"row\"" : "";
-    out += "<" + tag + scope + (numbers[i] ? " class=\"n\"" : "") + ">" + escaped(cells[i]) + "</" +
-           tag + ">";
+    out += "<" + tag + scope + (numbers[i] ? " class=\"n\"" : "") + ">" +
+           (is_brief ? heading_html(cells[i]) : escaped(cells[i])) + "</" + tag + ">";
   }
   return out + "</tr>\n";
 }
@@ -109,6 +124,17 @@ std::pair<std::string, std::string> words_and_command(const std::string& sentenc
   const std::size_t gap = std::min(sentence.find("  "), sentence.size());
   const std::size_t command = std::min(sentence.find_first_not_of(' ', gap), sentence.size());
   return {sentence.substr(0, gap), printable(sentence.substr(command))};
+}
+
+std::string closing_html(const std::vector<std::string>& sentences) {
+  std::string out;
+  for (const std::string& sentence : sentences) {
+    const auto [words, command] = words_and_command(sentence);
+    out += "<p class=\"closing\">" + with_whole_options(escaped(words)) +
+           (command.empty() ? "" : " <code>" + with_whole_options(escaped(command)) + "</code>") +
+           "</p>\n";
+  }
+  return out;
 }
 
 std::string script_text(std::string_view text) {
@@ -194,8 +220,8 @@ std::string table_html(const PageTable& table, const std::string& id) {
     out += "<details><summary>Show " + std::to_string(table.rows.size()) + " rows</summary>\n";
   out += "<div class=\"wide\" tabindex=\"0\" role=\"region\" " + name + "><table>\n";
   if (!table.note.empty()) out += "<caption>" + escaped(table.note) + "</caption>\n";
-  out += "<thead>" + group_row(table) + table_row(table.columns, numbers, true, false) +
-         "</thead>\n<tbody>\n";
+  out += "<thead>" + group_row(table) +
+         table_row(table.columns, numbers, true, false, table.is_early) + "</thead>\n<tbody>\n";
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
     out += table_row(table.rows[r], numbers, false, is_marked(table, r));
   }

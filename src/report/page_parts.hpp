@@ -15,6 +15,7 @@ std::string element(std::string_view name, std::string_view text);
 
 /// A sentence of ChartPage::closing, split at its two blanks. Either part may be empty.
 std::pair<std::string, std::string> words_and_command(const std::string& sentence);
+std::string closing_html(const std::vector<std::string>& sentences);
 
 /// `text` as a string of JSON that is safe inside a script element.
 std::string script_text(std::string_view text);

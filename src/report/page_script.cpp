@@ -123,7 +123,7 @@ function assumed(rate) { return rate < 0.001 ? "< 0.001" : number(+rate.toPrecis
 function figures(mean, lo, hi) {
   if (spread === "assumed") return [assumed(mean), "assumed"];
   if (spread === "machines")
-    return [assumed(mean), "assumed for usual machines; calm: " + assumed(lo) + ", rough: " + assumed(hi)];
+    return [assumed(mean), "assumed; on calm machines " + assumed(lo) + ", on rough ones " + assumed(hi)];
   if (!mean) return ["none seen", hi ? "at most " + number(hi) : ""];
   return [number(mean), hi ? number(lo) + " to " + number(hi) : ""];
 }
@@ -140,10 +140,10 @@ function move() {
   var stop = nearest();
   byId("setting").textContent = stop[1];
   dial.setAttribute("aria-valuetext", stop[1]);
-  byId("within").textContent = time(stop[3]);
+  byId("within").textContent = stop[8] || time(stop[3]);
   byId("within-more").textContent = "in 99 % of cases; " + time(stop[2]) + " on average";
   alarms("alarms", stop, 1);
-  if (byId("survives")) byId("survives").textContent = stop[7];
+  if (byId("survives")) byId("survives").textContent = stop[7] || "unknown";
   if (nodes) alarms("cluster", stop, Math.max(0, +nodes.value));
   all(".slider svg.chart").forEach(function (svg) {
     var plane = svg.querySelector(".plane"), here = svg.querySelector(".here"),

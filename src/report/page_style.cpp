@@ -36,7 +36,7 @@ section>p,.lead{max-width:76ch}
 .card input{font:inherit;color:var(--ink);width:5.5em;padding:0 4px;background:var(--paper);
 border:1px solid var(--rule);border-radius:5px}
 .card input[readonly]{field-sizing:content;width:auto;max-width:4em;border:0;padding:0;background:none;color:inherit}
-.controls label{display:block}
+.controls label{display:block;overflow-wrap:anywhere}
 .controls output{color:var(--accent);font-weight:700;font-size:1.25rem;margin-left:6px}
 #dial{width:100%;height:32px;margin:0;accent-color:var(--accent)}
 .phone{display:none}
@@ -102,13 +102,16 @@ td.unsure{outline:1px dashed var(--soft);outline-offset:-1px}
 td.choice{outline:2px solid var(--ink);outline-offset:-2px;font-weight:700}
 .slider .cards{grid-template-columns:repeat(auto-fit,minmax(min(200px,45%),1fr))}
 .group>*{position:static;border:0;padding-bottom:0;text-align:center}
-.verdict h1{font-size:1.7rem;text-wrap:balance}.verdict h2{font-size:1rem;margin:18px 0 6px}
-.verdict .wide{margin:12px 0 14px;max-height:none}.verdict pre{margin:0 0 14px}
-.verdict table{font-size:.95rem;line-height:1.3}.verdict :is(th,td){padding:6px 10px}
-.verdict thead th{position:static;vertical-align:bottom}.verdict thead th:not(.n){overflow-wrap:anywhere}
+.verdict h1{font-size:1.7rem;text-wrap:balance}
+.verdict h2{font-size:1rem;margin:18px 0 6px;overflow-wrap:anywhere}
+.verdict .wide{margin:12px 0 14px;max-height:none}
+.verdict pre{margin:0 0 14px;white-space:pre-wrap;overflow-wrap:anywhere}
+.verdict table{font-size:.95rem;line-height:1.3}.verdict :is(th,td){padding:6px 12px;text-align:left}
+.verdict thead th{position:static;vertical-align:bottom}.verdict .facts{margin-top:10px}
 .verdict .marked>*{background:var(--best);-webkit-print-color-adjust:exact;print-color-adjust:exact}
 .closing{max-width:76ch;margin-bottom:4px}
-.closing code{display:inline-block;max-width:100%;font-size:.88em;background:var(--panel);padding:1px 6px}
+.closing code{display:inline-block;max-width:100%;font-size:.88em;
+background:var(--panel);padding:1px 6px}
 .more{border-top:1px solid var(--rule);padding:8px 0}
 @media screen and (max-width:640px){main{padding:20px 16px 48px}h1{font-size:1.55rem}.lead{font-size:1rem}
 .desk{display:none}.phone{display:block}.still .chart:not(.half){min-width:620px}
@@ -119,10 +122,11 @@ th,td{padding-right:8px}td.n{white-space:normal}td:not(.n){min-width:0}
 .cards{grid-template-columns:1fr 1fr;gap:10px}
 .card{padding:10px 12px}.card:first-child:nth-last-child(odd){grid-column:1/-1}.big{font-size:1.35rem}
 table.grid{font-size:.8rem}.grid:has(th:nth-child(7)){font-size:.68rem}
-.verdict{font-size:.92rem;line-height:1.4}.verdict h1{font-size:1.3rem;margin-bottom:8px}
-.verdict .lead{font-size:1em;margin-bottom:6px}.verdict h2{font-size:1em;margin-top:12px}
-.verdict table{width:100%;font-size:.78rem}.verdict :is(th,td){padding:4px}.verdict td.n{white-space:nowrap}
-.verdict .wide td:last-child:not(.n){min-width:0}.verdict pre{padding:8px 10px;font-size:.78rem}
+.verdict{font-size:.92rem;line-height:1.4}.verdict h1{font-size:1.2rem;margin-bottom:8px}
+.verdict .lead{font-size:1em;margin-bottom:6px}.verdict h2{font-size:.9em;margin-top:12px}
+.verdict table{width:100%;font-size:.75rem}.verdict :is(th,td){padding:4px 3px}.verdict thead th{font-weight:400}
+.verdict td.n{min-width:3.4em}.verdict .wide td:last-child:not(.n){min-width:0}
+.verdict pre{padding:8px 10px;font-size:.78rem}
 .checks li{grid-template-columns:20px 1fr}.found{grid-column:2}}
 @media print{:root{font-size:12px}body{font-size:1rem}main{max-width:none;padding:0}
 h2{break-after:avoid;margin-top:20px}
@@ -137,7 +141,10 @@ section:has(>.more):not(:has([open])){display:none}
 th,td{padding-right:8px}td.n{white-space:normal}td:not(.n){min-width:0}.whole{white-space:normal}
 table:not(:has(tr:nth-child(12))){break-inside:avoid}footer{margin-top:16px;break-before:avoid}
 thead{display:table-header-group;break-inside:avoid}thead th{position:static}
-.off-record{display:none}
+.off-record{display:none}.verdict{line-height:1.3}.verdict h1{font-size:1.45rem;margin-bottom:6px}
+.verdict :is(p,.lead){max-width:none;font-size:.92rem;margin-bottom:3px}.verdict h2{margin:9px 0 2px}
+.verdict .wide{margin:6px 0}.verdict table{font-size:.9rem}.verdict :is(th,td){padding:2px 10px}
+.verdict pre{margin:0 0 5px;padding:3px 8px;line-height:1.3;border:1px solid var(--rule);border-radius:4px}
 details:not([open])>*:not(summary){display:none}}
 )";
 

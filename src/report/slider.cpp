@@ -127,16 +127,14 @@ void draw_names(Svg& svg, const Slider& slider, const SliderAxes& axes, const Fr
 std::string caption_of(const Slider& slider) {
   const bool none = std::any_of(slider.stops.begin(), slider.stops.end(),
                                 [](const Stop& stop) { return !(stop.monthly.mean > 0); });
-  std::string out = "Each point of the line is a value of " + slider.setting +
+  std::string out = "Each point of the line is " +
+                    (slider.setting == "setting" ? "a setting" : "a value of " + slider.setting) +
                     ": how soon it notices a crash, and how often it calls a healthy node dead. "
                     "Further down and further left is better";
   if (slider.within_s > 0 || slider.monthly > 0) out += "; the shaded corner is what was asked for";
   if (slider.spread == Slider::Spread::assumed) return out + ". The rates rest on assumptions.";
   if (slider.spread == Slider::Spread::machines)
-    return out +
-           ". The rates are assumed: the line is for usual machines, and the band reaches from "
-           "calm "
-           "to rough ones.";
+    return out + ". The rates are assumed. The band reaches from calm to rough machines.";
   out += ". The band is the 95 % interval of the rate.";
   return none ? out +
                     " A hollow point: no false alarm was seen, and the true rate is there or below."
@@ -161,18 +159,8 @@ std::string short_json(double value) {
   return std::isfinite(value) ? format_number(value, kDigits) : "null";
 }
 
-bool tells_pauses(const Slider& slider) {
-  return std::any_of(slider.stops.begin(), slider.stops.end(),
-                     [](const Stop& stop) { return !std::isnan(stop.survives_s); });
-}
-
-std::string pause_text(const Stop& stop) {
-  if (std::isnan(stop.survives_s)) return "unknown";
-  return std::isinf(stop.survives_s) ? "any length" : readable_time(stop.survives_s);
-}
-
 // What the script shows, by stop: [value, name, mean, p99, alarms, least, most], and
-// the pause that it survives if that is known.
+// then the texts for the pause that it survives and for p99, if it has them.
 std::string stops_json(const Slider& slider) {
   std::string out = "[";
   for (const Stop& stop : slider.stops) {
@@ -181,7 +169,10 @@ std::string stops_json(const Slider& slider) {
     for (const double number :
          {stop.mean_s, stop.p99_s, stop.monthly.mean, stop.monthly.lo, stop.monthly.hi})
       out += "," + short_json(number);
-    out += (tells_pauses(slider) ? "," + script_text(pause_text(stop)) : "") + "]";
+    out += (stop.survives.empty() && stop.within.empty()
+                ? ""
+                : "," + script_text(stop.survives) + "," + script_text(stop.within)) +
+           "]";
   }
   return out + "]";
 }
@@ -203,8 +194,8 @@ std::string rate_card(const std::string& above, const std::string& id, const Est
   if (spread == Slider::Spread::assumed) return card(above, id, assumed_text(e.mean), "assumed");
   if (spread == Slider::Spread::machines)
     return card(above, id, assumed_text(e.mean),
-                "assumed for usual machines; calm: " + assumed_text(e.lo) +
-                    ", rough: " + assumed_text(e.hi));
+                "assumed; on calm machines " + assumed_text(e.lo) + ", on rough ones " +
+                    assumed_text(e.hi));
   if (!(e.mean > 0))
     return card(above, id, "none seen", e.hi > 0 ? "at most " + plain_number(e.hi) : "");
   return card(above, id, plain_number(e.mean),
@@ -246,10 +237,11 @@ std::string slider_html(const Slider& slider) {
          format_number(slider.stops.back().value, 9) + "\" step=\"" +
          format_number(step_of(slider), 9) + "\" value=\"" + format_number(stop.value, 9) +
          "\"></div>\n<div class=\"cards\" aria-live=\"polite\">\n";
-  out += card("a crash is noticed within", "within", readable_time(stop.p99_s),
+  out += card("a crash is noticed within", "within",
+              stop.within.empty() ? readable_time(stop.p99_s) : stop.within,
               "in 99 % of cases; " + readable_time(stop.mean_s) + " on average");
-  if (tells_pauses(slider))
-    out += card("it survives a pause of", "survives", pause_text(stop), "in 99 % of cases");
+  if (!stop.survives.empty())
+    out += card("it survives a pause of", "survives", stop.survives, "in 99 % of cases");
   out += rate_card(escaped(rate_name(slider)), "alarms", stop.monthly, slider.spread);
   if (slider.rate_name.empty()) {
     out += rate_card(

@@ -27,6 +27,12 @@ report::Estimate drawn(const Advice& advice, const Candidate& one) {
           e.hi.value_or(report::kAbsent)};
 }
 
+// A label in a chart has room for "timeout" of "cluster.fault_detection.follower_check.timeout".
+std::string short_name(const std::string& name) {
+  constexpr std::size_t kLongest = 30;
+  return name.size() > kLongest ? name.substr(name.rfind('.') + 1) : name;
+}
+
 std::optional<report::Slider> slider_of(const Advice& advice) {
   using Spread = report::Slider::Spread;
   const Candidate& first = advice.candidates.front();
@@ -50,6 +56,8 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
   report::Slider out{
       "trade_off.svg", varied.size() == 1 ? first.values[varied.front()].name : "setting", {}};
   out.nodes = static_cast<double>(advice.nodes);
+  // One leader, or one node: there is nothing to multiply.
+  if (advice.nodes == 1 && first.system) out.rate_name = first.system->alarms_name() + " a month";
   out.spread = first.on_machines                                                ? Spread::machines
                : advice.basis == Basis::assumed || advice.basis == Basis::count ? Spread::assumed
                                                                                 : Spread::interval;
@@ -74,8 +82,9 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
       out.chosen = out.stops.size();
     std::vector<std::string> parts;
     for (const std::size_t v : varied)
-      parts.push_back(varied.size() == 1 ? one->values[v].full
-                                         : one->values[v].name + " " + one->values[v].brief);
+      parts.push_back(varied.size() == 1
+                          ? one->values[v].full
+                          : short_name(one->values[v].name) + " " + one->values[v].brief);
     const std::string name = fmt::format("{}", fmt::join(parts, ", "));
     const std::string whose = one->is_now               ? ", now"
                               : one->default_of.empty() ? ""
@@ -83,7 +92,8 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
     out.stops.push_back({place(one), name, one->detection_mean.mean.value_or(report::kAbsent),
                          *one->detection_p99.mean, drawn(advice, *one),
                          one->rank < Candidate::kAside ? name + whose : "",
-                         one->survives_s.value_or(report::kAbsent)});
+                         one->survives_s ? survives_text(one->survives_s) : "",
+                         time_text(advice, one->detection_p99.mean)});
   }
   return out.stops.size() < 2 ? std::nullopt : std::optional(out);
 }
@@ -109,8 +119,16 @@ std::optional<report::BarChart> causes_chart(const Advice& advice) {
       "share of the false alarms",
       {},
       {}};
-  for (const Candidate* one : told)
-    chart.bars.push_back({one->values.back().full, RateWords(advice).phrase(one->monthly), {}, {}});
+  // Beside a bar stands the rate. How many alarms the simulation saw says nothing about that.
+  for (const Candidate* one : told) {
+    const bool has_one_value = one->values.size() == 1;
+    chart.bars.push_back({has_one_value
+                              ? one->values.front().full
+                              : name_of(*one, one == told.front() ? told.back() : told.front()),
+                          RateWords(advice).phrase(one->monthly),
+                          {},
+                          {}});
+  }
   for (std::size_t c = 0; c < qos::kCauses; ++c) {
     if (std::ranges::none_of(told, [&](const Candidate* one) { return one->by_cause.at(c) > 0; }))
       continue;
@@ -119,6 +137,18 @@ std::optional<report::BarChart> causes_chart(const Advice& advice) {
       chart.bars[b].parts.push_back(static_cast<double>(told[b]->by_cause.at(c)) / seen(told[b]));
   }
   return chart;
+}
+
+// Which of a scenario's troubles the rates really rest on; empty if no false alarm was simulated.
+std::string main_cause(const Candidate& one) {
+  const auto all = std::accumulate(one.by_cause.begin(), one.by_cause.end(), std::int64_t{0});
+  if (all == 0) return "";
+  const auto most = static_cast<std::size_t>(
+      std::distance(one.by_cause.begin(), std::ranges::max_element(one.by_cause)));
+  return fmt::format("The main cause of the false alarms with {}: {} ({}).", name_of(one),
+                     report::cause_in_words(qos::name_of(static_cast<qos::Cause>(most))),
+                     report::readable_percent(static_cast<double>(one.by_cause.at(most)) /
+                                              static_cast<double>(all)));
 }
 
 std::string variant_sentence(const Advice& advice, const Variant& variant) {
@@ -140,8 +170,43 @@ void add_paste(const Advice& advice, report::ChartPage& page) {
   page.codes.push_back({"The lines with their comments", "", commented, true});
 }
 
+// A record of a decision tells a later reader what was asked, what changes, and how to ask again.
+void add_record(const Advice& advice, report::ChartPage& page) {
+  const RateWords rates(advice);
+  const auto told = [&](const char* role, const Candidate& one, const Candidate* other) {
+    const std::string alarms =
+        one.count ? count_text(one.count->expected) + " in the record" : rates.phrase(one.monthly);
+    return fmt::format("{}: {}. It {}. False alarms: {}.", role, name_of(one, other),
+                       facts_of(advice, one),
+                       one.count && one.count->may_be_more ? "not known" : alarms);
+  };
+  const Candidate* const now = advice.now();
+  const Candidate* const other = advice.chosen && !advice.keeps() ? &advice.choice() : nullptr;
+  std::vector<std::string> change;
+  if (now != nullptr) change.push_back(told("Today", *now, other));
+  if (other != nullptr)
+    change.push_back(
+        told(advice.standing == Standing::missed ? "The nearest" : "The proposal", *other, now));
+  const std::vector<std::string> targets(page.facts.begin() + 1, page.facts.end());
+  const std::string asked =
+      fmt::format("{}, with {}. {}", advice.title, page.facts.front(),
+                  targets.empty() ? "No target was given."
+                                  : fmt::format("Targets: {}.", fmt::join(targets, "; ")));
+  if (advice.is_on_page) {
+    page.facts.clear();
+    if (!change.empty())
+      page.sections.insert(page.sections.begin(),
+                           {other != nullptr ? "Today and the proposal" : "Today", change});
+    page.sections.insert(page.sections.begin(), {"What was asked", {asked}});
+  }
+  for (report::TextSection& section : page.sections) section.is_on_record = true;
+  if (!advice.command.empty())
+    page.codes.push_back({"The command", "", advice.command + "\n", false, false, true});
+}
+
 void add_own_run(const Advice& advice, report::ChartPage& page) {
-  std::string commands = advice.command.empty() ? "" : advice.command + "\n", lead;
+  std::string commands = advice.command.empty() || page.is_record ? "" : advice.command + "\n",
+              lead;
   if (!advice.scenario_files.empty()) {
     commands += "flatline run " + advice.scenario_files.front().name + "\n";
     lead = advice.basis == Basis::recording
@@ -151,7 +216,7 @@ void add_own_run(const Advice& advice, report::ChartPage& page) {
                ? "The figures above are scaled to your own count."
                : "The scenario below gives the same figures, as exactly as its length allows.";
   }
-  if (!commands.empty()) page.codes.push_back({"Run it yourself", lead, commands, false});
+  if (!commands.empty()) page.codes.push_back({"Run it yourself", lead, commands});
   if (!advice.scenario_files.empty())
     page.codes.push_back({"The scenario", "", advice.scenario_files.front().text, true});
 }
@@ -175,6 +240,8 @@ report::TextSection certainty(const Advice& advice) {
         "some phases of the heartbeats counts with that chance.");
   } else {
     out.paragraphs.push_back(advice.assumed);
+    if (advice.basis == Basis::scenario && advice.chosen)
+      out.paragraphs.push_back(main_cause(advice.choice()));
   }
   if (advice.record)
     out.paragraphs.emplace_back(
@@ -191,17 +258,18 @@ std::vector<std::string> asked_for(const Advice& advice) {
   const RateWords rates(advice);
   std::vector<std::string> out{so_many(static_cast<std::int64_t>(advice.nodes), "watched node")};
   for (const scenario::Target& target : advice.targets) {
-    if (target.is_rate()) {
-      out.push_back(fmt::format("limit of false alarms: {} {}", rates.limit(), rates.unit()));
-    } else if (target.measure == "detection_time_p99_s") {
-      out.push_back("asked for: 99 % of crashes noticed within " +
-                    report::readable_time(target.most));
+    if (!target.state.empty() || (!target.is_rate() && target.measure != "detection_time_p99_s")) {
+      out.push_back(target.text);
+    } else if (target.is_rate()) {
+      out.push_back(
+          fmt::format("{} limited to {} {}", rates.alarms(), rates.limit(), rates.unit()));
     } else {
-      out.push_back("asked for: " + target.text);
+      out.push_back("99 % of crashes to be noticed within " + report::readable_time(target.most));
     }
   }
   for (const systems::Silence& silence : advice.survives)
-    out.push_back(fmt::format("must survive {} ({})", silence.what, rounded_time(silence.length)));
+    out.push_back(
+        fmt::format("{} ({}) to be survived", silence.what, rounded_time(silence.length)));
   return out;
 }
 
@@ -234,6 +302,7 @@ Answer answer_of(const Advice& advice) {
   if (auto chart = advice.chosen ? causes_chart(advice) : std::nullopt)
     page.bars.push_back(std::move(*chart));
   page.beats = advice.first_mistake;
+  if (page.is_record) add_record(advice, page);
   if (!advice.strains.empty()) page.sections.push_back({"What would break it", {}, false});
   for (const Variant& strain : advice.strains)
     page.sections.back().paragraphs.push_back(variant_sentence(advice, strain));
@@ -243,6 +312,10 @@ Answer answer_of(const Advice& advice) {
                               variant_sentence(advice, *advice.majority)},
                              false});
   page.sections.push_back(certainty(advice));
+  if (page.is_record) {
+    page.sections.back().heading = "What it rests on";
+    page.sections.back().is_on_record = true;
+  }
   report::PageTable all =
       table_of(advice, advice.is_on_page ? Candidate::kOnPageOnly : Candidate::kAside);
   all.heading = "All settings";

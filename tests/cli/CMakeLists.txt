@@ -6,14 +6,14 @@ foreach(name guesses init terminal prometheus kubernetes_events
         alarms_tune evidence causes record short_record page fit formats recorded trials fuzz chain members
         completion typed facts cures freezes every_product growth no_detection configs check rules watch
         preview levels many_traces verify figure curves conclusion own_files every_format down_to summary
-        product_logs machines clusters laws damaged_logs)
+        product_logs machines clusters laws damaged_logs answer_page)
   add_test(NAME cli.${name}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:flatline>)
 endforeach()
 set_tests_properties(cli.tune cli.fuzz cli.fit cli.systems cli.chain cli.members cli.every_product
                      PROPERTIES COST 50)
 set_tests_properties(cli.estimate PROPERTIES RUN_SERIAL ON)  # It compares times.
-set_tests_properties(cli.recorded cli.page cli.rules cli.figure cli.curves
+set_tests_properties(cli.recorded cli.page cli.rules cli.figure cli.curves cli.answer_page
                      PROPERTIES SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
 foreach(answer curves kubernetes long_cassandra)
   string(REPLACE "_" "." name ${answer})

@@ -102,7 +102,9 @@ struct Stop {
   double p99_s = 0;   ///< From a crash to the verdict.
   Estimate monthly;   ///< False alarms per node; where none was seen, without a mean.
   std::string label;  ///< Written at its point, "50 s, the default"; empty: nothing.
-  double survives_s = kAbsent;
+  /// The pause that it survives, and p99_s, in the words of the page's table. Empty: not shown, and
+  /// p99_s with three digits.
+  std::string survives = {}, within = {};
 };
 
 /// All settings that differ in one number, for a reader to slide through.

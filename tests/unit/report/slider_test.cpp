@@ -54,11 +54,11 @@ TEST_CASE("a slider's chart marks the chosen setting, the corner that was asked 
 TEST_CASE("assumed rates have one digit, and no band of theirs is called an interval") {
   Slider slider = timeouts();
   slider.stops[1].monthly = {1.25, 0.0004, 163};
-  slider.stops[1].survives_s = 3.5;
+  slider.stops[1].survives = "3.5 s";
   slider.stops[2].monthly = {0, 0, 2};
   slider.spread = Slider::Spread::machines;
   std::string html = slider_html(slider);
-  for (const std::string part : {"id=\"alarms\">1<", "calm: &lt; 0.001, rough: 200",
+  for (const std::string part : {"id=\"alarms\">1<", "machines &lt; 0.001, on rough ones 200",
                                  "id=\"cluster\">400<", "id=\"survives\">3.5 s<", "\"band\""}) {
     INFO(part);
     CHECK(holds(html, part));
