@@ -7,6 +7,8 @@
 #include <memory>
 #include <type_traits>
 
+#include "range_algorithms.hpp"
+
 #if defined(_LIBCPP_VERSION)
 namespace std {  // NOLINT(cert-dcl58-cpp): the sources call these names.
 
