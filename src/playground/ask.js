@@ -3,7 +3,7 @@
 import { byId, copyOnClick, offer, onDrop, setList, setText, showReport } from "./elements.js";
 import { load, run } from "./program.js";
 import {
-  FIRST_QUESTION, OUT, PAGE, addressOf, argumentsOf, commandOf, contentOf, pathOf, questionIn,
+  FIRST_QUESTION, OUT, OWN_SERVICE, PAGE, addressOf, argumentsOf, commandOf, contentOf, pathOf, questionIn,
 } from "./question.js";
 
 /** @typedef {import("./question.js").Question} Question */
@@ -18,10 +18,15 @@ const DATA = `${OUT}/answer.json`;
 const product = byId("ask-product", HTMLSelectElement);
 const fields = {
   nodes: byId("ask-nodes", HTMLInputElement),
+  interval: byId("ask-interval", HTMLInputElement),
+  misses: byId("ask-misses", HTMLInputElement),
+  machines: byId("ask-machines", HTMLSelectElement),
   within: byId("ask-within", HTMLInputElement),
+  survives: byId("ask-survives", HTMLInputElement),
   atMost: byId("ask-at-most", HTMLInputElement),
   options: byId("ask-options", HTMLInputElement),
 };
+const NAMES = /** @type {(keyof typeof fields)[]} */ (Object.keys(fields));
 const chooser = byId("ask-file", HTMLInputElement);
 const forget = byId("ask-forget", HTMLButtonElement);
 const command = byId("ask-command", HTMLElement);
@@ -44,27 +49,23 @@ let timer = 0;
 
 /** @returns {Question} */
 function question() {
-  return {
-    product: product.value,
-    nodes: fields.nodes.value.trim(),
-    within: fields.within.value.trim(),
-    atMost: fields.atMost.value.trim(),
-    options: fields.options.value.trim(),
-    files: [...files.keys()],
-  };
+  const asked = { ...FIRST_QUESTION, product: product.value, files: [...files.keys()] };
+  for (const name of NAMES) asked[name] = fields[name].value.trim();
+  return asked;
 }
 
 /**
- * @param {"working" | "estimated" | "simulated" | "answered" | "waiting" | "failed"} state
+ * @param {"working" | "estimated" | "answered" | "waiting" | "failed"} state
  * @param {string} text
  */
 function tell(state, text) {
   const isBusy = state === "working" || state === "estimated";
   result.dataset.state = state;
   result.setAttribute("aria-busy", String(isBusy));
-  progress.hidden = !isBusy && state !== "simulated";
+  progress.hidden = !isBusy;
   progress.removeAttribute("value");
   setText(status, state !== "failed" ? text : files.size > 0 ? KINDS : "");
+  status.classList.toggle("unseen", state === "answered");
   setText(problem, state === "failed" ? text : "");
   saving.hidden = true;
   remarks.replaceChildren();
@@ -73,23 +74,8 @@ function tell(state, text) {
 
 const show = (/** @type {string} */ page) => showReport(result, contentOf(page));
 
-/**
- * A draft lacks one section of text. Only these are replaced, so that the slider and the focus stay where they are.
- * @param {string} page
- */
-function complete(page) {
-  const TEXTS = "section[aria-labelledby^=text-]";
-  const whole = document.createElement("template");
-  whole.innerHTML = contentOf(page);
-  const old = result.querySelectorAll(TEXTS);
-  old[0].before(...whole.content.querySelectorAll(TEXTS));
-  old.forEach(section => section.remove());
-}
-
-/** The answer in a sentence, beside the fields: on a phone the page is far below them. */
+/** The answer in a sentence, for a screen reader. */
 function inShort() {
-  const answer = result.querySelector(".answer");
-  if (answer) return `${answer.textContent} This rests on the assumptions below.`;
   const heading = (result.querySelector("h1") || result).textContent || "";
   return heading.endsWith(".") ? heading : "The answer is below.";
 }
@@ -97,8 +83,7 @@ function inShort() {
 /** @param {Done} done */
 function showAnswer(done) {
   if (!done.files[DATA]) throw new Error(done.error);
-  if (result.dataset.state === "simulated") complete(done.files[PAGE]);
-  else show(done.files[PAGE]);
+  show(done.files[PAGE]);
   tell("answered", inShort());
   setList(remarks, done.remarks.filter(line => !line.startsWith("page in ")));
   offer(byId("save-page", HTMLAnchorElement), done.files[PAGE]);
@@ -107,14 +92,8 @@ function showAnswer(done) {
 }
 
 /** @param {import("./messages").Progress} news */
-function showProgress({ step, share, draft }) {
+function showProgress({ step, share }) {
   if (share !== undefined) progress.value = share;
-  if (result.dataset.state === "simulated") return;
-  if (draft) {
-    show(draft);
-    tell("simulated", inShort());
-    return;
-  }
   if (step && !step.startsWith("flatline: ")) setText(status, `Simulating: ${step}`);
 }
 
@@ -145,6 +124,7 @@ function describe() {
   const asked = question();
   const option = product.selectedOptions[0];
   fields.nodes.placeholder = (option && option.dataset.nodes) || "";
+  document.querySelectorAll(".own").forEach(label => label.toggleAttribute("hidden", asked.product !== OWN_SERVICE));
   setText(byId("ask-files", HTMLElement), asked.files.join(", "));
   forget.hidden = files.size === 0;
   setText(command, "");
@@ -184,7 +164,7 @@ function askSoon() {
 function take(dropped) {
   if (dropped.length === 0) return;
   // A visitor who has changed nothing has not said that the file is from the product of the example.
-  if (typed.size === 0) fill({ ...question(), product: "", nodes: "", within: "" });
+  if (typed.size === 0) fill({ ...question(), product: "", nodes: "" });
   // The files of a link may come one by one. Any other file begins a new question.
   if (!dropped.every(file => files.get(file.name) === null)) files = new Map();
   for (const file of dropped) {
@@ -198,7 +178,7 @@ function take(dropped) {
 /** @param {Question} asked */
 function fill(asked) {
   product.value = asked.product;
-  for (const name of /** @type {const} */ (["nodes", "within", "atMost", "options"])) fields[name].value = asked[name];
+  for (const name of NAMES) fields[name].value = asked[name];
   if (asked.options) byId("ask-more", HTMLDetailsElement).open = true;
   files = new Map(asked.files.map(name => [name, files.get(name) || null]));
 }
@@ -207,13 +187,15 @@ function followAddress() {
   const asked = questionIn(location.hash) || FIRST_QUESTION;
   fill(asked);
   for (const field of [product, ...Object.values(fields)]) typed.add(field);
-  if (product.value === asked.product) {
+  const unknown = product.value !== asked.product ? `product "${asked.product}"`
+    : fields.machines.value !== asked.machines ? `machines "${asked.machines}"` : "";
+  if (!unknown) {
     ask();
     return;
   }
   running.abort();
   setText(command, "");
-  tell("failed", `The link names the product "${asked.product}", which flatline does not know. Choose one.`);
+  tell("failed", `The link names the ${unknown}, which flatline does not know. Choose one.`);
 }
 
 function listen() {
@@ -225,10 +207,8 @@ function listen() {
   }
   product.addEventListener("change", () => {
     typed.add(product);
-    // The size and the time of one product's example would mislead with another.
-    for (const field of [fields.nodes, fields.within]) {
-      if (!typed.has(field)) field.value = "";
-    }
+    // The size of one product's example would mislead with another.
+    if (!typed.has(fields.nodes)) fields.nodes.value = "";
     ask();
   });
   chooser.addEventListener("change", () => {

@@ -64,6 +64,12 @@ async function productOptions() {
     `${system === FIRST_QUESTION.product ? " selected" : ""}>${escaped(title)}</option>`).join("\n");
 }
 
+function silenceOptions() {
+  const { stops, cuts } = JSON.parse(read(here, "../../scenarios/troubles/silences.json").replace(/^\s*\/\/.*/gm, ""));
+  return Object.entries({ ...stops, ...cuts }).map(([name, { length, what }]) =>
+    `<option value="${escaped(name)}">${escaped(`${length}: ${what}`)}</option>`).join("\n");
+}
+
 /**
  * @param {string} template
  * @param {Record<string, string>} values
@@ -97,7 +103,7 @@ async function assemble() {
   const version = escaped((await flatline(["version"])).out.split("\n")[0]);
   const { nodes, within, atMost } = FIRST_QUESTION;
   const content = filled("ask.html", {
-    products: await productOptions(), nodes, within, atMost,
+    products: await productOptions(), silences: silenceOptions(), nodes, within, atMost,
     command: escaped(commandOf(words)), answer: contentOf(page),
   });
   write("index.html", filled("frame.html", { title: "Your cluster's curves", version, content: await curvesView() }));

@@ -29,8 +29,6 @@ export interface Done {
 export interface Progress {
   step?: string;
   share?: number;
-  /** The page with the simulated answer, but without what would break it. */
-  draft?: string;
 }
 
 declare global {

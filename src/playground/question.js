@@ -4,7 +4,11 @@
  * @typedef {object} Question
  * @property {string} product Empty: the files say what judges.
  * @property {string} nodes
+ * @property {string} interval Of a service of one's own.
+ * @property {string} misses The same.
+ * @property {string} machines Empty: usual ones.
  * @property {string} within
+ * @property {string} survives
  * @property {string} atMost
  * @property {string} options Further options of tune, as typed.
  * @property {string[]} files Their names.
@@ -12,15 +16,20 @@
 
 /** @type {Question} */
 export const FIRST_QUESTION = {
-  product: "kubernetes", nodes: "100", within: "60s", atMost: "1/month", options: "", files: [],
+  product: "kubernetes", nodes: "100", interval: "", misses: "", machines: "", within: "", survives: "",
+  atMost: "1/month", options: "", files: [],
 };
+
+/** The product that stands for a service of one's own. */
+export const OWN_SERVICE = "heartbeat";
 
 /** The folder that the program writes its answer into. */
 export const OUT = "flatline-answer";
 export const PAGE = `${OUT}/report.html`;
 
 const KEYS = /** @type {const} */ ([
-  ["product", "product"], ["nodes", "nodes"], ["within", "within"], ["atMost", "at-most"], ["options", "options"],
+  ["product", "product"], ["nodes", "nodes"], ["interval", "interval"], ["misses", "misses"], ["machines", "machines"],
+  ["within", "within"], ["survives", "survives"], ["atMost", "at-most"], ["options", "options"],
 ]);
 
 // A link must not lead to a command that loads or overwrites a file. The others make no sense in a page.
@@ -48,6 +57,7 @@ export function questionIn(hash) {
   if (!parts.has("product")) return null;
   const question = { ...FIRST_QUESTION, files: parts.getAll("file") };
   for (const [field, key] of KEYS) question[field] = parts.get(key) || "";
+  if (question.machines === "usual") question.machines = "";
   return question;
 }
 
@@ -73,15 +83,18 @@ export function pathOf(name) {
  * Throws an Error for the user if the program cannot be asked this.
  * @param {Question} question
  */
-export function argumentsOf({ product, nodes, within, atMost, options, files }) {
+export function argumentsOf({ product, nodes, interval, misses, machines, within, survives, atMost, options, files }) {
   if (!product && files.length === 0) throw new Error("Choose a product, or drop a file.");
   const more = wordsOf(options);
   const refused = more.find(word => TERMINAL_ONLY.test(word));
   if (refused) throw new Error(`More options: ${refused} works only in a terminal.`);
   const words = ["tune", ...files.map(pathOf)];
   if (product) words.push(...(files.length > 0 ? ["--system", product] : [product]));
-  if (nodes) words.push("--set", `nodes=${nodes}`);
-  for (const [option, value] of [["--within", within], ["--at-most", atMost]]) {
+  const settings = product === OWN_SERVICE ? { interval, misses, nodes, machines } : { nodes, machines };
+  for (const [name, value] of Object.entries(settings)) {
+    if (value) words.push("--set", `${name}=${value}`);
+  }
+  for (const [option, value] of [["--within", within], ["--survives", survives], ["--at-most", atMost]]) {
     if (value) words.push(...(value.startsWith("-") ? [`${option}=${value}`] : [option, value]));
   }
   return [...words, ...more];

@@ -6,8 +6,6 @@ importScripts("flatline.js");
 /** @typedef {import("./messages").Done} Done */
 
 const FOLDER = "/flatline";
-/** tune writes its page there before it simulates the last section. */
-const DRAFT = "/draft.html";
 
 /** Collects what the program prints, and reports each line of progress. */
 class Console {
@@ -53,7 +51,7 @@ class Console {
 async function run(job) {
   /** @type {(path: string) => string | undefined} */
   const textOf = path => FS.analyzePath(path).exists ? FS.readFile(path, { encoding: "utf8" }) : undefined;
-  const printed = new Console(step => postMessage({ step, draft: textOf(DRAFT) }));
+  const printed = new Console(step => postMessage({ step }));
   let code = 1;
   const program = await newFlatline({
     instantiateWasm(imports, ready) {

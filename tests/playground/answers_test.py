@@ -19,7 +19,7 @@ class Answers(PageTest):
     def test_the_first_answer_is_there_and_true(self):
         self.visit()
         done = self.in_terminal()
-        for query in ("#result h1", "#result .answer", "#result .answer + p"):
+        for query in ("#result h1", "#result .lead"):
             self.assertIn(self.text(query).strip(), " ".join(done.out.split()))
 
     def test_products(self):
@@ -31,6 +31,21 @@ class Answers(PageTest):
             with self.subTest(product):
                 self.visit(product=product, nodes=nodes, within=within, at_most=at_most)
                 self.assert_same_as_terminal()
+
+    def test_a_service_of_ones_own_on_rough_machines(self):
+        self.visit(product="heartbeat", interval="2s", misses="4", nodes="30", machines="rough", survives="full-gc")
+        self.assertEqual(self.text("#ask-command"), "flatline tune heartbeat --set interval=2s --set misses=4 "
+                         "--set nodes=30 --set machines=rough --survives full-gc")
+        self.assert_same_as_terminal()
+        self.set("ask-product", "etcd")
+        self.assertNotIn("misses", self.text("#ask-command"))
+        self.assertFalse(self.page.evaluate("document.getElementById('ask-misses').checkVisibility()"))
+
+    def test_every_silence_is_offered(self):
+        self.visit()
+        offered = self.page.evaluate("[...document.getElementById('ask-silences').options].map(one => one.value)")
+        silences = json.loads(self.succeed("list", "silences", "--format", "json").out)
+        self.assertEqual(sorted(offered), sorted(silence["name"] for silence in silences))
 
     def test_every_product_is_offered(self):
         self.visit()

@@ -84,7 +84,7 @@ class PageTest(program.ProgramTest):
             time.sleep(0.02)
 
     def settled(self):
-        self.until(f"!['working', 'estimated', 'simulated'].includes({STATE})")
+        self.until(f"!['working', 'estimated'].includes({STATE})")
         return self.page.evaluate(STATE)
 
     def text(self, query):

@@ -18,7 +18,7 @@ class Speed(PageTest):
         self.assertIn("Send every", self.text("#result h1"))
         self.until("document.getElementById('save-scenario').href")
         self.visit()
-        self.assertIn("node-monitor-grace-period", self.text("#result .answer"))
+        self.assertIn("node-monitor-grace-period", self.text("#result h1"))
         self.set("ask-nodes", "50")
         self.assertEqual(self.settled(), "answered")
         self.visit("lecture.html")

@@ -26,8 +26,10 @@ class Phone(PageTest):
 
     def test_the_answer_begins_on_the_first_screen(self):
         self.visit()
-        self.assertLess(self.page.evaluate("document.querySelector('h1').getBoundingClientRect().top"), self.size[1])
-        self.assertIn("Set node-monitor-grace-period", self.text("#ask-status"))
+        bottom = self.page.evaluate("document.querySelector('.lead').getBoundingClientRect().bottom")
+        self.assertLess(bottom, self.size[1])
+        self.assertIn("node-monitor-grace-period", self.text("h1"))
+        self.assertEqual(self.text("#ask-status").strip(), self.text("h1").strip())
 
     def test_text_stands_out_in_light_and_dark(self):
         for scheme in ("light", "dark"):
@@ -114,6 +116,8 @@ class Desk(PageTest):
         self.settled()
         self.assertEqual(self.text("#ask-command"),
                          "flatline tune etcd --set 'nodes=3; touch x' --within '$(touch y)'\\'''")
+        self.visit(product="etcd", machines="wild")
+        self.assertIn('machines "wild"', self.text("#ask-problem"))
         self.visit(product="<b>etcd")
         self.assertIn('"<b>etcd"', self.text("#ask-problem"))
 
