@@ -17,14 +17,15 @@ using Point = Tolerance::Point;
 using Victim = InterruptionTrials::Victim;
 
 constexpr double kSurvivedChance = 0.01;
-constexpr std::uint32_t kFewestTrials = 16;
+// Where runs are expensive, the first few trials may take more than their share of the work.
+constexpr std::uint32_t kFewestTrials = 5, kFewTrials = 16;
 
 // The rises of single trials, in any order.
 using Rises = std::vector<Point>;
 
 // About the longest time from the begin of an interruption to the verdict. Nothing if no
 // interruption makes an alarm.
-std::optional<double> patience_in(InterruptionTrials& trials) {
+std::optional<double> patience_in(InterruptionTrials& trials, double work_s) {
   constexpr double kLeastIntervals = 4, kMostIntervals = 1 << 23, kMostOfAll = 1 << 17;
   constexpr std::uint32_t kErring = 4, kLooks = 8;
   const double interval = trials.interval_s();
@@ -46,7 +47,7 @@ std::optional<double> patience_in(InterruptionTrials& trials) {
   double patience = std::max(interval, *onset);
   const double length = std::max(3 * patience, kLeastIntervals * interval);
   trials.prepare(patience, length);
-  for (trial = 0; trial < kLooks; ++trial) {
+  for (trial = 0; trial < kLooks && (trial == 0 || trials.spent_s() < work_s); ++trial) {
     const auto outcome = trials.run(Victim::watched, trial, length);
     patience = std::max(patience, std::min(length, outcome.onset_s.value_or(0)));
   }
@@ -82,12 +83,19 @@ struct Bisection {
     if (errs == 0 && alarms == 0) return;
     const double width = (high.length_s - low.length_s) / high.length_s;
     if (width <= (errs != 0 ? precision : kOfFurtherAlarms) || high.length_s <= nothing_s) {
-      const double length = low.length_s == 0 ? 0 : (low.length_s + high.length_s) / 2;
-      return rises.push_back({length, static_cast<double>(errs), alarms});
+      return rises.push_back(
+          {place_in(low.length_s, high.length_s), static_cast<double>(errs), alarms});
     }
     const End middle = split(low, high);
     between(low, middle);
     between(middle, high);
+  }
+
+  // The curve leaps at the length from which a stop costs the connection.
+  [[nodiscard]] double place_in(double low_s, double high_s) const {
+    if (low_s == 0) return 0;
+    const double leap_s = trials.reconnects_after_s();
+    return low_s <= leap_s && leap_s < high_s ? leap_s : (low_s + high_s) / 2;
   }
 
   // Mostly the shortest fatal interruption ends just before the alarm of a longer one.
@@ -136,11 +144,12 @@ std::vector<Point> summed(Rises rises, double share) {
 std::vector<Point> curve_of(InterruptionTrials& trials, Victim victim, double patience_s,
                             double work_s) {
   constexpr double kOfBody = 0.02, kOfFoot = 0.004, kNothing = 1e-3, kBodyWork = 0.45;
+  constexpr double kLateVerdict = 1.3;
   constexpr std::uint32_t kMostOfBody = 256, kMostOfFoot = 2048, kFootOneIn = 10;
   const double begun = trials.spent_s(), longest = 2 * patience_s;
   trials.prepare(patience_s, longest);
   Bisection body{trials, victim, kOfBody, kNothing * trials.interval_s()};
-  body.add_trials(longest, kFewestTrials, kFewestTrials, 0);
+  body.add_trials(longest, kFewestTrials, kFewTrials, begun + work_s);
   if (body.rises.empty() && victim != Victim::watched) return {};
   body.add_trials(longest, 0, kMostOfBody, begun + kBodyWork * work_s);
   sort_rises(body.rises);
@@ -150,6 +159,8 @@ std::vector<Point> curve_of(InterruptionTrials& trials, Victim victim, double pa
     foot_s = rise.length_s * (1 - kOfFoot);
     if ((erred += rise.chance) * kFootOneIn > body.done) break;
   }
+  if (trials.spent_s() > begun + work_s) foot_s = 0;
+  trials.end_after(victim == Victim::watched ? kLateVerdict * patience_s : foot_s + patience_s);
   Bisection foot{trials, victim, kOfFoot, body.nothing_s};
   if (foot_s > 0) foot.add_trials(foot_s, body.done, kMostOfFoot, begun + work_s);
   // The trials of the body that survive the foot share the chance that the foot leaves.
@@ -200,9 +211,9 @@ Tolerance tolerance_of(const scenario::Scenario& scenario, const std::string& st
                        Interruption interruption, const sweep::ExecuteOptions& execute) {
   constexpr double kWorkOfPairs = 0.035, kWorkOfAll = 0.35, kOfOtherRole = 0.3;
   InterruptionTrials trials(scenario, state, interruption, execute.stop);
-  const std::optional<double> patience = patience_in(trials);
-  if (!patience) return {};
   const double work = trials.is_of_all() ? kWorkOfAll : kWorkOfPairs;
+  const std::optional<double> patience = patience_in(trials, work / 2);
+  if (!patience) return {};
   Tolerance tolerance;
   for (const Victim victim : {Victim::watched, Victim::candidate, Victim::monitor}) {
     const bool is_watched = victim == Victim::watched;

@@ -165,19 +165,44 @@ double InterruptionTrials::share_of(Victim victim) const {
 }
 
 void InterruptionTrials::prepare(double patience_s, double longest_s) {
-  constexpr std::int64_t kLeastBeats = 16, kMostBeats = 4000, kMostOfAll = 200;
-  constexpr double kToElect = 3, kToGather = 2, kAfterwards = 4;
+  constexpr std::int64_t kLeastBeats = 16, kEnoughBeats = 200, kBeatsOfAllMonitors = 1500;
+  constexpr double kToElect = 3, kToGather = 2;
   const double interval = interval_s();
-  const std::int64_t settled = quiet_.team ? 0 : heartbeats_to_settle(judged_.front());
-  const auto beats =
-      static_cast<double>(kLeastBeats + std::min(settled, is_of_all() ? kMostOfAll : kMostBeats));
-  const double starts = !is_of_all() ? 0 : patience_s * (has_leader() ? kToElect : kToGather);
-  warm_up_ = trial_time(std::max(beats * interval, starts));
+  // A very long window is filled in part only: the rest hardly changes what the detector expects.
+  const std::int64_t most =
+      is_of_all()
+          ? kEnoughBeats
+          : std::max(kEnoughBeats, kBeatsOfAllMonitors / std::ssize(monitors_of(senders_.front())));
+  const auto beats = static_cast<double>(
+      kLeastBeats + (quiet_.team ? 0 : std::min(most, heartbeats_to_settle(judged_.front()))));
   // The timers of a team start together, and some of them run as long as its patience.
   phases_ = trial_time(interval * (quiet_.team ? std::ceil(patience_s / interval) : 1));
-  quiet_.duration = phases_ + trial_time(longest_s + patience_s + kAfterwards * interval);
+  end_after(longest_s + patience_s);
+  const auto begin_after = [&](double seconds) {
+    warm_up_ = trial_time(std::max(beats * interval, seconds));
+    casts_.clear();
+    leaders_.clear();
+  };
+  begin_after(is_of_all() && !has_leader() ? kToGather * patience_s : 0);
+  // Some teams elect at once, others only after a timeout.
+  if (has_leader() && !(leader_in(0) && leader_in(1) && leader_in(2)))
+    begin_after(kToElect * patience_s);
+}
+
+void InterruptionTrials::end_after(double seconds) {
+  constexpr double kMoreIntervals = 4;
+  quiet_.duration = phases_ + trial_time(seconds + kMoreIntervals * interval_s());
   casts_.clear();
-  leaders_.clear();
+}
+
+std::optional<NodeId> InterruptionTrials::leader_in(std::uint32_t replication) {
+  const auto [entry, is_new] = leaders_.try_emplace(replication);
+  if (is_new) {
+    const Cast& any = cast_of({quiet_.team->members.front()});
+    entry->second = sim::leader_at_outset(*any.world, replication, stop_);
+    spent_s_ += last_run_s_ * warm_up_.seconds() / (warm_up_ + quiet_.duration).seconds();
+  }
+  return entry->second;
 }
 
 std::vector<NodeId> InterruptionTrials::monitors_of(std::size_t sender) const {
@@ -202,15 +227,10 @@ std::optional<InterruptionTrials::Choice> InterruptionTrials::choose(Victim vict
 // Nothing if nobody leads, in several worlds: an election may be slow in one.
 std::optional<InterruptionTrials::Choice> InterruptionTrials::choose_by_leader(
     Victim victim, std::uint32_t trial) {
-  constexpr std::uint32_t kAttempts = 4;
+  constexpr std::uint32_t kAttempts = 8;
   const std::vector<NodeId> candidates = watched_in(quiet_);
   for (std::uint32_t world = trial; world < kTrialWorlds; world += kTrialWorlds / kAttempts) {
-    const auto [entry, is_new] = leaders_.try_emplace(world);
-    if (is_new) {
-      entry->second = sim::leader_at_outset(*cast_of({candidates.front()}).world, world, stop_);
-      spent_s_ += last_run_s_ / 2;
-    }
-    const std::optional<NodeId> leader = entry->second;
+    const std::optional<NodeId> leader = leader_in(world);
     if (!leader) continue;
     return Choice{
         victim == Victim::watched ? *leader : in_turn(all_but(candidates, {*leader}), trial), 0,
@@ -303,16 +323,23 @@ InterruptionTrials::Outcome InterruptionTrials::outcome_of(const qos::Tally& tal
 }
 
 void InterruptionTrials::count_work(const Cast& cast, const qos::Tally& tally) {
-  constexpr double kOfRun = 5e-6, kOfNode = 2e-8, kOfParty = 4e-6;
-  constexpr double kOfBeat = 2e-8, kOfEvent = 1e-7;
+  constexpr double kOfRun = 6e-6, kOfNode = 2e-8, kOfParty = 6e-6;
+  constexpr double kOfPlainBeat = 3e-8, kOfEvent = 1e-7, kOfRedisEvent = 2e-7;
   const scenario::Scenario& scenario = cast.scenario;
   const protocol::PushSettings& push = scenario.push;
+  const auto* quorum = std::get_if<protocol::QuorumSettings>(&scenario.watch);
+  const bool is_redis =
+      quorum != nullptr && quorum->product == protocol::QuorumSettings::Product::redis_cluster;
+  const bool is_plain = !sim::needs_events(scenario) &&
+                        samples_wanted(*judged_.front().info, judged_.front().setting) == 0;
   const double lasts = (warm_up_ + scenario.duration).seconds();
   const auto parties = static_cast<double>(push.to.size() * (scenario.team ? 1 : push.from.size()));
   const double beats = parties * lasts / interval_s();
+  const double event = is_redis ? kOfRedisEvent : kOfEvent;
   const double messages = static_cast<double>(tally.messages) * lasts / scenario.duration.seconds();
   last_run_s_ = kOfRun + kOfNode * scenario.world.cluster.size() + kOfParty * parties +
-                (sim::needs_events(scenario) ? kOfEvent * (beats + messages) : kOfBeat * beats);
+                beats * (is_plain ? kOfPlainBeat : event) +
+                (sim::needs_events(scenario) ? event * messages : 0);
   spent_s_ += last_run_s_;
 }
 

@@ -40,9 +40,15 @@ class InterruptionTrials {
   /// Whether all nodes run together, which makes a trial expensive.
   [[nodiscard]] bool is_of_all() const { return quiet_.team || quiet_.push.gossips; }
   [[nodiscard]] double interval_s() const { return quiet_.push.interval.seconds(); }
+  /// 0 if nodes keep their connections.
+  [[nodiscard]] double reconnects_after_s() const {
+    return quiet_.world.reconnect ? quiet_.world.reconnect->after.seconds() : 0;
+  }
 
   /// Makes the runs long enough for a verdict after `patience_s` and interruptions of `longest_s`.
   void prepare(double patience_s, double longest_s);
+  /// Ends the same runs so long after the interruption begins.
+  void end_after(double seconds);
   /// REQUIRES: prepare() was called, and the role has nodes. Throws Failure(kInterrupted).
   Outcome run(Victim victim, std::uint32_t trial, double length_s);
   /// The work so far, in about the seconds that it takes. It is counted, not timed.
@@ -65,6 +71,7 @@ class InterruptionTrials {
   [[nodiscard]] std::vector<NodeId> monitors_of(std::size_t sender) const;
   std::optional<Choice> choose(Victim victim, std::uint32_t trial);
   std::optional<Choice> choose_by_leader(Victim victim, std::uint32_t trial);
+  std::optional<NodeId> leader_in(std::uint32_t replication);
   Cast& cast_of(const Choice& choice);
   [[nodiscard]] Outcome outcome_of(const qos::Tally& tally, const Cast& cast, Victim victim,
                                    const Choice& choice, Duration begin) const;

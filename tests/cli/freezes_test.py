@@ -45,6 +45,33 @@ class Freezes(ProductTest):
                     error = math.sqrt(max(ours * (1 - ours), 0.02) * (1 / trials + 1 / PAUSES))
                     self.assertAlmostEqual(ours, alarms / trials, delta=max(0.15, 3 * error))
 
+    def test_the_survived_pause_lies_where_real_freezes_begin_to_make_alarms(self):
+        for real in REAL:
+            with self.subTest(system=real["system"]):
+                first = next(i for i, (_, _, alarms) in enumerate(real["freezes"]) if alarms > 0)
+                survives = self.explained(real["system"], *real["set"])["survives_s"]
+                self.assertLess(survives, real["freezes"][first][0])
+                # Two dozen freezes without an alarm still allow a chance of 10 %, so a shorter pause may be right.
+                if first > 0:
+                    self.assertGreater(survives, 0.85 * real["freezes"][first - 1][0])
+
+    def test_a_sweep_lists_the_survived_pause_of_each_setting(self):
+        sweep = ("sweep", "kafka-consumer", "--axis", "session.timeout.ms=10000,45000", "--set", "duration=1d",
+                 "--out", "swept")
+        rows = json.loads(self.succeed(*sweep, "--format", "json").out)
+        for row, timeout in zip(rows, (10, 45), strict=True):
+            self.assertAlmostEqual(row["survives_s"], timeout - 0.99 * 3, delta=0.01 * timeout)
+        self.assertEqual(rows[1]["survives_s"], float(f"{self.explained('kafka-consumer')['survives_s']:.10g}"))
+        self.assertRegex(self.succeed(*sweep, "--summary").out, r"timeout 45 s .* 42 s ")
+        self.assertIn("survives", (self.folder / "swept" / "report.html").read_text())
+        self.assertEqual(self.succeed(*sweep, "--format", "csv").out, (self.folder / "swept" / "cells.csv").read_text())
+
+    def test_the_first_of_many_erlang_nodes_notices_a_crash_sooner_than_a_given_one(self):
+        for nodes in (2, 3, 10):
+            mean = self.explained("erlang", f"nodes={nodes}")["detection_time_s"]["mean"]
+            # The last tick is 7.5 s old, and the first of the others checks 15 s / nodes after the timeout.
+            self.assertAlmostEqual(mean, 60 - 7.5 + 15 / nodes, delta=0.4)
+
 
 if __name__ == "__main__":
     main()

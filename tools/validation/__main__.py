@@ -12,6 +12,7 @@ import textwrap
 
 import lifeguard
 import papers
+import pauses
 import systems
 from charts import distributions, steps
 from lab import Lab, summary
@@ -73,7 +74,8 @@ def main():
     parser.add_argument("--quick", action="store_true")
     given = parser.parse_args()
     page, lab = Page(), Lab(str(pathlib.Path(given.flatline).resolve()))
-    for compare in (*systems.ALL, *papers.ALL, lambda page, lab: lifeguard.compare(page, lab, given.quick)):
+    for compare in (*systems.ALL, *papers.ALL, lambda page, lab: lifeguard.compare(page, lab, given.quick),
+                    pauses.survived):
         compare(page, lab)
     page.write()
 
