@@ -39,10 +39,10 @@ std::string survives_said(const systems::System& system, const Survives& survive
 
 void add_survives(Json& out, const Survives& survives) {
   out["survives_s"] = survives.seconds ? Json(*survives.seconds) : Json(nullptr);
-  out["survived_silences"] = Json::array();
+  out["silences"]["survived"] = Json::array();
   for (const systems::Silence& silence : survives.named.survived)
-    out["survived_silences"].push_back(silence.name);
-  out["next_silence"] = survives.named.next ? Json(survives.named.next->name) : Json(nullptr);
+    out["silences"]["survived"].push_back(silence.name);
+  out["silences"]["next"] = survives.named.next ? Json(survives.named.next->name) : Json(nullptr);
 }
 
 void add_list(std::vector<std::string>& page, const std::string& head,
