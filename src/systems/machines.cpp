@@ -170,6 +170,7 @@ void read_machines(Reader& reader, const Spot& whole, Product& out) {
   if (!spot || !reader.object(spot, {"nodes", "adds"})) return;
   OnMachines& machines = out.machines.emplace();
   machines.groups = reader.texts(spot, "nodes", true);
+  machines.line = spot.node->line;
   machines.adds = reader.text(spot, "adds");
   for (const auto& source : machines_file().find("sources")->members)
     out.sources.push_back(source.value.text);

@@ -91,6 +91,7 @@ struct Snippet {
 /// Which nodes of a product run on the three kinds of machines.
 struct OnMachines {
   std::vector<std::string> groups;
+  int line = 0;                      ///< Where its file names them.
   std::string adds;                  ///< An addition of machines.json, or nothing.
   std::optional<Silence> silence;    ///< That addition, if it is a named silence.
   std::optional<std::size_t> place;  ///< Of the fact that chooses the kind.

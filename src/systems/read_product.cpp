@@ -1,5 +1,6 @@
 // From the text of a file to a Product.
 
+#include <algorithm>
 #include <array>
 
 #include "flatline/scenario/scenario.hpp"
@@ -268,6 +269,19 @@ Problems name_verdicts(const scenario::Scenario& scenario, Product& product) {
   return {problem};
 }
 
+// The faults of a product with machines are written anew, and lose their place in its file.
+void place_in_file(const Product& product, Problem& problem) {
+  const auto path = scenario::split_pointer(problem.pointer);
+  problem.pointer = "/scenario" + problem.pointer;
+  if (!product.machines || !path || path->size() < 2 || path->front() != "faults") return;
+  const scenario::Node* own = product.scenario.root().find("faults");
+  const std::size_t index = scenario::index_of((*path)[1]).value_or(0);
+  const bool is_own = own != nullptr && index < own->members.size();
+  problem.file = product.scenario.file();
+  problem.line = is_own ? own->members[index].value.line : product.machines->line;
+  if (!is_own) problem.pointer = "/machines/nodes";
+}
+
 // Whether the product's scenario is one, with all defaults of each release in it.
 void check_scenario(Product& product, Reader& reader) {
   const std::vector<std::optional<double>> none(product.facts.size());
@@ -288,8 +302,9 @@ void check_scenario(Product& product, Reader& reader) {
       }
     }
     for (Problem& problem : problems) {
-      problem.pointer = "/scenario" + problem.pointer;
-      reader.add(std::move(problem));
+      place_in_file(product, problem);
+      const auto is_same = [&](const Problem& one) { return one.text() == problem.text(); };
+      if (std::ranges::none_of(reader.problems(), is_same)) reader.add(std::move(problem));
     }
     if (!problems.empty()) return;
   }

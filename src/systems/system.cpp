@@ -232,6 +232,7 @@ std::vector<Parameter> System::parameters() const {
     Parameter& count = out[*product_->stand_in];
     const double one = settings.usual(dial) / settings.usual(*product_->stand_in);
     count.value = count.asked = format_number(settings.granted(dial) / one, 3);
+    count.is_setting = false;
   }
   return out;
 }
@@ -404,6 +405,10 @@ std::vector<System::Default> System::dial_defaults() const {
   const std::size_t at = product_->dial_place;
   std::vector<std::optional<double>> none(values_.size());
   if (product_->profile) none[*product_->profile] = values_[*product_->profile];
+  if (product_->stand_in) {  // The default is a multiple of other settings.
+    none = values_;
+    none[at] = none[*product_->stand_in] = std::nullopt;
+  }
   std::vector<Default> out;
   for (std::size_t r = 0; r < std::max<std::size_t>(1, product_->releases.size()); ++r) {
     const detect::Value value =

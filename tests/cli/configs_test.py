@@ -65,7 +65,8 @@ class Configs(ProductTest):
 
     def test_what_flatline_cannot_see_is_not_judged(self):
         for text in (SENTINEL.format("1000\n{% else %}\nsentinel down-after-milliseconds mymaster 30000"),
-                     "livenessProbe:\n  {{- toYaml .Values.probe | nindent 2 }}\nreadinessProbe:\n  periodSeconds: 5\n"):
+                     "livenessProbe:\n  {{- toYaml .Values.probe | nindent 2 }}\nreadinessProbe:\n"
+                     "  periodSeconds: 5\n"):
             self.assertEqual(self.read(self.write("template", text))["verdict"], "cannot_tell", text)
 
     def test_consul_counts_failed_checks(self):

@@ -128,7 +128,8 @@ class Lines(FactsTest):
         self.assertEqual(shlex.split(self.pasted("patroni")[0])[:2], ["patronictl", "edit-config"])
 
     def test_a_check_of_consul_stays_in_its_service(self):
-        self.assertEqual(self.pasted("consul-checks"), ['interval = "10s"\ntimeout = "10s"\nfailures_before_critical = 1'])
+        self.assertEqual(self.pasted("consul-checks"),
+                         ['interval = "10s"\ntimeout = "10s"\nfailures_before_critical = 1'])
         self.assertIn("inside service { check { } }", self.page("consul-checks"))
 
     def test_sentinel_gets_no_second_monitor(self):

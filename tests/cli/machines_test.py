@@ -7,7 +7,7 @@ import shlex
 import tarfile
 from pathlib import Path
 
-from products import ProductTest, sets
+from products import FILES, ProductTest, sets
 from program import main
 
 EARLIER = Path(__file__).resolve().parent.parent / "data/products-without-machines.tar.gz"
@@ -40,6 +40,14 @@ class Machines(ProductTest):
         faults = self.resolved("kubernetes", "pause_nodes=2", "machines=rough")["faults"]
         self.assertEqual([fault["stall"]["nodes"] for fault in faults[1:]], [["node/0", "node/1"]] * 2)
         self.assertNotIn("node/0", faults[0]["stall"]["nodes"])
+
+    def test_a_wrong_fault_or_group_is_reported_with_its_line(self):
+        text = (FILES / "etcd.json").read_text()
+        for right, wrong, place in (('"down": "10s"', '"dwn": "10s"', "/scenario/faults/0/crash/dwn"),
+                                    ('{"nodes": "member"}', '{"nodes": "membr"}', "/machines/nodes")):
+            self.write("mine.json", text.replace(right, wrong))
+            line = 1 + text[:text.index(right)].count("\n")
+            self.refuse(3, ["validate", "mine.json"], f"mine.json:{line}: {place}", "did you mean")
 
     def test_silences_are_listed_with_their_sources(self):
         rows = json.loads(self.succeed("list", "silences", "--format", "json").out)

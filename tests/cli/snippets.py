@@ -82,7 +82,7 @@ def inner_lines(text):
 
 
 def patronictl(text):
-    words = shlex.split(text)
+    words = shlex.split(text.replace("\\\n", ""))
     assert words[:3] == ["patronictl", "edit-config", "--force"] and set(words[3::2]) == {"--set"}, words
     return dict(pair.split("=") for pair in words[4::2])
 
@@ -104,7 +104,7 @@ def constructor(text):
 
 def provider_options(text):
     """Galera's, in one statement; times are of ISO 8601."""
-    pairs = re.fullmatch(r"SET GLOBAL wsrep_provider_options = '(.*)';", text)[1].rstrip(";").split(";")
+    pairs = re.fullmatch(r"SET GLOBAL wsrep_provider_options =\s+'(.*)';", text)[1].rstrip(";").split(";")
     return dict(re.fullmatch(r"([\w.]+)=PT([\d.]+)S", pair).groups() for pair in pairs)
 
 
@@ -116,7 +116,7 @@ def quoted(text):
 # How a snippet is read, and under which name its dial is found there.
 SNIPPETS = {
     "akka": (hocon, "akka.cluster.failure-detector.acceptable-heartbeat-pause"),
-    "akka-cross-dc": (hocon, "akka.cluster.multi-data-center.failure-detector.acceptable-heartbeat-pause"),
+    "akka-cross-dc": (block, "acceptable-heartbeat-pause"),
     "akka-watch": (hocon, "akka.remote.watch-failure-detector.acceptable-heartbeat-pause"),
     "aws-alb": (command, "--health-check-interval-seconds"),
     "aws-elb-classic": (classic, "Interval"),

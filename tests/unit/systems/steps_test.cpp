@@ -97,3 +97,20 @@ TEST_CASE("a service of one's own is turned in the terms that its user has") {
   CHECK(timed.lines_to_paste({}).front().bare == "interval=2s\ntimeout=7s\n");
   CHECK_FALSE(counted.with({{"timeout", "7s"}, {"misses", "4"}}).ok());
 }
+
+TEST_CASE("what a product says of itself fits a terminal") {
+  for (const std::string& name : System::names()) {
+    INFO(name);
+    const System system = set_to(name);
+    CHECK(system.alarms_name().size() <= 20);
+    CHECK(system.cure().first_look.size() <= 90);
+    for (const auto& stage : system.chain()) CHECK(stage.title != "action");
+    for (const auto& lines : system.steps().back().lines_to_paste({})) {
+      CHECK(("Paste this into " + lines.file + ":").size() <= 80);
+      for (std::size_t at = 0; at < lines.bare.size(); at = lines.bare.find('\n', at) + 1) {
+        INFO(lines.bare);
+        CHECK(lines.bare.find('\n', at) - at <= 80);
+      }
+    }
+  }
+}
