@@ -86,7 +86,8 @@ Cells choice_row(const Advice& advice, const Candidate& one) {
                                     : static_cast<double>(advice.nodes);
   add_rate("false_alarms_per_month", one.monthly, nodes, out);
   out.emplace_back("rests_on", one.monthly.mean > 0 ? basis_name(advice, one) : "none_seen");
-  const bool is_default = !one.default_of.empty() && one.dial == one.system->usual_dial_value();
+  const bool is_default = advice.axis != "version" && !one.default_of.empty() &&
+                          one.dial == one.system->usual_dial_value();
   out.emplace_back("whose", one.is_now ? Cell("now") : is_default ? Cell("default") : Cell());
   out.emplace_back("simulated_node_seconds", worth_of(one.monthly));
   return out;

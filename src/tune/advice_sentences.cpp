@@ -153,6 +153,8 @@ class Speaker {
       return fmt::format("{} meets {}. The nearest is {}{}.", none,
                          wishes() == 1 ? "your target" : "all your targets", name, beyond);
     }
+    if (advice_.form == Advice::Form::choices && advice_.asked.size() == 1)
+      return fmt::format("You asked about {}.", name);
     if (advice_.form == Advice::Form::choices)
       return fmt::format(
           "Of these values, {} {}.", name,

@@ -132,6 +132,8 @@ class Adviser {
   void of_product(bool has_wish) {
     const systems::System today = with_now(*request_.system, now_of(request_));
     const bool is_told = !now_of(request_).empty() || has_alarms();
+    // A refusal comes before any sign of progress.
+    if (request_.choices.empty()) (void)site_of_product(request_);
     if (request_.on_look) request_.on_look("trying settings");
     if (!request_.choices.empty()) return of_choices(today, is_told, has_wish);
     if (is_told) add_today(step_of(today, site_of_product(request_), today.turned(), today));
@@ -150,6 +152,7 @@ class Adviser {
     for (const Choice& choice : request_.choices) {
       const Appraiser::Id id = add_choice(choice, turned, today);
       if (!holds(rows_, Row{id, 0})) rows_.emplace_back(id, 0);
+      if (!is_told && choice.whose == "default") base_ = id;
       if (!choice.is_asked) continue;
       asked_.push_back(id);
       if (!holds(ladder.steps, id)) ladder.steps.push_back(id);

@@ -221,6 +221,12 @@ double Appraiser::share_of_today(Id id) {
   return out;
 }
 
+// Seconds, against today's setting.
+double Appraiser::waits_longer(Id id) {
+  const auto noticed = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
+  return noticed(id) - noticed(today_);
+}
+
 // A count proves that a longer wait makes no more false alarms, and a shorter one no fewer. How
 // many it makes is an estimate, unless the wait outlasts all lengths that the user has told.
 Count Appraiser::scaled(Id id) {
@@ -228,8 +234,7 @@ Count Appraiser::scaled(Id id) {
     return request_.seen ? plain_count(whole_events(*request_.seen)) : recorded(id);
   }
   Count out = count(today_);
-  const auto noticed = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
-  const double longer_s = noticed(id) - noticed(today_);
+  const double longer_s = waits_longer(id);
   if (longer_s < 0) {
     out.may_be_more = true;
     out.expected = out.most = out.most * std::max(1.0, share_of_today(id));
@@ -357,7 +362,12 @@ bool Appraiser::is_quiet(Id id) {
     } else if (basis_ == Basis::count) {
       // The count itself may have been a lucky one.
       const Count today = count(today_);
-      holds = count(id).expected / today.most * today.bounds.hi <= allowed(target);
+      // Told lengths scale only the troubles of a scenario that last as long.
+      const bool is_apart = !has_stops_apart_ && request_.seen && !request_.seen->lengths.empty();
+      const double share = is_apart ? share_longer(request_.seen->lengths, waits_longer(id))
+                                    : count(id).expected / today.most;
+      holds = share * today.bounds.hi <= allowed(target) &&
+              (!is_apart || question_.standing_of_target(figures(id), t) == Standing::met);
     } else {
       holds = hold(count(id), allowed(target), bar_) == Standing::met;
     }

@@ -71,6 +71,7 @@ class Appraiser {
   Count recorded(Id id);
   Count scaled(Id id);
   double share_of_today(Id id);
+  double waits_longer(Id id);
   [[nodiscard]] double allowed(const scenario::Target& target) const;
   std::optional<double> estimate(Id id);
   Judged judged_rate(Id id, std::size_t target);

@@ -148,7 +148,12 @@ class Picker {
   Pick last_quick(std::size_t wanted) {
     const auto is_slow = [&](std::size_t i) { return !is_quick(i); };
     std::size_t slow = first_where(0, wanted, std::min(wanted, ladder_.start), is_slow);
-    if (slow == 0) return {0};
+    if (slow == 0) {
+      const std::size_t usable = first_where(
+          0, wanted, 0, [&](std::size_t i) { return !appraiser_.figures(id(i)).always_suspects; });
+      const bool has_other_end = !is_patient(usable) && is_patient(wanted);
+      return {usable, has_other_end ? std::optional(wanted) : std::nullopt};
+    }
     if (!is_patient(slow - 1) && ladder_.between) {
       const std::size_t from = slow;
       std::size_t added = 0;

@@ -58,7 +58,7 @@ std::optional<report::BeatChart> first_mistake(const Question& question,
   return std::nullopt;
 }
 
-// A record counts false alarms. Only the model that was fitted to it knows their causes.
+// A record counts false alarms, and a tolerance sums them up. Only a simulation knows their causes.
 void add_causes(const Question& question, TrialOptions options,
                 const std::vector<const Step*>& steps, Advice& advice) {
   constexpr double kRough = 0.3;
@@ -117,16 +117,14 @@ void add_details(const TuneRequest& request, const Question& question, const Tri
                  const std::vector<const Step*>& steps, Advice& advice) {
   auto [site, line] = steps[*advice.chosen]->placed();
   // What a product's file assumes says nothing of a cluster whose false alarms were counted.
-  const bool is_modelled = !request.system || request.evidence();
-  if (is_modelled || advice.basis == Basis::assumed) {
+  if (!request.system || request.evidence() || advice.basis == Basis::assumed) {
     if (request.on_look) request.on_look("trying the same setting under worse conditions");
     TrialOptions own = options;
     if (site.scenario().team) own.precision = 0.1;
     for (const Strain& strain : strains_of(site, line, seconds_to_tell(question), 0, own))
       advice.strains.push_back({strain.what, strain.figures.detection_p99, strain.figures.monthly});
-  }
-  if (is_modelled) {
-    if (advice.basis == Basis::recording) add_causes(question, options, steps, advice);
+    if (advice.basis == Basis::recording || advice.basis == Basis::assumed)
+      add_causes(question, options, steps, advice);
     advice.first_mistake = first_mistake(question, steps, advice);
   }
   if (line.dial) {
