@@ -4,7 +4,7 @@
 import json
 import re
 
-from products import FILES, NAMES, ProductTest
+from products import FILES, NAMES, ProductTest, sets
 from program import WIDE, ProgramTest, main
 
 GRACE = "node-monitor-grace-period"
@@ -104,8 +104,9 @@ class Chain(ProductTest):
                     continue  # Its crashes have to happen, which takes longer: see below.
                 # 4,000 heartbeats, each of which is tried as the last, in 40 worlds: nodes keep step with who looks.
                 duration = round(100 * before[0]["over_max_s"])
-                rows = self.rows(name, "--set", "/faults=[]", "--set", "nodes=3", "--set", f"duration={duration}s",
-                                 "--set", "replications=40")
+                # Where all watch each other, their number decides, and each pair keeps one phase in a world.
+                size = ["replications=200"] if name in ("erlang", "rabbitmq") else ["nodes=3", "replications=40"]
+                rows = self.rows(name, *sets("/faults=[]", f"duration={duration}s", *size))
                 row = rows.get("first", rows["suspected"])
                 self.assertEqual(row["mistakes"], 0)
                 # Delays differ from run to run, and times lie in bins of 1.6 %.

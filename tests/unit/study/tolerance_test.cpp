@@ -199,7 +199,7 @@ TEST_CASE("the rate of every way to watch agrees with a full simulation", "[long
         R"({"all_to_all": {"members": "a", "interval": "1s"}})" + detectors,
         R"({"ring": {"members": "a", "interval": "1s"}})" + detectors,
         R"({"tree": {"members": "a", "group": 2, "interval": "1s"}})" + detectors,
-        std::string(R"({"gossip": {"members": "a", "interval": "1s", "fail_after": "12s"}})"),
+        std::string(R"({"gossip": {"members": "a", "interval": "1s", "fail_after": "20s"}})"),
         std::string(R"({"swim": {"members": "a"}})"),
         std::string(R"({"raft": {"members": "a", "product": "hashicorp"}})"),
         std::string(R"({"session": {"clients": "a", "servers": "b", "timeout": "6s"}})")}) {
