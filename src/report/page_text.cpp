@@ -35,7 +35,8 @@ std::vector<Column> columns_of(const PageTable& table) {
 std::vector<Column> columns_with_group(const PageTable& table) {
   std::vector<Column> columns = columns_of(table);
   if (!table.group.empty() && table.grouped_from < columns.size())
-    columns[table.grouped_from].heading.insert(0, printable(table.group) + " ");
+    columns[table.grouped_from].heading.insert(
+        0, printable(table.group) + (table.group.ends_with(" on") ? " " : ": "));
   return columns;
 }
 

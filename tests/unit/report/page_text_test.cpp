@@ -120,6 +120,9 @@ TEST_CASE("an answer has its table, its lines to paste and its closing, in few l
   const std::string text = markdown(answer({"election-timeout"}));
   CHECK(text.find("| needless elections a month, on calm | usual |") != std::string::npos);
   CHECK(text.find("| **1000, default** | **1.8 s** |") < text.find("In etcd.conf"));
+  ChartPage plain = answer({"timeout"});
+  plain.tables[0].group = "false alarms";
+  CHECK(markdown(plain).find("| false alarms: calm | usual |") != std::string::npos);
   CHECK(text.ends_with("\n\nFor your own figures: `journalctl | flatline tune -`\n"));
 }
 
