@@ -67,6 +67,12 @@ const char* basis_name(const Advice& advice, const Candidate& one) {
   }
 }
 
+// As in all tables, a rate of which nothing was seen has only its upper bound.
+qos::Estimate rate_in_rows(const Advice& advice, const Candidate& one) {
+  const bool is_unseen = advice.basis == Basis::recording && one.monthly.mean == 0.0;
+  return is_unseen ? qos::Estimate{{}, {}, one.monthly.hi} : one.monthly;
+}
+
 void add_rate(const std::string& name, const qos::Estimate& rate, double times, Cells& out) {
   const auto scaled = [&](const std::optional<double>& value) {
     return value ? Cell(*value * times) : Cell();
@@ -84,7 +90,7 @@ Cells choice_row(const Advice& advice, const Candidate& one) {
   const bool counts_nodes = advice.axis == "nodes" && advice.nodes > 1;
   const double nodes = counts_nodes ? parse_number(value_in(*one.system, "nodes")).value()
                                     : static_cast<double>(advice.nodes);
-  add_rate("false_alarms_per_month", one.monthly, nodes, out);
+  add_rate("false_alarms_per_month", rate_in_rows(advice, one), nodes, out);
   out.emplace_back("rests_on", one.monthly.mean > 0 ? basis_name(advice, one) : "none_seen");
   const bool is_default = advice.axis != "version" && !one.default_of.empty() &&
                           one.dial == one.system->usual_dial_value();
@@ -117,7 +123,7 @@ Cells row_of(const Advice& advice, const Candidate& one) {
            {"interval_s", one.interval.seconds()},
            times[0],
            times[1]};
-    add_rate("false_alarms_per_node_month", one.monthly, 1, out);
+    add_rate("false_alarms_per_node_month", rate_in_rows(advice, one), 1, out);
   } else {
     out = {{"chosen", is_chosen},
            {"interval_s", one.interval.seconds()},
@@ -126,7 +132,7 @@ Cells row_of(const Advice& advice, const Candidate& one) {
             one.dial ? detect::format_value(*one.dial) : ""},
            times[0],
            times[1]};
-    add_rate("false_alarms_per_node_month", one.monthly, 1, out);
+    add_rate("false_alarms_per_node_month", rate_in_rows(advice, one), 1, out);
     out.emplace_back("targets", std::string(name_of(one.standing)));
   }
   out.emplace_back("survives_s", cell_of(one.survives_s));

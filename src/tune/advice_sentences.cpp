@@ -87,7 +87,7 @@ class Speaker {
         advice_.basis == Basis::assumed && advice_.standing == Standing::met ? Need::little
                                                                              : Need::always);
     if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
-    if (advice_.standing == Standing::missed && base_ != nullptr && base_->is_now &&
+    if (advice_.standing != Standing::met && base_ != nullptr && base_->is_now &&
         base_->monthly.mean < one.monthly.mean &&
         base_->detection_p99.mean > one.detection_p99.mean)
       say(out_.lead, fmt::format("Today's {} makes fewer false alarms, but it is too slow.",
@@ -165,7 +165,7 @@ class Speaker {
     if (!beyond.empty() && !advice_.keeps())
       return fmt::format("{} would need {}{}. Measure before you go there.",
                          capital(your_targets()), name, beyond);
-    return order(one) + beyond + "." + reservation(one) + unusual(one);
+    return order(one) + beyond + "." + unusual(one) + reservation(one);
   }
 
   // Evidence may lead out of the range that makers ship. The reader should know when it does.
@@ -176,7 +176,7 @@ class Speaker {
     if ((shipping != Shipping::above && (shipping != Shipping::below || rises)) ||
         one.system->shipped()->values.size() < 2)
       return "";
-    return fmt::format(" This {} is {}.", advice_.dial, beyond_text(*one.system));
+    return fmt::format(" This is {}.", beyond_text(*one.system));
   }
 
   // Why the choice is no promise, or why it changes nothing.
@@ -199,9 +199,9 @@ class Speaker {
       case Basis::assumed:
         return " That is too close to your limit to tell.";
       case Basis::count:
-        return advice_.keeps()
-                   ? " Your count is too small to prove your limit."
-                   : " That is an estimate: a count at today's setting cannot prove it.";
+        if (advice_.keeps()) return " Your count is too small to prove your limit.";
+        if (is_above_limit(one.monthly.mean)) return " That is probably not enough.";
+        return " That is an estimate: a count at today's setting cannot prove it.";
       case Basis::scenario:
         if (advice_.standing == Standing::undecided)
           return " That may be enough, but the simulation cannot prove it.";

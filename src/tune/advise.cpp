@@ -148,6 +148,8 @@ class Adviser {
     advice_.axis = request_.choices.front().name;
     const std::vector<std::string> turned{advice_.axis};
     if (is_told) add_today(step_of(today, site_of_product(request_), turned, today));
+    // Of a log without lengths, the only row that is counted comes first.
+    if (has_alarms() && appraiser_.basis() == Basis::count) rows_.emplace_back(*base_, 0);
     Ladder ladder{{}, 0, true};
     for (const Choice& choice : request_.choices) {
       const Appraiser::Id id = add_choice(choice, turned, today);

@@ -235,6 +235,11 @@ class Picker {
     while (top + 1 < size() && system(top + 1) &&
            shipping_of(*system(top + 1)) != Shipping::above && system(top + 1)->shipped())
       ++top;
+    // What a longer wait spares of a bare count is assumed, and must not lead beyond the makers.
+    while (appraiser_.basis() == Basis::count && !ladder_.is_given && top > ladder_.start &&
+           system(top) && shipping_of(*system(top)) == Shipping::above &&
+           system(top)->shipped()->values.size() > 1)
+      --top;
     const auto left = [&](std::size_t i) { return appraiser_.count(id(i)).expected; };
     const double today = left(ladder_.start);
     if (are_few(today, *appraiser_.node_months(), request_.nodes()) || 2 * left(top) > today)

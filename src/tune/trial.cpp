@@ -214,7 +214,7 @@ bool Figures::is_hardly_known() const {
 
 double worth_of(const qos::Estimate& monthly) {
   if (!monthly.hi || *monthly.hi <= 0) return 0;
-  if (!monthly.mean || !monthly.lo || *monthly.hi <= *monthly.lo)
+  if (!monthly.mean || *monthly.mean <= 0 || !monthly.lo || *monthly.hi <= *monthly.lo)
     return qos::garwood(0, 1).hi / *monthly.hi * kMonth;
   return qos::independent_events(monthly) / *monthly.mean * kMonth;
 }
