@@ -38,7 +38,9 @@ class TuneWithAlarms(ProgramTest):
             fits = {sum(length + off > longer for length in LENGTHS) for off in (-1, 0, 1)}
             self.assertIn(left, fits, setting)
         self.assertIn("80s", remaining)
-        self.assertIn("At 50 s (default since 1.32) you had 6 false alarms in 5.", found["sentences"][0])
+        self.assertTrue(found["sentences"][0].startswith(f"Set {GRACE} to "), found["sentences"])
+        self.assertEqual(found["false_alarms"], 0)
+        self.assertIn("With the default you had 6 false alarms in 5.", " ".join(found["sentences"]))
         self.assertIn(f"--{GRACE}={found['setting'][GRACE]}", found["snippet"])
         self.assertGreater(found["detection_time_s"]["mean"], 50)
 
@@ -46,7 +48,8 @@ class TuneWithAlarms(ProgramTest):
         self.write("events.json", events_of(TRUTH))
         found = self.tune("events.json", "--now", f"{GRACE}=40s")
         self.assertEqual(found["alarms"]["now"], {GRACE: "40s"})
-        self.assertIn("At 40 s you had", found["sentences"][0])
+        self.assertEqual((found["now"]["setting"], found["now"]["false_alarms"]), ({GRACE: "40s"}, 6))
+        self.assertNotIn("--now", " ".join(found["sentences"]))
         self.refuse(2, ["tune", "events.json", "--now", "grace=40s"], "no setting")
         self.refuse(2, ["tune", "events.json", "--seen", "3/week", "--now", f"{GRACE}=40s"], "--seen is of no use")
 
@@ -55,37 +58,45 @@ class TuneWithAlarms(ProgramTest):
         # Thirty days: five of the six may stay.
         found = self.tune("events.json", "--at-most", "60/month per cluster", "--within", "120s")
         self.assertEqual(found["verdict"], "met")
-        # One a month is kept to by 150 s, and not proved by a month.
+        # A month cannot prove one a month. The estimate outlasts every alarm of the log, by at most as much again.
         found = self.tune("events.json", "--at-most", "1/month per cluster", code=10)
         self.assertEqual(found["verdict"], "undecided")
         grace = float(found["setting"][GRACE].removesuffix("s"))
-        self.assertTrue(90 <= grace <= 150, grace)
-        self.assertIn("too short to prove it", " ".join(found["sentences"]))
+        self.assertTrue(50 + LENGTHS[-1] <= grace <= 2 * (50 + LENGTHS[-1]), grace)
+        self.assertLessEqual(found["false_alarms_per_node_month"]["estimate"] * found["evidence"]["nodes"], 1)
+        self.assertIn("That is an estimate: the record is too short to prove your limit.", found["sentences"][0])
         found = self.tune("events.json", "--at-most", "1/month per cluster", "--within", "60s", code=10)
-        self.assertEqual(found["verdict"], "missed")
+        self.assertEqual((found["verdict"], found["snippet"]), ("missed", None))
 
     def test_a_limit_for_each_node_counts_all_nodes_of_the_cluster(self):
         self.write("events.json", events_of([(n, b * 6, length, what) for n, b, length, what in TRUTH]))
         named = self.flatline("tune", "events.json", "--at-most", "0.5/month", "-q")
-        self.assertIn("ask again with --on N", " ".join(named.out.split()))
+        self.assertIn("The log names 7 nodes. If you have more, add --on N", " ".join(named.out.split()))
         # 100 nodes may have 50 in these thirty days, and had six.
         found = self.tune("events.json", "--at-most", "0.5/month", "--set", "nodes=100")
         self.assertEqual(found["setting"][GRACE], "50s")
 
     def test_what_a_change_spares_is_worth_its_price(self):
-        def told(*lengths):
-            truth = [(n, 200_000 * n, length, "false") for n, length in enumerate(lengths, 1)]
+        def told(*lengths, apart=200_000):
+            truth = [(n, apart * n, length, "false") for n, length in enumerate(lengths, 1)]
             self.write("events.json", events_of(truth))
             found = self.tune("events.json")
             return float(found["setting"][GRACE].removesuffix("s")), " ".join(found["sentences"])
 
         grace, text = told(20, 20, 20)
         self.assertTrue(70 <= grace <= 72, text)
-        self.assertIn("none of the 3 would have remained", text)
-        # One of three for twice the time is not worth it, nor is all that the longest setting spares.
+        self.assertRegex(text, "you had 3 false alarms in .*; none would remain")
+        self.assertNotIn("The price", text)
         grace, text = told(48, 115, 118)
+        self.assertTrue(168 <= grace <= 180, text)
+        self.assertRegex(text, r"The price: a crash goes unnoticed 3\.\d times as long as today")
+        # One of three is not worth a change, and neither are three in more than a year.
+        grace, text = told(48, 1150, 1180)
         self.assertEqual(grace, 50, text)
-        self.assertRegex(text, r"Keep \S+ at 50 s: 170 s would leave none of them, but then a crash is noticed after")
+        self.assertIn("would spare few of these alarms, so look for their cause", text)
+        grace, text = told(20, 20, 20, apart=20_000_000)
+        self.assertEqual(grace, 50, text)
+        self.assertIn("So few alarms are no reason to change it", text)
 
     def test_the_wrong_product_is_told(self):
         self.write("system.log", log_of(PRODUCTS["cassandra 3.11"]))
@@ -106,12 +117,12 @@ class TuneWithAlarms(ProgramTest):
     def test_what_to_mend_comes_first(self):
         nightly = [(day % 9 + 1, 86400 * day + day * 60, 20 + day, "false") for day in range(12)]
         self.write("events.json", events_of(nightly))
-        sentences = self.tune("events.json")["sentences"]
-        self.assertIn("All 12 began between 22:00 and 23:00", sentences[1])
+        screen = self.succeed("tune", "events.json").out
+        self.assertIn("All 12 began between 22:00 and 23:00", screen)
+        self.assertLess(len(screen.splitlines()), 24)
         of_one = [(7 if day % 5 else day % 9 + 1, 90_000 * day, 20, "false") for day in range(12)]
         self.write("one.json", events_of(of_one))
-        first = " ".join(self.tune("one.json")["sentences"][:3])
-        self.assertIn("are of node-7. Mend or replace that node first", first)
+        self.assertIn("are of node-7. Mend or replace that node first", self.tune("one.json")["sentences"][0])
 
     def test_other_products(self):
         self.write("system.log", log_of(PRODUCTS["cassandra 3.11"]))
@@ -122,6 +133,7 @@ class TuneWithAlarms(ProgramTest):
             for term in range(2, 22) for what in (f"lost leader {term % 3} at", f"elected leader {(term + 1) % 3} at")))
         found = self.tune("raft.log")
         self.assertEqual((found["alarms"]["seen"], found["alarms"]["remaining"]), (20, []))
+        self.assertIn("The log has 20 changes of the leader in 19 hours", " ".join(found["sentences"]))
 
     def test_who_judges_must_be_known(self):
         self.write("outages.csv", "node,down,up\na,2026-03-01 10:00,2026-03-01 10:01\n")

@@ -12,6 +12,7 @@ from check_test import BEGIN, BROKEN, CANNOT_TELL, DAY, HELD, CheckTest, haproxy
 from program import WIDE, main
 
 HAPROXY = "backend shop\n  server s0 10.0.0.1:80 check inter {}\n"
+USUAL = {"inter": "2s", "fall": "3"}  # HAProxy's defaults
 
 
 def cassandra_line(second, source, text):
@@ -68,7 +69,7 @@ class Kinds(EvidenceTest):
         check = ["check", "cassandra.yaml", "--evidence", "system.log", "--at-most", "1/month"]
         self.assertIn("also holds 40 pauses", " ".join(self.judged(BROKEN, *check[1:])["sentences"]))
         self.assertIn("also holds 25 alarms", self.said(*check, "--kind", "pauses"))
-        self.assertIn("also holds 40 pauses", self.said("tune", "system.log"))
+        self.assertIn("also holds 40 pauses", self.said("tune", "system.log", "--why"))
         self.assertIn("also holds 25 alarms", self.succeed("fit", "system.log", **WIDE).err)
 
     def test_the_lines_that_were_taken(self):
@@ -97,7 +98,9 @@ class Causes(EvidenceTest):
     def test_the_node_with_most_alarms_leads(self):
         self.write("system.log", cassandra_log(sick_node()))
         found = self.ask("tune", "system.log")
-        self.assertTrue(found["sentences"][1].startswith("18 of 25 are of 10.0.0.1."), found["sentences"])
+        self.assertTrue(found["sentences"][0].startswith("18 of 25 false alarms are of 10.0.0.1."), found["sentences"])
+        value = found["setting"]["phi_convict_threshold"]
+        self.assertTrue(found["sentences"][1].startswith(f"Set phi_convict_threshold to {value}."), found["sentences"])
         self.assertEqual(found["causes"]["node"], {"name": "10.0.0.1", "alarms": 18, "stands_out": True})
         self.write("even.log", cassandra_log([(100_000 * (i + 1), f"10.0.0.{i % 3}", 12) for i in range(25)]))
         self.assertFalse(self.ask("inspect", "even.log")["causes"]["node"]["stands_out"])
@@ -148,7 +151,7 @@ class Tune(EvidenceTest):
     def test_time_and_nodes_that_the_log_does_not_show(self):
         self.write("log", haproxy_log(spread(2, days=3), days=3))
         found = self.ask("tune", "log", "--in", "30d", "--on", "100", "--at-most", "1/month")
-        self.assertEqual((found["verdict"], found["setting"]), ("met", {"inter": "2s"}))
+        self.assertEqual((found["verdict"], found["setting"]), ("met", USUAL))
         self.assertEqual((found["evidence"]["record_s"], found["evidence"]["nodes"]), (30 * DAY, 100))
         self.refuse(2, ["tune", "log", "--in", "1d"], "3 days")
         self.refuse(2, ["tune", "log", "--on", "1"], "2 nodes")
@@ -157,13 +160,15 @@ class Tune(EvidenceTest):
         for log in ("", haproxy_log([])):
             found = self.ask("tune", self.write("log", log), "--system", "haproxy", "--in", "30d", "--on", "10",
                              "--at-most", "1/month")
-            self.assertEqual((found["alarms"]["seen"], found["setting"]), (0, {"inter": "2s"}))
+            self.assertEqual((found["alarms"]["seen"], found["setting"]), (0, USUAL))
 
     def test_a_count_without_lengths_keeps_its_rate(self):
         log = cassandra_log([(70_000 * i, "10.0.0.1", None) for i in range(1, 4)], days=2.5)
         found = self.ask("tune", self.write("log", log), "--axis", "phi_convict_threshold=12,8")
         self.assertEqual([one["false_alarms"] for one in found["alarms"]["remaining"]], [None, 3])
         self.assertAlmostEqual(found["simulated"][0]["false_alarms_per_month"], 36, places=3)
+        self.assertEqual(found["alarms"]["seen"], 3)
+        self.assertIn("The log has 3 alarms in 2.5 days, or 36 a month", " ".join(found["sentences"]))
 
     def test_a_slow_election_is_simulated_too(self):
         found = self.ask("tune", "mongodb", "--set", "heartbeatIntervalMillis=800",
@@ -194,7 +199,7 @@ class Check(EvidenceTest):
         asked.insert(1, self.write("b.log", "words that nobody knows\n" * 20))
         self.assertIn("b.log", " ".join(self.judged(CANNOT_TELL, "haproxy.cfg", "--evidence", *asked)["doubts"]))
         found = self.ask("tune", *asked, code=10)
-        self.assertEqual((found["verdict"], found["setting"]), ("undecided", {"inter": "2s"}))
+        self.assertEqual((found["verdict"], found["setting"]), ("undecided", USUAL))
         self.assertIn("b.log", " ".join(found["doubts"]))
 
     def test_an_open_alarm_may_be_false(self):

@@ -3,6 +3,7 @@
 
 import gzip
 import json
+from datetime import datetime, timedelta
 
 from program import ProgramTest, main
 
@@ -53,6 +54,22 @@ class Pauses(ProgramTest):
         done = self.flatline("tune", *files, "--within", "30s", "--at-most", "1/month", "--format", "json", "-q")
         self.assertIn(done.code, (0, 10), done)
         self.assertAlmostEqual(json.loads(done.out)["evidence"]["record_s"], 600 * (len(LENGTHS) - 1), delta=1)
+
+    def test_the_pauses_of_a_log_count_for_a_product_of_leaders(self):
+        # A pause each hour of 30 days. Each 60th takes 3 s, which outlasts etcd's 1 to 2 s; the others take 50 ms.
+        self.write("gc.log", "".join(
+            f"[{datetime(2026, 3, 1) + timedelta(hours=hour):%Y-%m-%dT%H:%M:%S}.000+0000][info][gc] GC({hour}) "
+            f"Pause Young (Normal) 24M->4M(64M) {3000 if hour % 60 == 30 else 50}.000ms\n" for hour in range(721)))
+        asked = ["tune", "gc.log", "--system", "etcd"]
+        found = json.loads(self.succeed(*asked, "--at-most", "5/month", "--format", "json", "-q").out)
+        self.assertEqual((found["verdict"], found["targets"][0]["rests_on"]), ("met", "counted"))
+        timeout = int(found["setting"]["election-timeout"])
+        self.assertTrue(2500 <= timeout <= 4000, timeout)
+        self.assertIn(f"election-timeout: {timeout}", found["snippet"])
+        (usual,) = [one for one in found["neighbours"] if one["setting"]["election-timeout"] == "1000"]
+        self.assertAlmostEqual(usual["false_alarms_per_node_month"]["value"], 12, delta=0.1)
+        # Without a limit, twelve elections a month are reason enough to leave the default.
+        self.assertRegex(self.succeed(*asked).out, r"^Set election-timeout to (2500|3000|3500|4000) ")
 
     def test_pauses_that_a_product_logs(self):
         front = "INFO  [Service Thread] 2026-12-01"

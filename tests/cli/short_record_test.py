@@ -3,7 +3,6 @@
 
 import json
 import re
-import unittest
 
 from program import ProgramTest, main
 
@@ -34,37 +33,47 @@ class ShortRecord(ProgramTest):
 
     def test_the_setting_comes_first_and_then_what_it_probably_costs(self):
         told = self.told(*ASKED)
-        self.assertRegex(told, r"^Set timeout to 10 min\. That is probably not enough\. A healthy node is probably "
-                               r"called dead [\d,]+ times a month \(0 to [\d,]+\)\. A crash is noticed")
-        self.assertIn("There were 5 silences of more than 2 min in 40 hours, the longest of 8 min.", told)
-        # 3.69 / 40 hours: once in 11; and 3.69 months for one.
-        self.assertIn("silences that occur less than once in 11 hours. To promise one a month, watch 1 node for 120 "
-                      "days.", told)
+        self.assertTrue(told.startswith("Set timeout to 10 min. That may not be enough: the record is too short"), told)
+        # None in 40 hours may be 3.69 in 40 hours, or 66.4 a month; and one a month needs 3.69 months.
+        self.assertIn("False alarms in 40 hours of ping to one host: none. That is at most 67 a month", told)
+        self.assertIn("The longest silence was 8 min.", told)
+        self.assertIn("To prove your limit, watch 1 node for 120 days without a false alarm.", told)
+
+    def test_without_a_time_the_estimate_outlasts_the_record(self):
+        answer = self.answer("--at-most", "1/month")
+        self.assertEqual(answer["verdict"], "beyond_evidence")
+        self.assertTrue(2 * 480 <= answer["survives_s"] <= 12 * 480, answer["setting"])
+        self.assertAlmostEqual(answer["evidence"]["wanted_record_s"] / (30 * 86400), 3.69, places=2)
+        self.assertAlmostEqual(answer["simulated_node_seconds"], 40 * 3600, delta=120)
 
     def test_silences_that_are_all_alike_are_not_longer_than_themselves(self):
         self.write_ping({first: 1 for first in OUTAGES})
-        self.assertIn("There were 5 silences of 2 min in 40 hours, and none was longer.", self.told(*ASKED))
+        self.assertIn("The longest silence was 2 min.", self.told(*ASKED, "--why"))
+        rows = json.loads(self.told("--axis", "timeout=119s,121s", "--format", "json", code=0))
+        self.assertAlmostEqual(rows[0]["false_alarms_per_node_month"], 5 * 720 / 40, delta=0.1)
+        self.assertEqual(rows[1]["none_seen"], ["false_alarms_per_node_month"])
 
     def test_what_the_record_refutes_is_not_called_unknown(self):
         answer = self.answer("--within", "5m", "--at-most", "1/month")
         self.assertEqual((answer["verdict"], answer["targets"][1]["standing"]), ("missed", "missed"))
         told = " ".join(answer["sentences"])
-        self.assertTrue(told.startswith("No setting that notices a crash within 5 min makes so few false alarms: the "
-                                        "link was silent for up to 8 min. The nearest: set timeout to 5 min."), told)
-        self.assertIn("Allow more time, more than 8 min, or repair the link", told)
+        self.assertTrue(told.startswith("No setting meets all your targets. The nearest is timeout 5 min."), told)
+        self.assertIn("The longest silence was 8 min. Allow more time, or mend its cause.", told)
+        self.assertNotIn("To prove", told)
 
     def test_nobody_is_sent_to_a_noisier_setting_than_his_own(self):
         seen = ("--seen", "2/month", "--now", "timeout=10m")
-        self.assertRegex(self.told(*ASKED, *seen), r"^Keep timeout at 10 min: .* You count 2/month with it\.")
-        self.assertRegex(self.told("--within", "5m", "--at-most", "1/month", *seen),
-                         r"^Your current setting, 10 min, makes fewer false alarms than any setting that is fast "
-                         r"enough\.")
+        self.assertRegex(self.told(*ASKED, *seen), r"^Keep timeout at 10 min\. .* You count 2 a month;")
+        answer = self.answer("--within", "5m", "--at-most", "1/month", *seen)
+        self.assertEqual(answer["sentences"][0], "Set timeout to 5 min. That is probably not enough.")
+        self.assertIn("Today's timeout 10 min makes fewer false alarms, but it is too slow.", answer["sentences"])
 
     def test_one_value_is_judged_too(self):
         self.assertIn("timeout 7 min", self.told("--axis", "timeout=7m", code=0))
         told = self.told("--axis", "timeout=7m", *ASKED)
-        self.assertTrue(told.startswith("The record has a silence of 8 min, which is longer than this setting. Set "
-                                        "timeout to 7 min."), told)
+        self.assertTrue(told.startswith("Set timeout to 7 min. That may not be enough"), told)
+        self.assertIn("False alarms in 40 hours of ping to one host: 1.", told)
+        self.assertIn("The longest silence was 8 min.", told)
 
     def test_hosts_whose_clocks_differ_are_taken_together(self):
         text = (self.folder / "ping.txt").read_text()
@@ -73,7 +82,7 @@ class ShortRecord(ProgramTest):
                 r"\[[\d.]+\](.*icmp_seq=)(\d+)",
                 lambda line, every=interval: f"[{1700000000 + every * int(line[2]):.6f}]{line[1]}{line[2]}", text))
         done = self.succeed("tune", "a.txt", "b.txt", "c.txt", "--axis", "timeout=7m", "--quiet")
-        self.assertIn("pings to 3 hosts", done.out)
+        self.assertIn("pings to 3 hosts", " ".join(done.out.split()))
 
     def test_the_same_question_has_one_answer(self):
         for more in ((), ("--seed", "5"), ("--seed", "6"), ("--axis", "timeout=5m,8m,9m,10m"),
