@@ -108,31 +108,6 @@ class Speaker {
           Need::some);
   }
 
-  // "Set a to 1 and b to 2", "Keep a at 1, the default"
-  [[nodiscard]] std::string order(const Candidate& one) const {
-    const bool keeps = advice_.keeps();
-    std::vector<NamedValue> values = keeps ? one.values : values_apart(one, base_);
-    if (!keeps) values.insert(values.end(), one.following.begin(), one.following.end());
-    std::string detector;
-    std::vector<std::string> parts;
-    for (const NamedValue& value : values) {
-      if (value.name.empty()) {
-        detector = value.full;
-      } else {
-        parts.push_back(fmt::format("{} {} {}", value.name, keeps ? "at" : "to", value.full));
-      }
-    }
-    if (parts.empty()) return fmt::format("Keep {} as it is", detector);
-    const std::string all = joined(parts, " and ");
-    if (!detector.empty())
-      return keeps ? fmt::format("Keep {}, with {}", detector, all)
-                   : fmt::format("Use {}, and set {}", detector, all);
-    return fmt::format("{} {}{}", keeps ? "Keep" : "Set", all,
-                       one.default_of.empty() ? ""
-                       : values.size() > 1    ? ", as by " + one.default_of
-                                              : ", the " + one.default_of);
-  }
-
   [[nodiscard]] std::string answer(const Candidate& one) const {
     const std::string name = name_of(one, base_);
     if (system_ != nullptr && !system_->fixed().empty()) {
@@ -165,7 +140,7 @@ class Speaker {
     if (!beyond.empty() && !advice_.keeps())
       return fmt::format("{} would need {}{}. Measure before you go there.",
                          capital(your_targets()), name, beyond);
-    return order(one) + beyond + "." + unusual(one) + reservation(one);
+    return order_of(advice_) + beyond + "." + unusual(one) + reservation(one);
   }
 
   // Evidence may lead out of the range that makers ship. The reader should know when it does.

@@ -14,6 +14,7 @@
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "tune/steps.hpp"
+#include "tune/views.hpp"
 
 namespace flatline::study {
 namespace {
@@ -103,12 +104,16 @@ void add_rate_columns(const Advice& advice, const Rows& rows, report::PageTable&
     return;
   }
   if (advice.basis == Basis::scenario) {
-    add_column(rows, "simulated", table, [&](const Candidate& one) { return one.monthly.mean > 0 ? rates.number(*one.monthly.mean) : "none seen"; });
-    add_column(rows, "95 % interval", table, [&](const Candidate& one) { return rates.interval(one.monthly); });
+    add_column(rows, "simulated", table, [&](const Candidate& one) {
+      return one.monthly.mean > 0 ? rates.number(*one.monthly.mean) : "none seen";
+    });
+    add_column(rows, "95 % interval", table,
+               [&](const Candidate& one) { return rates.interval(one.monthly); });
     return;
   }
   add_column(rows, std::exchange(table.group, ""), table, [&](const Candidate& one) {
-    if (advice.basis == Basis::count && one.is_now) return rates.bound(*one.monthly.mean) + ", counted";
+    if (advice.basis == Basis::count && one.is_now)
+      return rates.bound(*one.monthly.mean) + ", counted";
     const std::string rate = rates.number(one.monthly.mean.value_or(0));
     return rate.starts_with('<') ? rate : "about " + rate;
   });
@@ -214,6 +219,32 @@ std::vector<NamedValue> values_apart(const Candidate& candidate, const Candidate
   return out.empty() ? candidate.values : out;
 }
 
+std::string order_of(const Advice& advice) {
+  const Candidate& one = advice.choice();
+  const Candidate* base = advice.base ? &advice.candidates[*advice.base] : nullptr;
+  const bool keeps = advice.keeps();
+  std::vector<NamedValue> values = keeps ? one.values : values_apart(one, base);
+  if (!keeps) values.insert(values.end(), one.following.begin(), one.following.end());
+  std::string detector;
+  std::vector<std::string> parts;
+  for (const NamedValue& value : values) {
+    if (value.name.empty()) {
+      detector = value.full;
+    } else {
+      parts.push_back(fmt::format("{} {} {}", value.name, keeps ? "at" : "to", value.full));
+    }
+  }
+  if (parts.empty()) return fmt::format("Keep {} as it is", detector);
+  const std::string all = joined(parts, " and ");
+  if (!detector.empty())
+    return keeps ? fmt::format("Keep {}, with {}", detector, all)
+                 : fmt::format("Use {}, and set {}", detector, all);
+  return fmt::format("{} {}{}", keeps ? "Keep" : "Set", all,
+                     one.default_of.empty() ? ""
+                     : values.size() > 1    ? ", as by " + one.default_of
+                                            : ", the " + one.default_of);
+}
+
 std::string time_text(const Advice& advice, const std::optional<double>& seconds) {
   constexpr double kShort = 10, kInMinutes = 120;
   constexpr int kMostDigits = 6;
@@ -246,7 +277,9 @@ std::string shipped_text(const systems::System& system) {
   const std::vector<detect::Value> values = system.shipped()->values;
   // A product that writes a time as a bare number of milliseconds has its range written so too.
   const bool is_bare = named_value(system, system.dial().name).full.ends_with(')');
-  const auto text = [&](const detect::Value& value) { return is_bare ? format_number(1000 * size_of(value)) : said(value); };
+  const auto text = [&](const detect::Value& value) {
+    return is_bare ? format_number(1000 * size_of(value)) : said(value);
+  };
   return values.size() == 1 ? text(values.front())
                             : text(values.front()) + " to " + text(values.back());
 }

@@ -18,6 +18,9 @@ struct Sentences {
 
 Sentences sentences_of(const Advice& advice);
 
+/// "Set a to 1 and b to 2", "Keep a at 1, the default". REQUIRES: advice.chosen.
+std::string order_of(const Advice& advice);
+
 /// How long one node would have to be watched to prove the limit; nothing if the record is enough.
 std::optional<double> wanted_record_s(const Advice& advice);
 
