@@ -117,7 +117,7 @@ class Behaviour(FactsTest):
 
 class Lines(FactsTest):
     def test_lines_are_printed_as_they_are_pasted(self):
-        out = self.succeed("tune", "cassandra", "--at-most", "1/month", "-q").out
+        out = self.succeed("tune", "cassandra", "--survives", "full-gc", "-q").out
         self.assertRegex(out, r"\nphi_convict_threshold: \d")
         self.assertIn("\nelection-timeout: 1000\n", self.succeed("explain", "system", "etcd").out)
 
@@ -196,7 +196,7 @@ class Together(FactsTest):
             self.assertEqual(answer["setting"][dial], best)
 
     def test_what_the_user_sets_does_not_follow(self):
-        answer = self.tuned("etcd", "--within", "1s", "--set", "heartbeat-interval=70")
+        answer = self.tuned("etcd", "--survives", "2s", "--set", "heartbeat-interval=70")
         self.assertIn("\nheartbeat-interval: 70\n", answer["snippet"])
 
 
@@ -212,8 +212,9 @@ class Names(FactsTest):
 
     def test_a_provider_keeps_its_grace_period(self):
         for name in ("eks", "gke", "aks"):
-            answer = self.tuned(name, "--at-most", "0.01/month")
-            self.assertIn("You cannot change node-monitor-grace-period", " ".join(answer["sentences"]))
+            missed, answer = (self.tuned(name, "--at-most", limit) for limit in ("0.01/month", "1/month"))
+            self.assertIn("You cannot change node-monitor-grace-period", " ".join(missed["sentences"]))
+            self.assertEqual((missed["verdict"], missed["setting"]), ("missed", answer["setting"]))
             self.assertNotIn("node-monitor-grace-period", lines_of(answer["snippet"]))
 
     def test_every_product_takes_pauses_under_the_same_names(self):

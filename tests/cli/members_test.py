@@ -3,7 +3,9 @@
 
 import json
 
-from program import ProgramTest, main
+from program import ProgramTest, flowing, main
+
+HOURLY = ["--set", "pause_every=1h", "--set", "pause_length=500ms"]
 
 
 class Members(ProgramTest):
@@ -13,7 +15,7 @@ class Members(ProgramTest):
         return told["detection_time_s"]["p50"]
 
     def test_the_fastest_setting_that_keeps_the_rate_is_named(self):
-        answer = json.loads(self.succeed("tune", "etcd", "--at-most", "20/month", "--format", "json", "-q").out)
+        answer = json.loads(self.succeed("tune", "etcd", *HOURLY, "--at-most", "20/month", "--format", "json", "-q").out)
         self.assertEqual(answer["verdict"], "met")
         # Pauses of half a second in the median, sigma 1.2, once an hour: a leader is replaced 20 times a month at
         # 3.5 s, 13 times at 5 s; to prove it, less than 20 have to be sure.
@@ -21,26 +23,26 @@ class Members(ProgramTest):
 
     def test_each_offer_is_quieter_than_the_one_before(self):
         rows = json.loads(self.succeed("tune", "etcd", "--format", "json", "-q").out)
-        rates = [row["false_alarms_per_node_month"] or 0 for row in rows if "default" not in row["setting"]]
-        self.assertGreaterEqual(len(rates), 4)
+        rates = [row["false_alarms_per_node_month"] for row in rows]
+        self.assertGreaterEqual(len(rates), 3)
         self.assertEqual(rates, sorted(set(rates), reverse=True))
 
     def test_a_setting_that_is_proved_is_named_before_one_that_is_not(self):
         done = self.succeed("tune", "haproxy", "--within", "10s", "--at-most", "1/month", "--format", "json", "-q")
         self.assertEqual(json.loads(done.out)["verdict"], "met")
 
-    def test_a_timeout_with_which_nobody_is_elected_is_said_first(self):
+    def test_a_timeout_with_which_nobody_is_elected_is_not_chosen(self):
         done = self.succeed("tune", "etcd", "--set", "nodes=5", "--set", "disk_write=1500ms", "--axis",
                             "election-timeout=1000,3000", "-q")
-        self.assertTrue(done.out.startswith("With election-timeout 1000 no crash is noticed"), done)
+        self.assertTrue(done.out.startswith("Of these values, election-timeout 3000 "), done)
+        self.assertIn("With election-timeout 1000 (1 s) no crash is noticed: that cannot work.", flowing(done.out))
 
     def test_the_values_that_were_asked_about_are_answered_first(self):
-        done = self.succeed("tune", "redis-sentinel", "--axis", "down-after-milliseconds=5000,10000", "--html", "p",
-                            "-q")
-        assumed, cure, answer = [line for line in done.out.splitlines() if line[:1].isupper()][:3]
-        self.assertTrue(cure.startswith("Check first: "), done)
-        self.assertIn("usual trouble is assumed", assumed)
-        self.assertTrue(answer.startswith("Of these, down-after-milliseconds 10000 makes the fewest"), done)
+        done = self.succeed("tune", "redis-sentinel", "--set", "machines=rough", "--axis",
+                            "down-after-milliseconds=5000,10000", "--html", "p", "-q")
+        self.assertTrue(flowing(done.out).startswith("Of these values, down-after-milliseconds 10000 (10 s) is expected "
+                                                     "to err least often."), done)
+        self.assertIn("The rates are assumed, not measured. If you see more, ", flowing(done.out))
 
     def test_a_crash_outlasts_a_long_timeout(self):
         # Between one and two timeouts, and some for a vote that is split: 16 to 32 s.
@@ -56,7 +58,9 @@ class Members(ProgramTest):
         # The scenario beside the answer is the one that was asked about.
         scenario = json.loads((self.folder / "kept" / "scenario.json").read_text())
         stalls = [fault["stall"] for fault in scenario["faults"] if "stall" in fault]
-        self.assertEqual([stall["mean_time_between"] for stall in stalls], ["1h"])
+        self.assertEqual([stall["mean_time_between"] for stall in stalls], ["1d", "60d"])
+        for chart in ("trade_off.svg", "causes.svg", "timeline.svg"):
+            self.assertTrue((self.folder / "kept" / chart).exists(), chart)
 
     def test_a_round_trip_is_twice_the_delay(self):
         usual, far, same = self.noticed(), self.noticed("round_trip=80ms"), self.noticed("delay=40ms")
@@ -72,9 +76,10 @@ class Members(ProgramTest):
         self.refuse(2, ["explain", "system", "etcd", "--set", "electiontimeout=1000"],
                     "expected one of election-timeout, nodes, ", 'did you mean "election-timeout"?')
 
-    def test_advice_comes_before_any_setting(self):
-        for arguments in (["explain", "system", "consul"], ["tune", "serf", "--axis", "suspicion_mult=4"]):
-            self.assertIn("Give the agents enough CPU", " ".join(self.succeed(*arguments).out.split())[:600])
+    def test_the_cure_is_told_beside_the_setting(self):
+        self.assertIn("Give the agents enough CPU", flowing(self.succeed("explain", "system", "consul").out)[:600])
+        told = flowing(self.succeed("tune", "serf", "--axis", "suspicion_mult=4", "--why").out)
+        self.assertRegex(told, "If you see more, .*Give the agents enough CPU")
 
     def test_rows_say_what_they_mean(self):
         done = self.succeed("run", "etcd", "--set", "duration=1d")
