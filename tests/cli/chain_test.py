@@ -160,7 +160,7 @@ class Chain(ProductTest):
     def test_the_steps_are_shown(self):
         wish = ["--within", "70s", "--at-most", "100/month"]
         for arguments in (["explain", "system", "kubernetes", "--html", "e.html"],
-                          ["tune", "kubernetes", "--set", "nodes=5", *wish, "--html", "t.html"],
+                          ["tune", "kubernetes", "--set", "nodes=5", *wish, "--why", "--html", "t.html"],
                           ["run", "kubernetes", "--set", "duration=1d"]):
             done = self.succeed(*arguments)
             self.assertRegex(done.out, r"(?s)From the crash on.*heartbeat .*= verdict .*eviction +5 min ")
@@ -199,7 +199,7 @@ class Choices(ProgramTest):
     def test_kubernetes_40_50_or_60_seconds(self):
         counted = ["--set", "nodes=300", "--seen", "20/week per cluster", "--now", f"{GRACE}=40s"]
         rows, text = self.told("kubernetes", f"{GRACE}=40s,50s,60s,5m", *counted)
-        self.assertEqual([row["rests_on"] for row in rows], ["counted", "assumed", "assumed", "none_seen"])
+        self.assertEqual([row["rests_on"] for row in rows], ["counted", "assumed", "assumed", "assumed"])
         for row, noticed in zip(rows, (37.4, 47.4, 57.4, 297.4)):
             # Half a heartbeat of 10.2 s before the grace period is over, half a look of 5 s after it.
             self.assertAlmostEqual(row["noticed_after_s"], noticed, delta=0.2)
@@ -207,17 +207,19 @@ class Choices(ProgramTest):
         self.assertAlmostEqual(rows[0]["false_alarms_per_month"], 20 * 30 / 7)
         # A silence of 45 s is a false alarm at 50 s if it follows a heartbeat by more than that: about one in four.
         self.assertAlmostEqual(rows[1]["false_alarms_per_month"], 86 / 4, delta=6)
-        # Only stalls of more than 50 s are left: a thousandth of those that come once a day.
-        self.assertLess(rows[2]["false_alarms_per_month"], 1)
-        self.assertRegex(text, r"40s, now +37\.\d s +5 min 42 s +86 +as you count")
-        self.assertRegex(text, r"5m +4 min 57 s +10 min 2 s +none +none simulated: at most [\d.]+ a month")
+        # Only stops of more than 50 s are left, which rough machines have about once in a year.
+        self.assertLess(rows[2]["false_alarms_per_month"], 86 / 20)
+        self.assertLess(rows[3]["false_alarms_per_month"], 0.1)
+        self.assertRegex(text, r"40 s, now +44 s +30 s +20, counted")
+        self.assertRegex(text, r"5 min +5 min [2-4] s +4 min 50 s +(about |<)0\.0")
 
     def test_values_stand_beside_what_their_users_have(self):
-        rows = self.table("redis-sentinel", "down-after-milliseconds=500,2000", "--set", "sentinels=5")
+        cluster = ["--set", "sentinels=5", "--set", "machines=rough"]
+        rows = self.table("redis-sentinel", "down-after-milliseconds=500,2000", *cluster)
         self.assertEqual([(row["down-after-milliseconds"], row["whose"]) for row in rows],
                          [("500", None), ("2000", None), ("30000", "default")])
-        scenario = self.succeed("run", "redis-sentinel", "--set", "sentinels=5", "--set",
-                                "down-after-milliseconds=500", "--format", "json", "-q")
+        scenario = self.succeed("run", "redis-sentinel", *cluster, "--set", "down-after-milliseconds=500",
+                                "--format", "json", "-q")
         own = {row["state"]: row for row in json.loads(scenario.out)}["acted"]
         self.assertTrue(own["false_alarms_per_node_month_lo"] < rows[0]["false_alarms_per_month"] <
                         own["false_alarms_per_node_month_hi"], (own, rows[0]))

@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
-"""The cure comes before the setting: the first three lines of an answer point to what helped in public threads."""
+"""An answer says where to look first, and --why points to what helped in public threads."""
+
+import re
 
 from products import NAMES, ProductTest
-from program import main
+from program import flowing, main
 
 # The product, the thread, and words that name what cured it there.
 THREADS = [
@@ -23,11 +25,12 @@ THREADS = [
 
 
 class Cures(ProductTest):
-    def test_the_first_three_lines_point_to_the_cure(self):
+    def test_the_answer_points_to_the_cure(self):
         for name, thread, cure in THREADS:
             with self.subTest(thread=thread):
-                out = self.succeed("tune", name, "--within", "1d", "--at-most", "100000/month", "-q", COLUMNS="100").out
-                first = " ".join(out.splitlines()[:3])
+                out = flowing(self.succeed("tune", name, "--why", "-q").out)
+                self.assertIn("If you see more, ", out)
+                first = re.search("Check first: (.*?) How to see it: ", out)[1]
                 for words in cure:
                     self.assertIn(words, first)
 

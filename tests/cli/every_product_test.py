@@ -3,8 +3,8 @@
 
 import os
 
-from products import NAMES
-from program import ProgramTest, main
+from products import NAMES, ProductTest
+from program import flowing, main
 
 LONG = bool(os.environ.get("FLATLINE_LONG"))
 
@@ -14,6 +14,10 @@ TARGETS = {
     "loose": (["--within", "1d", "--at-most", "100000/month"], (0,)),
     "impossible": (["--within", "1ms", "--at-most", "0.001/month"], (10,)),
 }
+
+# A product whose setting cannot be changed says so in its own words.
+BEGINNINGS = {"none": "Keep |You cannot change", "loose": "Keep |As it is, ",
+              "impossible": "No setting meets|As it is, "}
 
 # These take seconds for all but loose targets.
 SLOW = {"akka", "akka-cross-dc", "akka-watch", "cockroachdb-epoch", "consul", "corosync", "erlang", "etcd", "hdfs",
@@ -28,7 +32,7 @@ def cases():
             yield name, kind
 
 
-class EveryProduct(ProgramTest):
+class EveryProduct(ProductTest):
     def answered(self, arguments, codes):
         done = self.flatline(*arguments)
         self.assertIn(done.code, codes, done)
@@ -40,10 +44,22 @@ class EveryProduct(ProgramTest):
         for name, kind in cases():
             options, codes = TARGETS[kind]
             with self.subTest(system=name, targets=kind):
-                told = " ".join(self.answered(["tune", name, *options, "-q"], codes).split())
-                self.assertIn("Check first: ", told)
-                self.assertRegex(told, {"none": "From fast to quiet|cannot change", "loose": "Paste this:",
-                                        "impossible": "No setting|cannot change"}[kind])
+                self.assert_one_screen(self.answered(["tune", name, *options], codes), BEGINNINGS[kind])
+
+    def test_tune_with_todays_setting(self):
+        for name in NAMES if LONG else ["kubernetes", "haproxy"]:
+            with self.subTest(system=name):
+                today = self.explained(name)["parameters"][0]
+                told = self.answered(["tune", name, "--now", f"{today['name']}={today['value']}"], (0,))
+                self.assert_one_screen(told, BEGINNINGS["none"])
+                self.assertIn(", now", told)
+
+    def assert_one_screen(self, told, beginning):
+        self.assertRegex(told, f"^({beginning})")
+        self.assertRegex(flowing(told), r"It notices 99 % of crashes within .* and survives ")
+        self.assertIn("assumed", told.lower())
+        self.assertLessEqual(len(told.splitlines()), 23, told)  # The prompt needs a line too.
+        self.assertLessEqual(max(map(len, told.splitlines())), 80, told)
 
     def test_run(self):
         for name, kind in cases():

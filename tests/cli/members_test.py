@@ -15,7 +15,7 @@ class Members(ProgramTest):
         return told["detection_time_s"]["p50"]
 
     def test_the_fastest_setting_that_keeps_the_rate_is_named(self):
-        answer = json.loads(self.succeed("tune", "etcd", *HOURLY, "--at-most", "20/month", "--format", "json", "-q").out)
+        answer = json.loads(self.succeed("tune", "etcd", *HOURLY, "--at-most", "20/month", "--format", "json").out)
         self.assertEqual(answer["verdict"], "met")
         # Pauses of half a second in the median, sigma 1.2, once an hour: a leader is replaced 20 times a month at
         # 3.5 s, 13 times at 5 s; to prove it, less than 20 have to be sure.
@@ -40,8 +40,8 @@ class Members(ProgramTest):
     def test_the_values_that_were_asked_about_are_answered_first(self):
         done = self.succeed("tune", "redis-sentinel", "--set", "machines=rough", "--axis",
                             "down-after-milliseconds=5000,10000", "--html", "p", "-q")
-        self.assertTrue(flowing(done.out).startswith("Of these values, down-after-milliseconds 10000 (10 s) is expected "
-                                                     "to err least often."), done)
+        self.assertTrue(flowing(done.out).startswith("Of these values, down-after-milliseconds 10000 (10 s) is "
+                                                     "expected to err least often."), done)
         self.assertIn("The rates are assumed, not measured. If you see more, ", flowing(done.out))
 
     def test_a_crash_outlasts_a_long_timeout(self):

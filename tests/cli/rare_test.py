@@ -35,7 +35,10 @@ class Rare(ProgramTest):
     def test_a_count_of_short_alarms_leaves_long_troubles_as_they_are(self):
         answer = self.tuned([PAUSES, CUTS], "--at-most", "1/month", "--seen", "6/month: 1s", "--now", "timeout=5s")
         # The cuts alone make one a month at 16.7 s.
-        self.assertTrue(16.7 <= seconds(answer["setting"]["timeout"]) <= 20, answer["setting"])
+        timeout = seconds(answer["setting"]["timeout"])
+        self.assertTrue(16.7 <= timeout <= 20, timeout)
+        self.assertAlmostEqual(answer["false_alarms_per_node_month"]["value"], 1.5 * math.exp(-(timeout - 0.5) / 40),
+                               delta=0.15)
 
     def test_the_nearest_setting_meets_what_can_be_met(self):
         answer = self.tuned([BACKUPS], "--within", "10s", "--at-most", "2/month")
@@ -56,9 +59,12 @@ class Rare(ProgramTest):
         self.succeed("tune", "corosync", "--at-most", "100/month", "-q")
 
     def test_akka_is_no_slower_than_it_has_to_be(self):
-        # 300 simulated days make 0.27 false alarms a month at 5 s, and one a month lies between 3 and 4 s.
-        answer = json.loads(self.succeed("tune", "akka", "--at-most", "1/month", "--format", "json", "-q").out)
-        self.assertIn(answer["setting"]["acceptable-heartbeat-pause"], [f"{ms}ms" for ms in range(3100, 4500)] + ["4s"])
+        answer = json.loads(self.succeed("tune", "akka", "--at-most", "0.15/month", "--format", "json", "-q").out)
+        self.assertEqual(answer["verdict"], "met")
+        quicker = [one for one in answer["neighbours"]
+                   if one["detection_time_mean_s"] < answer["detection_time_s"]["mean"]]
+        self.assertGreater(quicker[-1]["false_alarms_per_node_month"]["hi"], 0.15)
+        self.assertGreater(quicker[-1]["detection_time_mean_s"], 0.75 * answer["detection_time_s"]["mean"])
 
     def test_what_heals_a_partition_of_consul_is_listed_as_missing(self):
         self.assertIn("Serf's reconnect", self.succeed("explain", "system", "consul").out)

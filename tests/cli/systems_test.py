@@ -231,8 +231,9 @@ class Systems(ProductTest):
         now = ["tune", "kafka-consumer", "--at-most", "5/month", "--seen", "2/month", "--now"]
         self.refuse(2, [*now, "session.timeot.ms=20000"], 'did you mean "session.timeout.ms"?')
         self.refuse(2, [*now, "session.timeout.ms=2000"], "--now session.timeout.ms=2000", "expected 6000 to 1800000")
-        done = self.succeed(*now, "session.timeout.ms=20s", "--within", "40s", "--quiet")
-        self.assertIn("A crash is noticed", done.out)
+        done = self.flatline(*now, "session.timeout.ms=20s", "--within", "40s", "--quiet")
+        self.assertEqual(done.code, 10, done)  # 2 in a month do not prove 5 a month.
+        self.assertRegex(done.out, r"(?m)^[> ] 20000, now ")
 
     def members_of(self, *settings):
         return self.resolved("consul", *settings)["watch"]["memberlist"]
@@ -316,13 +317,12 @@ class Systems(ProductTest):
                     'did you mean "product"?')
 
     def test_a_protocol_answers_in_the_words_of_its_product(self):
-        done = self.flatline("tune", "keepalived", "--within", "30s", "--at-most", "5/month", "--format", "json", "-q")
+        done = self.flatline("tune", "keepalived", "--within", "30s", "--at-most", "0.2/month", "--format", "json")
         self.assertIn(done.code, (0, 10), done)
         answer = json.loads(done.out)
         told = "\n".join(answer["sentences"])
         self.assertIn("advert_int to ", told)
-        self.assertIn("A master that crashes is replaced by a backup after ", told)
-        self.assertIn("A healthy master is replaced by a backup ", told)
+        self.assertRegex(told, r"Needless \w+, on usual machines: ")
         self.assertNotIn("monitors", told)
         # A backup waits for three adverts and up to a second; the last one came up to an interval before the crash.
         advert = int(answer["setting"]["advert_int"])
@@ -340,9 +340,12 @@ class Systems(ProductTest):
         done = self.succeed("run", "etcd", "--set", "duration=1d", "--within", "5s", "--format", "json", "-q")
         self.assertEqual([row["targets"] for row in json.loads(done.out)], [None, "met"])
 
-    def test_members_are_not_judged_by_a_trace(self):
-        self.write("ping.txt", "64 bytes from a: icmp_seq=1 ttl=64 time=0.1 ms\n")
-        self.refuse(2, ["tune", "ping.txt", "--system", "etcd", "--within", "9s"], "flatline tune etcd without traces")
+    def test_members_are_judged_by_the_silences_of_a_trace_and_by_no_model_of_it(self):
+        self.write("ping.txt", "".join(f"[{1700000000 + i}.02] 64 bytes from a: icmp_seq={i} ttl=64 time=0.1 ms\n"
+                                       for i in range(1, 301)))
+        question = ["tune", "ping.txt", "--system", "etcd", "--within", "9s"]
+        self.assertIn("election-timeout", self.succeed(*question).out)
+        self.refuse(2, [*question, "--set", "loss=0.01"], "flatline tune etcd without traces")
 
     def test_traces_are_judged_by_a_product(self):
         lines = "".join(f"[{i * 60}.000s][info][gc] GC({i}) Pause Young (Normal) 24M->4M(64M) {50 + i % 7 * 20}.0ms\n"
@@ -358,18 +361,21 @@ class Systems(ProductTest):
 
     def test_a_wish_beyond_what_a_product_takes_is_missed(self):
         for system, within in (("zookeeper", "3s"), ("cassandra", "8s")):
-            done = self.flatline("tune", system, "--within", within, "--at-most", "100/month", "--quiet")
+            done = self.flatline("tune", system, "--within", within, "--at-most", "0.02/month", "--quiet")
             self.assertEqual(done.code, 10, done)
-            self.assertRegex(done.out, r"(?s)No setting meets all of that\. The nearest: set .* makes few enough "
-                                       r"false alarms")
-            self.assertIn("It does not meet all targets.", done.out)
+            self.assertRegex(" ".join(done.out.split()),
+                             r"^No setting meets all your targets\. The nearest is .* Only .* is quiet enough")
+            self.assertNotIn("Paste", done.out)
 
     def test_tune_searches_what_its_user_pastes_and_nothing_else(self):
         wish = ["--within", "60s", "--at-most", "100/month"]
         self.refuse(2, ["tune", "kubernetes", "--search", "detector", *wish],
                     "tune searches node-monitor-grace-period only")
-        self.refuse(2, ["tune", "zookeeper", "--axis", "tickTime=500,4000", *wish],
+        self.refuse(2, ["tune", "zookeeper", "--axis", "tickTime=500,4000", "--axis", "nodes=3,5", *wish],
                     "tune searches sessionTimeout only")
+        answer = json.loads(self.succeed("tune", "zookeeper", "--axis", "tickTime=500,4000", *wish, "--format",
+                                         "json").out)
+        self.assertIn(f"tickTime={answer['setting']['tickTime']}", answer["snippet"])
 
 
 if __name__ == "__main__":

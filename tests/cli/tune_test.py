@@ -161,8 +161,8 @@ class Tune(ProgramTest):
 
     def test_a_count_that_is_no_whole_number_keeps_its_rate(self):
         for count, monthly in (("0.5/month", 0.5), ("2.5/month", 2.5)):
-            answer = self.tuned(lossy(link={"delay": "1ms"}, faults=[STALLS]), "--at-most", "100/month", "--seen", count,
-                                "--now", "timeout=10s")
+            answer = self.tuned(lossy(link={"delay": "1ms"}, faults=[STALLS]), "--at-most", "100/month", "--seen",
+                                count, "--now", "timeout=10s")
             self.assertAlmostEqual(answer["now"]["false_alarms_per_node_month"]["value"], monthly)
 
     def test_the_length_of_false_alarms_tells_which_trouble_causes_them(self):

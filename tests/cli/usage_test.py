@@ -158,7 +158,8 @@ class Usage(ProgramTest):
 
     def test_list_knows_its_topics(self):
         topics = self.succeed("list").out.split()
-        self.assertEqual(topics, ["detectors", "distributions", "measures", "protocols", "scenarios", "systems"])
+        self.assertEqual(topics, ["detectors", "distributions", "measures", "protocols", "scenarios", "silences",
+                                  "systems"])
         for topic, word in zip(topics, ["phi_normal", "lognormal", "query_accuracy", "memberlist", "database-failover",
                                        "kubernetes"]):
             self.assertIn(word, self.succeed("list", topic).out)
