@@ -68,18 +68,19 @@ void hold_margin(const scenario::Target& target, Finding& finding) {
       target.state.empty() || target.state == finding.now.setup->system.dial().state;
   if (!was || !is || !is_of_verdict || !finding.is_shortened()) return;
   const double limit = target.most * monthly_per(target, finding.now.advice->nodes);
+  Promise promise = Promise::held;
   for (const Machines kind : systems::kAllMachines) {
     const auto k = static_cast<std::size_t>(kind);
     if (was->at(k) > limit || is->at(k) <= limit) continue;
     // Each of the two rates is known to a tenth.
-    const Promise promise =
-        is->at(k) > was->at(k) * kSameRate * kSameRate ? Promise::broken : Promise::cannot_tell;
-    if (promise <= finding.promise) continue;
-    finding.promise = promise;
-    finding.reason = Reason::margin;
-    finding.lost = kind;
-    finding.is_excused = false;
+    const bool is_clear = is->at(k) > was->at(k) * kSameRate * kSameRate;
+    if (is_clear || promise != Promise::broken) finding.lost = kind;
+    promise = std::max(promise, is_clear ? Promise::broken : Promise::cannot_tell);
   }
+  if (promise <= finding.promise) return;
+  finding.promise = promise;
+  finding.reason = Reason::margin;
+  finding.is_excused = false;
 }
 
 class Judge {

@@ -39,7 +39,7 @@ struct Finding {
   std::size_t target = 0;  ///< The one that decides, or that comes nearest to its limit.
   double excess = 0;       ///< Its figure over its limit.
   Reason reason = Reason::figure;
-  systems::Machines lost = systems::Machines::rough;  ///< With Reason::margin: on these.
+  std::optional<systems::Machines> lost;  ///< The roughest on which the change gives up the rate.
   bool is_changed = true;
   bool is_excused = false;  ///< It does not meet the target, but the change is not to blame.
 

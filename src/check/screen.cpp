@@ -26,8 +26,11 @@ Advice comparison_of(const Finding& finding) {
     one.values.clear();
     for (const std::string& name : named_settings(finding))
       one.values.push_back(asked_value(*standings.setup, name));
-    // A table names only the last value of a single row.
-    if (!has_both) std::ranges::reverse(one.values);
+    // A single row has one column for its values: "inter, fall".
+    for (; !has_both && one.values.size() > 1; one.values.erase(one.values.begin() + 1)) {
+      one.values[0].name += ", " + one.values[1].name;
+      one.values[0].brief += ", " + one.values[1].brief;
+    }
     one.is_now = false;
     one.default_of.clear();
     one.values.back().brief += label;
@@ -84,8 +87,9 @@ class Screen {
     page_.summary.push_back(
         fmt::format("This setting {}.{}", facts_of(advice, one),
                     one.survives_s ? " " + survival_sentence(advice.survival) : ""));
-    const bool has_told = finding_.reason == Reason::figure &&
-                          (finding_.promise != Promise::held || finding_.is_excused);
+    const bool has_told = finding_.reason == Reason::margin ||
+                          (finding_.reason == Reason::figure &&
+                           (finding_.promise != Promise::held || finding_.is_excused));
     for (std::size_t t = 0; t < one.targets.size(); ++t) {
       const bool is_met = one.targets[t].standing == Standing::met;
       const bool is_among_facts = t < advice.targets.size()
@@ -101,7 +105,7 @@ class Screen {
           Need::much, true);
     const Shipping shipping = shipping_of(system_);
     if ((shipping == Shipping::above || shipping == Shipping::below) &&
-        finding_.reason != Reason::unshipped)
+        finding_.promise != Promise::broken && finding_.reason != Reason::unshipped)
       say(fmt::format("The value of {} is {}.", system_.dial().name, beyond_text(system_)),
           advice.record ? Need::little : Need::much, true);
   }
@@ -121,8 +125,8 @@ class Screen {
     }
     if (!read.empty()) say(fmt::format("Also read: {}.", joined(read, " and ")), Need::some);
     if (const auto defaults = defaults_of(request_, setup_); !defaults.empty())
-      say(fmt::format("Not in the file, so judged with the default{}{}: {}.",
-                      system_.release().empty() ? "" : " ", system_.release(),
+      say(fmt::format("Not in the file, so judged with the default{}: {}.",
+                      system_.release().empty() ? "" : " of releases " + system_.release(),
                       joined(defaults, " and ")),
           holds(defaults, system_.dial().name) ? Need::always : Need::much);
     for (const std::string& note : configuration.notes) say(note);
@@ -151,10 +155,10 @@ class Screen {
             return target.is_rate() &&
                    record.as_read(*advice->choice().count, target, Bar::proof) != Standing::met;
           });
-      say(fmt::format("Counted in {}, {}: {}.{}", record.form(),
+      say(fmt::format("Counted in {}, {}{}: {}.{}", record.form(), long_time(extent.seconds),
                       extent.is_of_leader || !extent.knows_nodes
-                          ? long_time(extent.seconds)
-                          : watched_for(static_cast<double>(extent.nodes), extent.seconds),
+                          ? ""
+                          : " on " + so_many(extent.nodes, "node"),
                       monthly.hi || monthly.mean > 0 ? RateWords(*advice).phrase(monthly)
                                                      : "no rate for this setting",
                       is_unproved ? " The limit held in that time, but that is no proof for the "
@@ -166,7 +170,9 @@ class Screen {
            ++c)
         say(advice->causes->sentences[c], c == 0 ? Need::some : Need::little);
     }
-    for (const std::string& note : record.notes()) say(note, Need::much);
+    const std::vector<std::string> aside = record.observed().left_aside(record.kind());
+    for (const std::string& note : record.notes())
+      say(note, holds(aside, note) ? Need::some : Need::always);
   }
 
   void close_on_next_step() {
@@ -174,20 +180,15 @@ class Screen {
     if (advice == nullptr) return;
     const std::string& look = system_.cure().first_look;
     if (!advice->record) {
-      say(system_.machines() ? "The rates are assumed, not measured." : advice->assumed);
-      if (finding_.reason == Reason::margin)
-        say(fmt::format("{} machines: {}.", capital(std::string(name_of(finding_.lost))),
-                        meaning_of(finding_.lost)),
-            Need::little);
-      const OwnRecord own = own_record(system_);
-      // A log of alarms does not show what a shorter wait would do.
-      say(finding_.is_shortened()
-              ? "To judge a shorter wait on your own cluster, add --evidence with its GC logs or "
-                "heartbeats."
-          : own.command.empty() ? "For your own figures, add  --evidence " + own.file
-                                : fmt::format("For your own figures, add --evidence {} from:  {}",
-                                              own.file, own.command),
-          finding_.promise == Promise::cannot_tell ? Need::much : Need::some);
+      const std::string rough =
+          finding_.reason != Reason::margin
+              ? ""
+              : fmt::format(" {} machines: {}.", capital(std::string(name_of(*finding_.lost))),
+                            meaning_of(*finding_.lost));
+      say(system_.machines() ? "The rates are assumed, not measured." + rough : advice->assumed);
+      // No evidence changes a time.
+      if (finding_.promise != Promise::broken || is_blamed())
+        say(own_evidence(), finding_.promise == Promise::cannot_tell ? Need::much : Need::some);
     } else if (is_blamed() && !look.empty()) {
       say("To find the cause, " + look, Need::little);
     }
@@ -229,6 +230,15 @@ class Screen {
            request_.targets[finding_.target].is_rate();
   }
 
+  [[nodiscard]] std::string own_evidence() const {
+    // A log of alarms does not show what a shorter wait would do.
+    if (finding_.is_shortened())
+      return "For your own figures, add --evidence with a record of pauses or heartbeats.";
+    const OwnRecord own = own_record(system_);
+    if (own.command.empty()) return "For your own figures, add  --evidence " + own.file;
+    return fmt::format("For your own figures, add --evidence {} from:  {}", own.file, own.command);
+  }
+
   // The same question to `tune`, from the same evidence.
   [[nodiscard]] std::string tune_command(const Advice& advice) const {
     const bool is_named = !request_.system_argument.empty() && request_.system &&
@@ -240,9 +250,11 @@ class Screen {
     const bool has_log = advice.basis == Basis::alarms;
     const systems::System& ran =
         has_log && finding_.before ? finding_.before->setup->system : system_;
-    const bool is_rougher = finding_.reason == Reason::margin;
+    const bool is_rougher = finding_.lost > system_.machines();
     for (const std::string& text : request_.set) {
-      if (text.starts_with("version=")) out += " --set " + text;
+      const bool is_plain = text.find_first_of(" \"{}[]()$*?;&|<>") == std::string::npos;
+      if (text.starts_with("version=") || (!advice.record && !set_besides(system_, {text}).empty()))
+        out += is_plain ? " --set " + text : " --set '" + text + "'";
     }
     for (const systems::Parameter& one : ran.parameters()) {
       const bool is_dial = one.name == ran.dial().name;
@@ -253,7 +265,7 @@ class Screen {
         out += fmt::format(" --{} {}={}", one.is_setting || is_dial ? "now" : "set", one.name,
                            one.asked);
     }
-    if (is_rougher) out += fmt::format(" --set machines={}", name_of(finding_.lost));
+    if (is_rougher) out += fmt::format(" --set machines={}", name_of(*finding_.lost));
     return out + request_.target_arguments;
   }
 
@@ -299,7 +311,10 @@ std::vector<std::string> write_screen(const CheckRequest& request,
     for (std::size_t rows = std::min(kMostRows, findings.size()); rows >= kFewestRows; --rows) {
       few.rows.resize(rows);
       if (rows < findings.size())
-        few.note = fmt::format("These are the weakest of {} blocks.", findings.size());
+        few.note = fmt::format(
+            "These are the weakest of {} blocks. Broken: {}. Cannot tell: {}.", findings.size(),
+            std::ranges::count(findings, Promise::broken, &Finding::promise),
+            std::ranges::count(findings, Promise::cannot_tell, &Finding::promise));
       report::ChartPage trial = page;
       if (fit_screen(trial, screen.spare(false))) break;
     }
@@ -308,7 +323,9 @@ std::vector<std::string> write_screen(const CheckRequest& request,
     all.is_early = false;
     if (few.rows.size() < all.rows.size()) page.tables.push_back(std::move(all));
   }
-  fit_screen(page, screen.spare(true));
+  // Doubts and what is unknown matter more than the tables.
+  for (std::size_t t = 0; !fit_screen(page, screen.spare(true)) && t < page.tables.size(); ++t)
+    page.tables[t].is_aside = true;
 
   report::PageTable& settings = page.tables.emplace_back();
   settings.heading = "Where the values are from";

@@ -47,12 +47,12 @@ std::string counted_clause(const Record& record, const Count& count,
 
 std::string margin_clause(const Finding& finding) {
   const RateWords rates(*finding.now.advice);
-  const auto k = static_cast<std::size_t>(finding.lost);
+  const auto k = static_cast<std::size_t>(*finding.lost);
   const std::string limit = fmt::format("the limit of {} {} {}", rates.limit(), rates.unit(),
                                         finding.promise == Promise::broken ? "is" : "may be");
   const std::string now = rates.number(finding.now.figures().on_machines->at(k));
   return fmt::format(
-      "{} missed on {} machines, where the old setting kept it{}", limit, name_of(finding.lost),
+      "{} missed on {} machines, where the old setting kept it{}", limit, name_of(*finding.lost),
       finding.promise == Promise::broken ? fmt::format(": {} rise to about {}", rates.alarms(), now)
                                          : "");
 }
@@ -68,8 +68,8 @@ std::string why_unsure(const Finding& finding) {
   const Standing read = record.as_read(count, target, Bar::count);
   const double allowed = record.allowed(target);
   if (read == Standing::met || read == Standing::missed)
-    return "But there is a doubt about the evidence.";
-  if (record.extent().may_allow_more(target)) return "But the number of nodes is not known.";
+    return "A doubt about the evidence could overturn that.";
+  if (record.extent().may_allow_more(target)) return "However, the number of nodes is not known.";
   if (count.may_be_more) return "The evidence cannot show how many more so short a wait makes.";
   if (count.most <= 1 && allowed < 1)
     return fmt::format("It takes {} to tell.",
@@ -123,8 +123,10 @@ std::string reason_of(const CheckRequest& request, const Finding& finding) {
   if (finding.promise == Promise::held && !finding.is_excused)
     return fmt::format("{} {} your target{}.", setting, names.size() == 1 ? "meets" : "meet",
                        finding.now.each.size() == 1 ? "" : "s");
+  const bool is_unsure = finding.promise == Promise::cannot_tell ||
+                         finding.now.each[finding.target] != Standing::missed;
   return fmt::format("with {}, {}.{}", setting, clause_of(advice, finding.target),
-                     finding.promise == Promise::cannot_tell ? " " + why_unsure(finding) : "");
+                     is_unsure ? " " + why_unsure(finding) : "");
 }
 
 }  // namespace

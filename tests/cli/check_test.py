@@ -65,7 +65,7 @@ class Changes(CheckTest):
 
     def test_only_what_got_worse_is_red(self):
         for before, now, code in ((30000, 3000, BROKEN), (30000, 60000, BROKEN), (30000, 35000, HELD),
-                                  (3000, 3000, HELD), (3000, 5000, HELD), (5000, 3000, BROKEN),
+                                  (3000, 3000, HELD), (3000, 5000, HELD), (5000, 3000, CANNOT_TELL),
                                   (60000, 50000, HELD), (50000, 60000, BROKEN), (3000, 60000, BROKEN),
                                   (30000, "$WAIT", CANNOT_TELL), ("$WAIT", "$WAIT", HELD)):
             with self.subTest(before=before, now=now):

@@ -50,7 +50,7 @@ class Configs(ProductTest):
         told = " ".join(self.flatline("check", self.write("sentinel.conf", text), "--why").out.split())
         self.assertIn("sentinel.conf:2 has down-after-miliseconds, which is not read. Did you mean down-after-", told)
         self.assertIn("sentinels 9 assumed", told)
-        self.assertNotIn("are assumed", self.flatline("check", "sentinel.conf", "--set", "sentinels=7").out)
+        self.assertNotIn("does not say", self.flatline("check", "sentinel.conf", "--set", "sentinels=7").out)
 
     def test_every_checked_backend_is_a_block(self):
         blocks = self.read(self.write("haproxy.cfg", HAPROXY.format("1s")))["blocks"]
