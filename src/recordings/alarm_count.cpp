@@ -52,7 +52,9 @@ AlarmTally tally_of(const trace::AlarmLog& log, const std::vector<const trace::A
 
 WatchedDays days_of(const trace::AlarmLog& log) {
   WatchedDays out;
-  out.add({}, {log.span_ns});
+  // The span lacks the gaps of a record, so alarms may lie beyond it.
+  const std::int64_t last = log.alarms.empty() ? 0 : log.alarms.back().at_ns - log.from_ns;
+  out.add({}, {std::max(log.span_ns, last)});
   return out;
 }
 

@@ -138,6 +138,10 @@ std::string bad_days_text(const AlarmTally& tally) {
 struct Record::Parts {
   void take_alarms(const systems::System& product, const SaidExtent& said) {
     const trace::AlarmLog& log = observed->alarms();
+    if (log.span_ns == 0 && log.alarms.empty() && log.product.empty() && !said.time)
+      fail(kInvalid, observed->files().front().path +
+                         ": no node stands in it; expected a row for each time that a node was "
+                         "down, or --in with the time in which there was no alarm");
     form = log.form;
     days = days_of(log);
     extent = extent_of(log, product, said);

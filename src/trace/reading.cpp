@@ -14,10 +14,10 @@ namespace {
 
 constexpr std::size_t kGuessedFrom = std::size_t{1} << 20;
 
-std::unique_ptr<AlarmForm> reader_of(Format format) {
+std::unique_ptr<AlarmForm> reader_of(Format format, const AlarmWords& words) {
   if (format == Format::samples) return samples_form();
   if (format == Format::kubernetes || format == Format::kubernetes_yaml) return kubernetes_form();
-  return table_form();
+  return table_form(words.may_be_quiet);
 }
 
 bool is_document(Format format) {
@@ -140,7 +140,7 @@ std::optional<Problem> Pass::read(const std::string& path) {
 std::optional<Problem> Pass::read_form(Opened opened, FileRead& file) {
   file.is_of_alarms = true;
   if (!form_) {
-    form_ = reader_of(file.format);
+    form_ = reader_of(file.format, options_.words);
     first_of_form_ = out_.files.size() - 1;
   }
   const FileRead& first = out_.files[first_of_form_];

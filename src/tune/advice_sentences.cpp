@@ -394,6 +394,11 @@ class Speaker {
           fmt::format("If you do not run the default, add  --now {}=VALUE", advice_.dial),
           Need::much);
     const trace::AlarmLog& log = advice_.record->observed().alarms();
+    if (!log.alarms.empty() && log.alarms.front().at_ns == log.from_ns &&
+        extent.seconds == Duration{log.span_ns}.seconds())
+      say(out_.closing,
+          "Time counts from the first alarm to the last. If you watched longer, add  --in 30d",
+          Need::much);
     if (log.product == "kubernetes" && log.form.find("event") != std::string::npos &&
         extent.seconds < 2 * kDay)
       say(out_.closing,

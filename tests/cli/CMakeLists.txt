@@ -6,7 +6,7 @@ foreach(name guesses init terminal prometheus kubernetes_events
         alarms_tune evidence causes record short_record page fit formats recorded trials fuzz chain members
         completion typed facts cures freezes every_product growth no_detection configs check rules watch
         preview levels many_traces verify figure curves conclusion own_files every_format down_to summary
-        product_logs machines clusters laws damaged_logs answer_page known_first)
+        product_logs machines clusters laws damaged_logs promises answer_page known_first)
   add_test(NAME cli.${name}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:flatline>)
 endforeach()
@@ -29,7 +29,7 @@ add_test(NAME long.cli.killed
 # The other tests of down_to are the same with FLATLINE_LONG.
 set(longer_in_down_to DownTo.test_intervals_hold_the_formulas DownTo.test_estimates_agree_with_long_runs)
 set(longer_in_known_first Shipped.test_one_false_alarm_a_month_needs_no_value_that_nobody_ships)
-foreach(name fuzz freezes every_product down_to known_first)
+foreach(name fuzz freezes every_product down_to known_first promises)
   add_test(NAME long.cli.${name}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:flatline>
                    ${longer_in_${name}})

@@ -106,8 +106,8 @@ class Cluster:
         files = {f"gc-n{node}.log": [] for node in range(self.nodes)}
         for at, node, length in self.silences(span):
             lines = files[f"gc-n{node}.log"]
-            lines.append(f"[{stamp(at + length)[:-6]}+0000][info][gc] GC({len(lines)}) Pause Full (G1 Compaction Pause) "
-                         f"900M->300M(1024M) {1000 * length:.3f}ms\n")
+            lines.append(f"[{stamp(at + length)[:-6]}+0000][info][gc] GC({len(lines)}) Pause Full "
+                         f"(G1 Compaction Pause) 900M->300M(1024M) {1000 * length:.3f}ms\n")
         return {name: "".join(lines) for name, lines in files.items()}
 
     def heartbeats(self, span):

@@ -13,6 +13,7 @@ import textwrap
 import lifeguard
 import papers
 import pauses
+import promises
 import systems
 from charts import distributions, steps
 from lab import Lab, summary
@@ -73,10 +74,12 @@ def main():
     parser.add_argument("--flatline", default="build/release/flatline")
     parser.add_argument("--quick", action="store_true")
     given = parser.parse_args()
-    page, lab = Page(), Lab(str(pathlib.Path(given.flatline).resolve()))
+    flatline = str(pathlib.Path(given.flatline).resolve())
+    page, lab = Page(), Lab(flatline)
     for compare in (*systems.ALL, *papers.ALL, lambda page, lab: lifeguard.compare(page, lab, given.quick),
                     pauses.survived):
         compare(page, lab)
+    promises.compare(page, flatline, 6 if given.quick else 12)
     page.write()
 
 

@@ -35,8 +35,9 @@ class AlarmForm {
 std::unique_ptr<AlarmForm> samples_form();
 /// Events and nodes of Kubernetes, as JSON or YAML.
 std::unique_ptr<AlarmForm> kubernetes_form();
-/// Tables, JSON objects of outages, and the rows of kubectl get events.
-std::unique_ptr<AlarmForm> table_form();
+/// Tables, JSON objects of outages, and the rows of kubectl get events. `may_be_quiet`: a header
+/// alone is a record without an alarm.
+std::unique_ptr<AlarmForm> table_form(bool may_be_quiet);
 
 bool is_kubernetes(std::string_view line);
 bool is_kubernetes_yaml(std::string_view line);

@@ -34,6 +34,8 @@ std::optional<Problem> read_table_of_alarms(LineReader lines, Format format, Sta
 
 class TableForm : public AlarmForm {
  public:
+  explicit TableForm(bool may_be_quiet) : may_be_quiet_(may_be_quiet) {}
+
   std::optional<Problem> read(LineReader lines, Format format) override {
     AlarmLog& log = out_.log;
     if (files_ == 0) {
@@ -73,12 +75,14 @@ class TableForm : public AlarmForm {
     if (!out_.signs.is_empty()) return std::move(out_);
     if (!out_.log.product.empty()) return no_node_in(first_);
     const std::vector<Repair>& repairs = out_.log.repairs;
+    if (may_be_quiet_ && repairs.empty() && out_.log.left_out == 0) return std::move(out_);
     return file_problem(
         first_, "no node stands in it" + (repairs.empty() ? "" : ". " + repairs.front().what),
         "a row for each time that a node was down");
   }
 
  private:
+  bool may_be_quiet_;
   std::string first_;
   std::uint32_t files_ = 0;
   SignsRead out_;
@@ -86,8 +90,8 @@ class TableForm : public AlarmForm {
 
 }  // namespace
 
-std::unique_ptr<AlarmForm> table_form() {
-  return std::make_unique<TableForm>();
+std::unique_ptr<AlarmForm> table_form(bool may_be_quiet) {
+  return std::make_unique<TableForm>(may_be_quiet);
 }
 
 bool is_alarm_table(std::span<const std::string_view> lines) {
