@@ -398,6 +398,7 @@ def _say_rates(axes: Any, low: float, high: float) -> None:
 def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
     """False alarms against the time to notice a crash, with 95 % intervals. Down and to the left is better.
 
+    The bar of an assumed rate is no such interval: it reaches from calm to rough machines.
     Hollow with an arrow: none seen, and the rate is below that. A colour for each value of the column `by`, usually the
     detector. A line joins the front, or with `joined` the settings of a colour. Gives back matplotlib's axes."""
     rows = _placed(main_state(rows), x, y)
@@ -439,7 +440,8 @@ def _join(axes, rows, x, y, colour):
 
 
 def _draw(axes, row, x, y, colour, alpha):
-    height, low, high = _height(row, y), row[y + "_lo"], row[y + "_hi"]
+    ends = ("_lo", "_hi") if row.get(y + "_rough") is None else ("_calm", "_rough")
+    height, low, high = _height(row, y), row[y + ends[0]], row[y + ends[1]]
     look = {"color": colour, "alpha": alpha, "marker": "o", "markersize": 6, "elinewidth": 1.2}
     if not row[y]:
         axes.errorbar(row[x], height, yerr=height * 0.4, uplims=True, markerfacecolor="white", **look)

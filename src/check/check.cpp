@@ -74,7 +74,7 @@ CheckJson facts_json(const Standings& standings) {
   if (const Shipping shipping = shipping_of(*one.system); shipping != Shipping::unknown)
     out["shipped"] = name_of(shipping);
   if (!one.on_machines) return out;
-  out["machines"] = name_of(*one.system->machines());
+  out["machines"] = name_of(*one.machines());
   for (const systems::Machines kind : systems::kAllMachines)
     out["on_machines"][name_of(kind)] = one.on_machines->at(static_cast<std::size_t>(kind));
   return out;

@@ -44,7 +44,7 @@ Promise promise_of(Standing standing) {
 Reason objection_to(const Advice& advice) {
   const Candidate& one = advice.choice();
   if (advice.basis == Basis::assumed) {
-    const bool is_mild = one.system->machines().value_or(Machines::rough) != Machines::rough;
+    const bool is_mild = one.machines().value_or(Machines::rough) != Machines::rough;
     return is_mild && shipping_of(*one.system) == Shipping::below ? Reason::unshipped
                                                                   : Reason::figure;
   }

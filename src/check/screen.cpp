@@ -185,7 +185,7 @@ class Screen {
               ? ""
               : fmt::format(" {} machines: {}.", capital(std::string(name_of(*finding_.lost))),
                             meaning_of(*finding_.lost));
-      say(system_.machines() ? "The rates are assumed, not measured." + rough : advice->assumed);
+      say(advice->choice().machines() ? "The rates are assumed, not measured." + rough : advice->assumed);
       // No evidence changes a time.
       if (finding_.promise != Promise::broken || is_blamed())
         say(own_evidence(), finding_.promise == Promise::cannot_tell ? Need::much : Need::some);

@@ -224,7 +224,7 @@ std::string clause_of(const Advice& advice, std::size_t target) {
                        limit_text(asked));
   if (advice.record) return counted_clause(*advice.record, *one.count, asked);
   const RateWords rates(advice);
-  const auto machines = one.system->machines();
+  const auto machines = one.machines();
   const double monthly = found.mean.value_or(0) * monthly_per(asked, advice.nodes);
   return fmt::format(
       "{}{} {} come to {}; the limit is {}", rates.alarms(), state,

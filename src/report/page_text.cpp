@@ -173,14 +173,14 @@ std::string plain_text(const ChartPage& page, std::size_t width) {
       const bool is_answer =
           early && !(page.closing.empty() && table.marked.empty() && table.group.empty());
       add_block(out, is_answer ? plain_answer_table(table, width)
-                              : plain_table(table, is_list ? 0 : kIndent, width));
+                               : plain_table(table, is_list ? 0 : kIndent, width));
     }
   };
   add_tables(true);
   for (const CodeBlock& block : page.paste) {
     add_block(out, layout::paragraph(block.heading + ":", width) +
-                      (page.closing.empty() ? "\n" : "") +
-                      (block.is_exact ? block.text : indented(block.text)));
+                       (page.closing.empty() ? "\n" : "") +
+                       (block.is_exact ? block.text : indented(block.text)));
   }
   add_tables(false);
   std::string closing;

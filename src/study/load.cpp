@@ -81,7 +81,8 @@ std::vector<std::string> places_of(const scenario::Document& document, const std
 
 // Faults and durations are not for the product to know: it tells of crashes on a quiet network.
 bool concerns_product(const std::string& place) {
-  return place.starts_with("/link/") || place.starts_with("/watch/");
+  return place.starts_with("/link/") || place.starts_with("/watch/") ||
+         place.starts_with("/detectors/");
 }
 
 scenario::Document with_setting(scenario::Document document, const std::string& text, Where where,

@@ -199,7 +199,7 @@ void add_product(const Advice& advice, Json& out) {
   const systems::System& system = *advice.choice().system;
   out.update(Json::parse(product_json(system, comment_on(advice))));
   if (!offers_paste(advice)) out.update({{"snippet", nullptr}, {"snippets", Json::array()}});
-  const auto machines = advice.basis == Basis::assumed ? system.machines() : std::nullopt;
+  const auto machines = advice.choice().machines();
   out["machines"] = machines ? Json(name_of(*machines)) : Json(nullptr);
   const Shipping shipping = shipping_of(system);
   out["shipped"] = shipping == Shipping::unknown ? Json(nullptr) : Json(name_of(shipping));

@@ -330,7 +330,7 @@ Answer answer_of(const Advice& advice) {
   answer.json = json_of(advice, said);
   answer.rows = rows_of(advice, Candidate::kAside);
   answer.files = advice.scenario_files;
-  if (!answer.files.empty())
+  if (advice.is_on_page && advice.form == Advice::Form::verdict)
     answer.files.push_back(
         {"settings.csv", results::write_csv(rows_of(advice, Candidate::kOnPageOnly))});
   answer.remarks = advice.origin.remarks;

@@ -93,7 +93,7 @@ class Speaker {
       say(out_.lead, fmt::format("Today's {} makes fewer false alarms, but it is too slow.",
                                  name_of(*base_, &one)));
     if (advice_.given_up_silence)
-      say(out_.lead, fmt::format("It gives up {} ({}), which the default allows for.",
+      say(out_.lead, fmt::format("What you give up: {} ({}) will make false alarms.",
                                  advice_.given_up_silence->what,
                                  rounded_time(advice_.given_up_silence->length)));
     constexpr double kDear = 2;
@@ -188,8 +188,8 @@ class Speaker {
         if (one.count->most > 0 && one.count->least > 0)
           return " That may not be enough, and the record cannot tell.";
         if (is_above_limit(one.estimate))
-          return " That may not be enough: the record is too short to prove your limit, and "
-                 "longer silences may come.";
+          return " That is an estimate, and may not be enough: the record is too short to prove "
+                 "your limit.";
         break;
     }
     return " That is an estimate: the record is too short to prove your limit.";
@@ -250,7 +250,7 @@ class Speaker {
     const std::string rate = rates_.phrase(one.monthly);
     switch (advice_.basis) {
       case Basis::assumed: {
-        const auto machines = system_->machines();
+        const auto machines = one.machines();
         return limit.empty() ? ""
                              : fmt::format("{}, on {}: {}{}.", capital(rates_.alarms()),
                                            machines ? std::string(name_of(*machines)) + " machines"
@@ -309,9 +309,10 @@ class Speaker {
     const std::string look = has_cure ? system_->cure().first_look : "";
     switch (advice_.basis) {
       case Basis::assumed:
-        say(out_.closing, system_->machines() ? "The rates are assumed, not measured." +
-                                                    (has_cure ? " If you see more, " + look : "")
-                                              : advice_.assumed);
+        say(out_.closing, advice_.candidates.front().machines()
+                              ? "The rates are assumed, not measured." +
+                                    (has_cure ? " If you see more, " + look : "")
+                              : advice_.assumed);
         say(out_.closing, own_figures(*system_), Need::much);
         return;
       case Basis::scenario:

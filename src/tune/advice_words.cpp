@@ -25,9 +25,10 @@ std::string text_of_value(const NamedValue& value, const std::string& text) {
   return value.name.empty() ? text : value.name + " " + text;
 }
 
-// A column for each value in which the rows differ, or one column for all where their names differ.
+// A column for each value in which the rows differ. Long names share one column, and so do rows
+// whose names differ.
 void add_setting_columns(const Rows& rows, report::PageTable& table) {
-  constexpr std::size_t kMostColumns = 3;
+  constexpr std::size_t kWidestNames = 32;
   const std::vector<NamedValue>& first = rows.front()->values;
   const bool are_alike = std::ranges::all_of(rows, [&](const Candidate* one) {
     return std::ranges::equal(one->values, first, {}, &NamedValue::name, &NamedValue::name);
@@ -38,16 +39,20 @@ void add_setting_columns(const Rows& rows, report::PageTable& table) {
       shown.push_back(v);
   }
   if (are_alike && shown.empty()) shown = {first.size() - 1};
-  if (shown.size() > kMostColumns) shown.clear();
   for (const std::size_t v : shown)
     table.columns.push_back(first[v].name.empty() ? "detector" : first[v].name);
-  if (shown.empty()) table.columns.emplace_back("setting");
+  const std::string names =
+      are_alike ? fmt::format("{}", fmt::join(table.columns, " / ")) : "setting";
+  const bool is_one = !are_alike || names.size() > kWidestNames;
+  if (is_one) table.columns = {names};
   for (const Candidate* one : rows) {
-    std::vector<std::string>& row = table.rows.emplace_back();
-    for (const std::size_t v : shown) row.push_back(one->values[v].brief);
-    std::vector<std::string> parts;
-    for (const NamedValue& value : one->values) parts.push_back(text_of_value(value, value.brief));
-    if (shown.empty()) row.push_back(fmt::format("{}", fmt::join(parts, ", ")));
+    std::vector<std::string> cells;
+    for (const std::size_t v : shown) cells.push_back(one->values[v].brief);
+    for (const NamedValue& value : one->values) {
+      if (!are_alike) cells.push_back(text_of_value(value, value.brief));
+    }
+    if (is_one) cells = {fmt::format("{}", fmt::join(cells, are_alike ? " / " : ", "))};
+    table.rows.push_back(std::move(cells));
   }
 }
 

@@ -183,6 +183,9 @@ std::optional<std::array<double, systems::kAllMachines.size()>> Appraiser::on_ma
         value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
     out.at(static_cast<std::size_t>(kind)) = assumed(id, "", stops).mean.value_or(0);
   }
+  // Stops that the user has changed in the scenario are those of none of the three kinds.
+  const double own = out.at(static_cast<std::size_t>(*system->machines()));
+  if (own != assumed(id, "", scenario(id)).mean) return std::nullopt;
   return out;
 }
 

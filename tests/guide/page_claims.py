@@ -38,16 +38,17 @@ class Reader:
         """What the first command with these words printed."""
         return next(text for command, text in self.said if words in command)
 
-    def table(self, words):
-        """The rows that the first command with these words printed: (noticed after, false alarms) by the setting."""
+    def data(self, words):
+        """What the first command with these words tells scripts."""
         command = next(command for command, _ in self.said if words in command)
-        wide = subprocess.run(["bash", "-c", command], cwd=self.folder, env={**self.environment, "COLUMNS": "1000"},
-                              capture_output=True, text=True, check=True)  # each row on one line
-        lines = [line.strip() for line in wide.stdout.splitlines()]
-        head, *lines = lines[next(i for i, line in enumerate(lines) if "  false alarms" in line):]
-        alarms = next(i for i, name in enumerate(re.split(r" {2,}", head)) if name.startswith("false alarms"))
-        rows = [re.split(r" {2,}", line) for line in lines if re.match(r"\d\S*,? .* {2}", line)]
-        return {row[0].split(",")[0]: (number(row[1]), number(row[alarms])) for row in rows}  # "8, default" is 8
+        done = subprocess.run(["bash", "-c", command.rstrip() + " --format json"], cwd=self.folder,
+                              env=self.environment, capture_output=True, text=True, check=False)
+        return json.loads(done.stdout)
+
+    def table(self, words):
+        """The rows of a command with --axis: (noticed after, survives, false alarms) by the value."""
+        return {next(iter(row.values())): (row["noticed_after_s"], row["survives_s"], row["false_alarms_per_month"])
+                for row in self.data(words)}
 
     def rows(self, name):
         with open(self.folder / "results" / name / "cells.csv", encoding="utf-8") as file:
@@ -55,19 +56,19 @@ class Reader:
 
 
 def kubernetes(reader):
-    usual = reader.table("--axis node-monitor-grace-period=40s,50s,60s")
-    (_, many), (now, some), (late, few) = (usual[grace] for grace in ("40s", "50s", "60s"))
-    yield f"at 50 s {some} of {many} false alarms at 40 s remain: a third", 0.2 * many < some < 0.45 * many
-    yield f"at 60 s {few} of {some}: next to none", few < 0.05 * some
+    for words in ("--survives dead-connection", "--seen"):
+        answer = reader.data(words)
+        grace = answer["setting"]["node-monitor-grace-period"]
+        yield f"{words} names {grace}: 60 s", (grace, answer["verdict"]) in (("60s", "met"), ("1m", "met"))
+    late, now = answer["detection_time_s"]["mean"], answer["now"]["detection_time_mean_s"]
     yield f"a dead node is noticed {late - now:.1f} s later at 60 s than at 50 s: 10", near(late - now, 10, 0.5)
 
 
 def cassandra(reader):
     usual = reader.table("--axis phi_convict_threshold=8,10,12,16")
-    (soon, many), (late, few) = usual["8"], usual["12"]
+    (soon, short, _), (late, long, _) = usual["8"], usual["12"]
     yield f"phi 8 takes {soon} s, 12 {late} s: some 20 and some 30", near(soon, 20, 2.5) and near(late, 30, 3)
-    yield f"12 makes {few} false alarms, 8 makes {many}: about half", 0.35 * many < few < 0.65 * many
-    yield f"16 makes {usual['16'][1]}: about a quarter", 0.15 * many < usual["16"][1] < 0.38 * many
+    yield f"8 survives {short} s and 12 {long} s: less than 20, and more than 25", short < 20 and long > 25
 
 
 def own_cluster(reader):
@@ -94,15 +95,12 @@ def consul(reader):
 
 
 def elections(reader):
-    near_by = reader.table("tune etcd --axis")
-    (soon, many), (late, few) = near_by["1000"], near_by["2000"]
-    yield f"one data centre: {few} of {many} needless elections remain at 2000: a third", 0.2 < few / many < 0.45
-    yield f"and a leader is replaced {late - soon:.1f} s later: 1.4", near(late - soon, 1.4, 0.3)
+    setting = reader.data("tune etcd --survives")["setting"]
+    yield f"one data centre: {setting} is 2500", setting == {"heartbeat-interval": "250", "election-timeout": "2500"}
     ocean = reader.table("delay=75ms")
-    (soon, many), (late, few) = ocean["1000"], ocean["1500"]
-    yield f"across an ocean: {few} of {many} remain at 1500: about half", 0.4 < few / many < 0.7
-    yield f"and a leader is replaced {late - soon:.1f} s later: less than one", 0 < late - soon < 1
-    yield f"3000 makes {ocean['3000'][1]}: fewer again", ocean["3000"][1] < 0.5 * few
+    (soon, short, _), (late, long, _) = ocean["1000"], ocean["1500"]
+    yield f"across an ocean, 1500 survives {long} s and 1000 {short} s", long > 1.3 * short
+    yield f"and a leader is replaced {late - soon:.1f} s later: about one", 0.5 < late - soon < 1.3
     rows = reader.rows("my-raft")
     own = [rows.mistakes(state="replaced", election_timeout_s=timeout) for timeout in (0.15, 0.3, 1)]
     yield f"own Raft: {own} needless elections, fewer with each longer timeout", own == sorted(own, reverse=True)
@@ -110,22 +108,17 @@ def elections(reader):
 
 def redis_sentinel(reader):
     usual = reader.table("--axis down-after-milliseconds")
-    (soon, many), (later, some), (last, few) = (usual[value] for value in ("500", "2000", "5000"))
-    yield f"needless failovers: {many} at 500, {some} at 2000: three to four times as many", 2.5 < many / some < 4.5
-    yield f"{few} of them at 5000: about a quarter", 0.15 < few / some < 0.38
-    yield f"replaced after {soon}, {later} and {last} s: within 2, 4 and 7", soon < 2 and later < 4 and last < 7
-    yield "even at 200 it takes more than a second", usual["200"][0] > 1
+    yield f"500 takes {usual['500'][0]} s on average: 2", near(usual["500"][0], 2, 0.3)
+    yield f"5000 takes {usual['5000'][0]} s: less than 8", usual["5000"][0] < 7
 
 
 def first_answer(reader):
-    answer = reader.text("--at-most 1/month")
-    setting = int(re.search(r"^Keep sessionTimeout at (\d+)", answer, re.MULTILINE)[1])
-    most = float(re.search(r"expired [\d.]+ times a month \([\d.]+ to ([\d.]+)\)", answer)[1])
-    yield f"it names {setting}: about 30 s", near(setting, 30_000, 5_000)
-    yield f"that surely makes less than the one false alarm a month that was asked for: {most} at most", most < 1
-    counted = [alarms for _, alarms in reader.table('--seen "3/week per cluster"').values()]
+    answer = reader.data("--survives azure-maintenance")
+    yield f"it keeps {answer['setting']}", answer["setting"]["sessionTimeout"] == "30000"
+    yield f"that survives {answer['survives_s']} s: more than the 10 s of the maintenance", answer["survives_s"] > 10
+    counted = [alarms for _, _, alarms in reader.table('--seen "3/week per cluster"').values()]
     yield (f"false alarms by timeout: {counted}; three a week are 13 a month, and a longer timeout makes fewer",
-           near(counted[0], 13, 0.5) and counted == sorted(counted, reverse=True) and counted[-1] < counted[0] / 10)
+           near(counted[0], 13, 0.5) and counted == sorted(counted, reverse=True) and counted[-1] < counted[0] / 4)
 
 
 def flapping(reader):

@@ -72,6 +72,11 @@ struct Candidate {
 
   std::vector<Judged> targets;  ///< As Advice::targets, then as Advice::survives.
   Standing standing = Standing::met;
+
+  /// The kind of machines that `monthly` is of; nothing if it rests on other stops.
+  [[nodiscard]] std::optional<systems::Machines> machines() const {
+    return on_machines ? system->machines() : std::nullopt;
+  }
 };
 
 /// What the chosen setting does under other conditions.
