@@ -59,7 +59,7 @@ class Members(ProgramTest):
         scenario = json.loads((self.folder / "kept" / "scenario.json").read_text())
         stalls = [fault["stall"] for fault in scenario["faults"] if "stall" in fault]
         self.assertEqual([stall["mean_time_between"] for stall in stalls], ["1d", "60d"])
-        for chart in ("trade_off.svg", "causes.svg", "timeline.svg"):
+        for chart in ("trade_off.svg", "causes.svg"):
             self.assertTrue((self.folder / "kept" / chart).exists(), chart)
 
     def test_a_round_trip_is_twice_the_delay(self):

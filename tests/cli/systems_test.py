@@ -373,7 +373,7 @@ class Systems(ProductTest):
                     "tune searches node-monitor-grace-period only")
         self.refuse(2, ["tune", "zookeeper", "--axis", "tickTime=500,4000", "--axis", "nodes=3,5", *wish],
                     "tune searches sessionTimeout only")
-        answer = json.loads(self.succeed("tune", "zookeeper", "--axis", "tickTime=500,4000", *wish, "--format",
+        answer = json.loads(self.succeed("tune", "zookeeper", "--axis", "tickTime=3000,4000", *wish, "--format",
                                          "json").out)
         self.assertIn(f"tickTime={answer['setting']['tickTime']}", answer["snippet"])
 

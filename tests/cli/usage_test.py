@@ -161,7 +161,7 @@ class Usage(ProgramTest):
         self.assertEqual(topics, ["detectors", "distributions", "measures", "protocols", "scenarios", "silences",
                                   "systems"])
         for topic, word in zip(topics, ["phi_normal", "lognormal", "query_accuracy", "memberlist", "database-failover",
-                                       "kubernetes"]):
+                                        "vmotion", "kubernetes"]):
             self.assertIn(word, self.succeed("list", topic).out)
 
     def test_shipped_scenarios_have_names_that_no_product_and_no_file_of_ones_own_has(self):
