@@ -78,13 +78,13 @@ std::optional<std::string> in_form(const PageTable& table, const std::vector<Col
 // Few lines count most, then whole names, then wide gaps.
 std::optional<std::string> in_best_form(const PageTable& table, const std::vector<Column>& columns,
                                         std::size_t width) {
-  constexpr std::size_t kMostLines = 3;
+  constexpr std::size_t kMostLines = 4, kOwnLineFrom = 3;
   constexpr std::array<std::size_t, 3> kWholeWords{1000, 20, 12};
   const bool has_group = !table.group.empty();
   for (std::size_t lines = has_group ? 2 : 1; lines <= kMostLines; ++lines) {
     for (const std::size_t whole_word : kWholeWords) {
       for (const std::size_t gap : {std::size_t{3}, std::size_t{2}}) {
-        const HeadingForm form{lines, has_group && lines == kMostLines, whole_word, gap};
+        const HeadingForm form{lines, has_group && lines >= kOwnLineFrom, whole_word, gap};
         if (auto text = in_form(table, columns, form, width)) return text;
       }
     }

@@ -187,7 +187,7 @@ bool has_own_pauses(const systems::System& system) {
 OwnRecord own_record(const systems::System& system) {
   // A ping is what every host has.
   const std::string record =
-      system.record().empty() ? "ping -c 86400 NODE > ping.txt" : system.record();
+      system.record().empty() ? "ping -D -c 86400 NODE > ping.txt" : system.record();
   constexpr std::string_view kInto = " > ";
   const std::size_t into = record.find(kInto);
   if (into == std::string::npos) return {record, ""};

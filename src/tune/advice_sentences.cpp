@@ -97,15 +97,32 @@ class Speaker {
                                  advice_.given_up_silence->what,
                                  rounded_time(advice_.given_up_silence->length)));
     constexpr double kDear = 2;
-    if (base_ != nullptr && base_->detection_mean.mean > 0 &&
-        one.detection_mean.mean > kDear * *base_->detection_mean.mean)
+    if (base_ != nullptr && base_->detection_p99.mean > 0 &&
+        one.detection_p99.mean > kDear * *base_->detection_p99.mean)
       say(out_.lead,
           fmt::format("The price: a crash goes unnoticed {} times as long as {}.",
-                      rounded(*one.detection_mean.mean / *base_->detection_mean.mean),
+                      rounded(*one.detection_p99.mean / *base_->detection_p99.mean),
                       base_->is_now               ? "today"
                       : base_->default_of.empty() ? "with your setting"
                                                   : "with the default"),
           Need::some);
+  }
+
+  [[nodiscard]] std::string among_values(const Candidate& one, const std::string& name) const {
+    const auto is_low = [&](const Candidate& any) {
+      return is_unshipped(advice_, any) && shipping_of(*any.system) == Shipping::below;
+    };
+    const bool is_quiet = *one.monthly.mean * static_cast<double>(advice_.nodes) < 1;
+    const std::string why =
+        !is_quiet || is_low(one)
+            ? "errs least often"
+            : fmt::format(
+                  "is the quickest that {}errs less than once a month{}",
+                  std::ranges::any_of(advice_.candidates, is_low) ? "makers ship and that " : "",
+                  one.machines() ? fmt::format(" on {} machines", name_of(*one.machines())) : "");
+    return fmt::format(
+        "Of these values, {} {}.{}", name, why,
+        is_unshipped(advice_, one) ? " It is " + beyond_text(*one.system) + "." : "");
   }
 
   [[nodiscard]] std::string answer(const Candidate& one) const {
@@ -130,13 +147,7 @@ class Speaker {
     }
     if (advice_.form == Advice::Form::choices && advice_.asked.size() == 1)
       return fmt::format("You asked about {}.", name);
-    if (advice_.form == Advice::Form::choices)
-      return fmt::format(
-          "Of these values, {} {}.", name,
-          *one.monthly.mean * static_cast<double>(advice_.nodes) < 1
-              ? fmt::format("is the quickest that is expected to err less than once a month{}",
-                            advice_.nodes > 1 ? " in the cluster" : "")
-              : "is expected to err least often");
+    if (advice_.form == Advice::Form::choices) return among_values(one, name);
     if (!beyond.empty() && !advice_.keeps())
       return fmt::format("{} would need {}{}. Measure before you go there.",
                          capital(your_targets()), name, beyond);

@@ -294,16 +294,21 @@ report::PageTable table_of(const Advice& advice, int rank) {
   table.is_early = true;
   Rows rows;
   for (const Candidate& one : advice.candidates) {
-    if (one.rank > rank) continue;
-    if (advice.chosen && &one == &advice.choice()) table.marked = {rows.size()};
-    rows.push_back(&one);
+    if (one.rank <= rank) rows.push_back(&one);
+  }
+  // Scripts get the values of --axis as they were typed, and people get them in order.
+  if (!advice.axis.empty() && advice.axis == advice.dial)
+    std::ranges::stable_sort(rows, {}, &Candidate::dial);
+  for (std::size_t r = 0; advice.chosen && r < rows.size(); ++r) {
+    if (rows[r] == &advice.choice()) table.marked = {r};
   }
   add_setting_columns(rows, table);
   join_wide_columns(table);
   for (std::size_t r = 0; r < rows.size(); ++r) {
     const bool is_now = rows[r]->is_now && (advice.is_today_told || rows[r]->default_of.empty());
     const bool is_default =
-        !rows[r]->default_of.empty() && rows[r]->dial == rows[r]->system->usual_dial_value();
+        rows[r]->default_of == "default" ||
+        (!rows[r]->default_of.empty() && rows[r]->dial == rows[r]->system->usual_dial_value());
     const std::string whose = is_now                        ? "now"
                               : is_default                  ? "default"
                               : rows[r]->default_of.empty() ? ""
@@ -363,7 +368,9 @@ bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
   std::ptrdiff_t remarked = 0;
   for (const std::string& remark : remarks)
     remarked += std::ranges::count(report::wrapped(remark, 0), '\n');
-  const auto fits = [&] {
+  std::vector<std::string> all = page.summary;
+ all.insert(all.end(), page.closing.begin(), page.closing.end());
+ const auto fits = [&] {
     return std::ranges::count(report::plain_text(page), '\n') + std::min(remarked, kMostRemarks) <=
            kLines;
   };
@@ -371,9 +378,10 @@ bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
   for (const std::string& sentence : spare) {
     if (fits()) break;
     if (std::erase(page.summary, sentence) + std::erase(page.closing, sentence) > 0)
-      moved.paragraphs.insert(moved.paragraphs.begin(), sentence);
+      moved.paragraphs.push_back(sentence);
   }
-  if (!moved.paragraphs.empty()) page.sections.insert(page.sections.begin(), std::move(moved));
+  std::ranges::stable_sort(moved.paragraphs, {}, [&](const std::string& one) { return std::ranges::find(all, one) - all.begin(); });
+ if (!moved.paragraphs.empty()) page.sections.insert(page.sections.begin(), std::move(moved));
   return fits();
 }
 

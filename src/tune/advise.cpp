@@ -183,7 +183,10 @@ class Adviser {
       if (!appraiser_.figures(id).detection_mean.mean) continue;
       const double monthly = appraiser_.monthly(id).mean.value_or(0);
       if (!chosen_ || monthly < appraiser_.monthly(*chosen_).mean) chosen_ = id;
-      if (monthly * static_cast<double>(request_.nodes()) < 1) return;
+      // An assumption must not undercut what makers ship.
+      const bool is_low = appraiser_.basis() == Basis::assumed &&
+                          shipping_of(*appraiser_.step(id).candidate.system) == Shipping::below;
+      if (monthly * static_cast<double>(request_.nodes()) < 1 && !is_low) return;
     }
   }
 

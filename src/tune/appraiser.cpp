@@ -245,8 +245,11 @@ Count Appraiser::scaled(Id id) {
   }
   const bool has_lengths = request_.seen && !request_.seen->lengths.empty();
   const double told = has_lengths ? share_longer(request_.seen->lengths, longer_s) : 0;
-  // The troubles of a scenario go on, also those that the user has not met yet.
-  const double share = std::max(told, has_lengths && has_stops_apart_ ? 0 : share_of_today(id));
+  // Troubles that the user has not met yet go on, as often as they are assumed.
+  const double share = has_lengths && has_stops_apart_
+                           ? std::max(told, std::min(1.0, *assumed(id, "", scenario(id)).mean *
+                                                              *node_months_ / out.most))
+                           : std::max(told, share_of_today(id));
   if (has_lengths && told == 0) {
     Count none = plain_count(0);
     none.expected = none.most = share * out.most;

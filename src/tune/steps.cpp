@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "flatline/base/text.hpp"
+#include "flatline/study/chain.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
@@ -42,6 +43,12 @@ results::Cell cell_of_value(const detect::Value& value) {
 
 NamedValue plainly(const std::string& name, const std::string& text) {
   return {name, text, text};
+}
+
+// "3 min 30 s" reads better beside measured times than "3.5 min".
+std::string set_time(Duration time) {
+  const bool is_whole = time >= minutes(2) && time < hours(2) && time.ns % seconds(1).ns == 0;
+  return is_whole ? waiting_time(time.seconds()) : said(time);
 }
 
 bool is_swept(const TuneRequest& request, const std::string& name) {
@@ -183,7 +190,7 @@ NamedValue named_value(const systems::System& system, const std::string& setting
   const std::string text = value_in(system, setting);
   const auto number = parse_number(text);
   const auto time = parse_duration(text);
-  if (!number.ok()) return plainly(setting, time.ok() ? said(time.value()) : text);
+  if (!number.ok()) return plainly(setting, time.ok() ? set_time(time.value()) : text);
   const detect::Value dial = system.dial_value();
   const bool names_unit = setting.find("econds") != std::string::npos && number.value() < 1000;
   if (setting != system.dial().name || !std::holds_alternative<Duration>(dial) || names_unit)
@@ -199,7 +206,8 @@ Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
   out.detector = system.dial().judge->name;
   out.dial = system.dial_value();
   for (const std::string& name : turned) out.values.push_back(named_value(system, name));
-  bool is_default = true;
+  // A count that stands in for the dial is the user's own, whatever its value.
+  bool is_default = std::ranges::count(system.turned(), system.dial().name) > 0;
   for (const systems::Parameter& one : system.parameters()) {
     const bool is_dial = one.name == system.dial().name;
     const bool is_turned = std::ranges::count(turned, one.name) > 0;

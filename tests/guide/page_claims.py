@@ -56,7 +56,7 @@ class Reader:
 
 
 def kubernetes(reader):
-    for words in ("--survives dead-connection", "--seen"):
+    for words in ("--survives 45s", "--seen"):
         answer = reader.data(words)
         grace = answer["setting"]["node-monitor-grace-period"]
         yield f"{words} names {grace}: 60 s", (grace, answer["verdict"]) in (("60s", "met"), ("1m", "met"))
