@@ -100,7 +100,7 @@ class Screen {
     }
     if (advice.given_up_silence && advice.basis == Basis::recording &&
         finding_.reason != Reason::own_silence)
-      say(fmt::format("It gives up {} ({}), which the default allows for.",
+      say(fmt::format("What you give up: {} ({}) will make false alarms.",
                       advice.given_up_silence->what, rounded_time(advice.given_up_silence->length)),
           Need::much, true);
     const Shipping shipping = shipping_of(system_);

@@ -26,8 +26,8 @@ std::string time_clause(const Advice& advice, const scenario::Target& target,
   return fmt::format("{} % of crashes are noticed within {}", share, when);
 }
 
-std::string counted_clause(const Record& record, const Count& count,
-                           const scenario::Target& target) {
+std::string counted_clause(const Record& record, const Count& count, const scenario::Target& target,
+                           bool has_run) {
   const bool is_log = record.kind() == trace::Kind::alarms;
   const std::int64_t least = std::llround(count.least), most = std::llround(count.most);
   const bool is_range = least != most && is_log && !count.may_be_more;
@@ -37,7 +37,7 @@ std::string counted_clause(const Record& record, const Count& count,
   // A pause counts with its chance to make a false alarm.
   const bool is_whole = is_log || count_text(count.most) == "none" || count_text(count.most) == "1";
   return fmt::format("the {} {}{} in {}; the limit for that time is {}{}",
-                     is_log ? "log has" : "record would make", from,
+                     is_log ? (has_run ? "log has" : "log would have") : "record would make", from,
                      counts_leaders(record) ? so_many(most, "change") + " of the leader"
                      : is_whole             ? false_alarms_text(most)
                                             : count_text(count.most) + " false alarms",
@@ -222,7 +222,9 @@ std::string clause_of(const Advice& advice, std::size_t target) {
   if (!asked.is_rate())
     return fmt::format("{}{}; the limit is {}", time_clause(advice, asked, found.mean), state,
                        limit_text(asked));
-  if (advice.record) return counted_clause(*advice.record, *one.count, asked);
+  if (advice.record)
+    return counted_clause(*advice.record, *one.count, asked,
+                          advice.now() == nullptr || advice.now() == &one);
   const RateWords rates(advice);
   const auto machines = one.machines();
   const double monthly = found.mean.value_or(0) * monthly_per(asked, advice.nodes);

@@ -134,11 +134,19 @@ void remark_on_search(const Texts& set, const study::Loaded& loaded, study::Tune
 void take_scenario(const std::string& input, study::Overrides overrides,
                    const std::vector<scenario::Target>& given, study::TuneRequest& request) {
   const bool searches = request.search_interval || request.search_detector || request.search_window;
-  const bool has_wish = !given.empty() || request.losses || !request.survives.empty();
-  if (has_wish) request.dial_values = study::dial_values_of(input, overrides);
-  if (!searches)
-    request.choices =
-        study::choices_of(input, overrides, request.now.empty() ? "" : request.now.front());
+  request.targets = given;
+  if (request.has_wish()) request.dial_values = study::dial_values_of(input, overrides);
+  if (!searches && request.dial_values.empty()) {
+    study::Overrides rest = overrides;
+    std::vector<study::Choice> choices =
+        study::choices_of(input, rest, request.now.empty() ? "" : request.now.front());
+    // Targets choose among settings. They have to be met under all values of any other axis.
+    if (!choices.empty() &&
+        (!request.has_wish() || study::is_setting(choices.front().system, choices.front().name))) {
+      request.choices = std::move(choices);
+      overrides = std::move(rest);
+    }
+  }
   study::Loaded loaded = study::load(input, overrides);
   request.plans = {study::plan_of(loaded, true)};
   request.targets = study::with_given(loaded.scenario.targets, given);

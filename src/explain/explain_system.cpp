@@ -28,7 +28,8 @@ struct Survives {
 Survives survives_of(const systems::System& system) {
   const Tolerance stops = tolerance_of(system, Interruption::stop);
   return {stops.survives_s(),
-          survival_of(stops, [&] { return tolerance_of(system, Interruption::cut); })};
+          survival_of(
+              stops, [&] { return tolerance_of(system, Interruption::cut); }, system.lacks_jvm())};
 }
 
 std::string survives_said(const systems::System& system, const Survives& survives) {

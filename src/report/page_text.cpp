@@ -197,7 +197,9 @@ std::string plain_details(const ChartPage& page, std::size_t width) {
       out += layout::paragraph(text, width, kDetail);
   }
   for (const PageTable& table : page.tables) {
-    if (table.is_aside) out += "\n" + plain_table(table, kIndent, width);
+    if (!table.is_aside) continue;
+    out += "\n" + (table.group.empty() ? plain_table(table, kIndent, width)
+                                       : plain_answer_table(table, width));
   }
   return out;
 }

@@ -12,16 +12,10 @@ std::string with_length(const systems::Silence& silence) {
   return fmt::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
 }
 
-// A setting may survive a stop and not a shorter cut, so a cut that is too long is called one.
-std::string too_long(const systems::Silence& silence) {
-  if (!silence.is_cut) return with_length(silence);
-  const std::string what = silence.what.substr(silence.what.starts_with("a ") ? 2 : 0);
-  return fmt::format("a {} network cut ({})", survives_text(silence.length.seconds()), what);
-}
-
 }  // namespace
 
-Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& cuts) {
+Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& cuts,
+                     bool lacks_jvm) {
   std::vector<systems::Silence> all = systems::silences();
   std::stable_sort(all.begin(), all.end(),
                    [](const auto& a, const auto& b) { return a.length < b.length; });
@@ -39,26 +33,23 @@ Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& c
       is_fatal = outlasts(silence, *of_cuts);
     }
     if (!is_fatal) survival.survived.push_back(silence);
-    if (!is_fatal || survival.next) continue;
-    survival.next = silence;
-    survival.is_close =
-        (silence.is_cut && of_cuts ? *of_cuts : stops).chance(silence.length.seconds()) < 0.5;
+    if (is_fatal && !survival.next) survival.next = silence;
+    // People read this beside the longest stop, so it compares stops with stops.
+    if (silence.is_cut || survival.above || (lacks_jvm && silence.name.ends_with("-gc"))) continue;
+    (is_fatal ? survival.above : survival.below) = silence;
+    survival.is_close = stops.chance(silence.length.seconds()) < 0.5;
   }
   return survival;
 }
 
 std::string survival_sentence(const Survival& survival) {
-  const auto& [survived, next, is_close] = survival;
-  if (survived.empty())
-    return next ? fmt::format("That is not enough even for {}.", with_length(*next)) : "";
-  if (!next) return fmt::format("That is enough even for {}.", with_length(survived.back()));
-  // The figure before this sentence is about stops, so a stop stands beside a shorter cut.
-  const auto stop = std::find_if(survived.rbegin(), survived.rend(),
-                                 [](const auto& silence) { return !silence.is_cut; });
-  const systems::Silence& longest =
-      next->length < survived.back().length && stop != survived.rend() ? *stop : survived.back();
-  return fmt::format("That is enough for {}, but not {}for {}.", with_length(longest),
-                     is_close ? "always " : "", too_long(*next));
+  const auto& [survived, next, below, above, is_close] = survival;
+  if (!below)
+    return above ? fmt::format("That is not enough even for {}.", with_length(*above)) : "";
+  if (!above)
+    return fmt::format("That is enough even for {}.", with_length(next ? *below : survived.back()));
+  return fmt::format("That is enough for {}, but not {}for {}.", with_length(*below),
+                     is_close ? "always " : "", with_length(*above));
 }
 
 std::string survives_text(std::optional<double> survives_s) {

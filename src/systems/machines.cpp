@@ -270,6 +270,10 @@ System System::on(Machines machines) const {
   return out;
 }
 
+bool System::lacks_jvm() const {
+  return product_->machines && product_->machines->adds != "jvm" && !product_->stand_in;
+}
+
 std::optional<Silence> System::own_silence() const {
   if (!product_->machines) return std::nullopt;
   std::optional<Silence> out = product_->machines->silence;

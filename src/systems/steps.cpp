@@ -96,7 +96,8 @@ class Ladder {
     if (fact == product_.dial_place) {
       for (const Quantity& usual : about.usual) out.push_back(now_.amount(usual));
       for (const Bound& bound : about.bounds) {
-        if (!bound.at.of && !bound.at.formula && bound.is_allowed && bound.at.value > 0)
+        if (!bound.at.of && !bound.at.formula && bound.is_allowed &&
+            bound.at.value >= step_of(about.unit))
           out.push_back(bound.at.value);
       }
       out.insert(out.end(), product_.shipped_amounts.begin(), product_.shipped_amounts.end());

@@ -7,6 +7,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/study/chain.hpp"
+#include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "tune/steps.hpp"
@@ -277,9 +278,25 @@ bool is_unshipped(const Advice& advice, const Candidate& one) {
   return shipping == Shipping::below || shipping == Shipping::above;
 }
 
+bool is_far_out(const systems::System& system) {
+  // A default that nobody is known to change is no limit.
+  constexpr double kOfDefaultAlone = 3;
+  const auto shipped = system.shipped();
+  return shipped &&
+         size_of(system.dial_value()) >
+             size_of(shipped->values.back()) * (shipped->values.size() > 1 ? 1 : kOfDefaultAlone);
+}
+
 bool offers_paste(const Advice& advice) {
-  return advice.chosen && advice.choice().system && advice.standing != Standing::missed &&
-         !is_unshipped(advice, advice.choice());
+  if (!advice.chosen || !advice.choice().system || advice.standing == Standing::missed)
+    return false;
+  const Candidate& one = advice.choice();
+  if (advice.standing == Standing::met || advice.keeps()) return !is_unshipped(advice, one);
+  for (std::size_t t = 0; t < advice.targets.size(); ++t) {
+    if (advice.targets[t].is_rate() && one.targets[t].found.mean > advice.targets[t].most)
+      return false;
+  }
+  return !is_unshipped(advice, one) && !is_far_out(*one.system);
 }
 
 std::vector<std::string> comment_on(const Advice& advice) {

@@ -41,6 +41,8 @@ void add_setting_columns(const Rows& rows, report::PageTable& table) {
   if (are_alike && shown.empty()) shown = {first.size() - 1};
   for (const std::size_t v : shown)
     table.columns.push_back(first[v].name.empty() ? "detector" : first[v].name);
+  // Names that stand side by side need no common prefix.
+  for (std::string& name : table.columns) name.erase(0, shown.size() > 1 ? name.rfind('.') + 1 : 0);
   const std::string names =
       are_alike ? fmt::format("{}", fmt::join(table.columns, " / ")) : "setting";
   const bool is_one = !are_alike || names.size() > kWidestNames;
@@ -118,7 +120,7 @@ void add_rate_columns(const Advice& advice, const Rows& rows, report::PageTable&
   }
   add_column(rows, std::exchange(table.group, ""), table, [&](const Candidate& one) {
     if (advice.basis == Basis::count && one.is_now)
-      return rates.bound(*one.monthly.mean) + ", counted";
+      return rates.counted(*one.monthly.mean) + ", counted";
     const std::string rate = rates.number(one.monthly.mean.value_or(0));
     return rate.starts_with('<') ? rate : "about " + rate;
   });
@@ -159,6 +161,10 @@ std::string RateWords::number(double monthly) const {
   if (limit_ > 0 && rate > limit_ * kRounding && shown <= limit_ * kRounding) shown += step;
   if (limit_ > 0 && rate <= limit_ && shown > limit_ * kRounding) shown -= step;
   return report::plain_number(report::in_digits(shown, digits));
+}
+
+std::string RateWords::counted(double monthly) const {
+  return rounded(monthly * times_);
 }
 
 std::string RateWords::bound(double monthly) const {
@@ -246,8 +252,10 @@ std::string order_of(const Advice& advice) {
                  : fmt::format("Use {}, and set {}", detector, all);
   return fmt::format("{} {}{}", keeps ? "Keep" : "Set", all,
                      one.default_of.empty() ? ""
-                     : values.size() > 1    ? ", as by " + one.default_of
-                                            : ", the " + one.default_of);
+                     : values.size() > 1
+                         ? ", the defaults" + one.default_of.substr(std::min(
+                                                  one.default_of.find(' '), one.default_of.size()))
+                         : ", the " + one.default_of);
 }
 
 std::string time_text(const Advice& advice, const std::optional<double>& seconds) {
@@ -369,8 +377,8 @@ bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
   for (const std::string& remark : remarks)
     remarked += std::ranges::count(report::wrapped(remark, 0), '\n');
   std::vector<std::string> all = page.summary;
- all.insert(all.end(), page.closing.begin(), page.closing.end());
- const auto fits = [&] {
+  all.insert(all.end(), page.closing.begin(), page.closing.end());
+  const auto fits = [&] {
     return std::ranges::count(report::plain_text(page), '\n') + std::min(remarked, kMostRemarks) <=
            kLines;
   };
@@ -380,8 +388,10 @@ bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
     if (std::erase(page.summary, sentence) + std::erase(page.closing, sentence) > 0)
       moved.paragraphs.push_back(sentence);
   }
-  std::ranges::stable_sort(moved.paragraphs, {}, [&](const std::string& one) { return std::ranges::find(all, one) - all.begin(); });
- if (!moved.paragraphs.empty()) page.sections.insert(page.sections.begin(), std::move(moved));
+  std::ranges::stable_sort(moved.paragraphs, {}, [&](const std::string& one) {
+    return std::ranges::find(all, one) - all.begin();
+  });
+  if (!moved.paragraphs.empty()) page.sections.insert(page.sections.begin(), std::move(moved));
   return fits();
 }
 

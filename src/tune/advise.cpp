@@ -33,6 +33,13 @@ TuneRequest prepared(TuneRequest request) {
   if (request.evidence() &&
       (request.seen || request.search_interval || !request.plans.front().world_axes.empty()))
     request.record = nullptr;
+  // A limit of the cluster has to hold for the largest one that an axis asks about.
+  const sweep::Plan& plan = request.plans.front();
+  if (request.system && !request.evidence() && !plan.world_axes.empty()) {
+    for (std::size_t w = 0; w < plan.worlds.size(); ++w)
+      request.cluster =
+          std::max(request.cluster.value_or(0), watched_at_once(plan.world(w).scenario));
+  }
   return request;
 }
 
@@ -45,8 +52,7 @@ class Adviser {
         appraiser_(request_, question_, options_, bar) {}
 
   Advice advise() {
-    const bool has_wish =
-        !request_.targets.empty() || !request_.survives.empty() || request_.losses;
+    const bool has_wish = request_.has_wish();
     const bool is_decision = has_wish || (!request_.now.empty() && !request_.seen);
     advice_.form = is_decision || has_alarms() ? Advice::Form::verdict : Advice::Form::offer;
     if (request_.system) {
@@ -162,10 +168,8 @@ class Adviser {
     if (base_ && (has_alarms() || request_.seen) && !holds(ladder.steps, *base_))
       ladder.steps.push_back(*base_);
     if (!has_wish && !has_alarms()) advice_.form = Advice::Form::choices;
-    const std::vector<systems::Parameter> all = today.parameters();
-    const auto axis = std::ranges::find(all, advice_.axis, &systems::Parameter::name);
     // Nobody chooses the size of a cluster, its release or its machines by these figures.
-    if (advice_.form == Advice::Form::choices && (axis == all.end() || !axis->is_setting)) return;
+    if (advice_.form == Advice::Form::choices && !is_setting(today, advice_.axis)) return;
     appraiser_.simulate(ladder.steps);
     std::ranges::stable_sort(ladder.steps, {}, [&](Appraiser::Id id) { return noticed(id); });
     if (base_ && holds(ladder.steps, *base_))
@@ -238,19 +242,31 @@ class Adviser {
     take(best->first, best->second);
   }
 
+  // Where no setting meets all targets, the most patient one that is quick enough is named.
+  [[nodiscard]] const Option& quick_end(const Verdict& verdict) const {
+    const auto is_quick = [&](const Option& one) {
+      return !one.figures.always_suspects &&
+             question_.standing(one.figures, 1, false) == Standing::met;
+    };
+    if (verdict.standing != Standing::missed || is_quick(verdict.option())) return verdict.option();
+    const auto last = std::find_if(verdict.all.rbegin(), verdict.all.rend(), is_quick);
+    return last == verdict.all.rend() ? verdict.option() : *last;
+  }
+
   // The table has the nearest settings that notice crashes notably sooner or later.
   void take(const Verdict& verdict) {
     constexpr double kNotable = 1.15;
     const auto site = std::make_shared<const Site>(verdict.site);
+    const Option& taken = quick_end(verdict);
     for (const Option& option : verdict.all) {
       const auto is_it = [&](const Option& other) {
         return other.setting.setting == option.setting.setting;
       };
       const Appraiser::Id id =
           appraiser_.add(step_of(request_, site, verdict.line, option.setting), option.figures);
-      if (is_it(verdict.option())) chosen_ = id;
+      if (is_it(taken)) chosen_ = id;
       if (!other_end_ && chosen_ && id != chosen_ && !question_.is_beyond() &&
-          question_.standing(verdict.option().figures, 1, true) != Standing::met &&
+          question_.standing(taken.figures, 1, true) != Standing::met &&
           question_.standing(option.figures, 1, true) == Standing::met)
         other_end_ = id;
       const bool is_beside = std::ranges::any_of(verdict.options, is_it);
@@ -345,9 +361,10 @@ class Adviser {
         request_.losses || (has_alarms() && request_.targets.empty() && request_.survives.empty());
     if (rests_on_count && may_be_more(request_.origin.doubts))
       advice_.standing = std::max(advice_.standing, Standing::undecided);
-    advice_.survival = survival_of(appraiser_.tolerance(*chosen_), [&] {
-      return appraiser_.tolerance(*chosen_, Interruption::cut);
-    });
+    advice_.survival = survival_of(
+        appraiser_.tolerance(*chosen_),
+        [&] { return appraiser_.tolerance(*chosen_, Interruption::cut); },
+        request_.system && request_.system->lacks_jvm());
     advice_.cautions = appraiser_.cautions(*chosen_);
     if (!advice_.keeps() && !outlasts_own_silence(appraiser_, *chosen_))
       advice_.given_up_silence = request_.system->own_silence();

@@ -33,6 +33,10 @@ std::vector<Choice> choices_along(const systems::System& now, const std::vector<
                      "--axis, with commas between its values",
                      axes[1]));
   const std::string name = axes.front().substr(0, axes.front().find('='));
+  if (now.has(name) && !is_setting(now, name))
+    fail(kUsage, fmt::format("--axis {0}: {1} describes the cluster that wrote the log; expected "
+                             "--set {1}=VALUE, and a setting for --axis",
+                             axes.front(), name));
   std::vector<Choice> out;
   for (auto [value, system] : along(now, axes.front())) {
     // Settings that belong to the dial move with it, as they do for flatline's own values.

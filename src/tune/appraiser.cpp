@@ -189,7 +189,20 @@ std::optional<std::array<double, systems::kAllMachines.size()>> Appraiser::on_ma
   return out;
 }
 
+// Rarer heartbeats make a setting wait longer on average, and yet it may survive less.
+bool Appraiser::is_more_fragile(Id id) {
+  constexpr double kNoise = 0.9;
+  if (scenario(id).push.interval <= scenario(today_).push.interval) return false;
+  const auto here = tolerance(id).survives_s(), today = tolerance(today_).survives_s();
+  return here && today && *here < kNoise * *today;
+}
+
 Count Appraiser::recorded(Id id) {
+  if (basis_ == Basis::alarms && is_more_fragile(id)) {
+    Count today = count(today_);
+    today.may_be_more = true;
+    return today;
+  }
   Count out = request_.record->count(tried(id), tried(basis_ == Basis::recording ? id : today_));
   // A log without lengths cannot tell crashes from false alarms, so all of its alarms count.
   if (basis_ == Basis::count) out.expected = out.most;
@@ -238,7 +251,7 @@ Count Appraiser::scaled(Id id) {
   }
   Count out = count(today_);
   const double longer_s = waits_longer(id);
-  if (longer_s < 0) {
+  if (longer_s < 0 || is_more_fragile(id)) {
     out.may_be_more = true;
     out.expected = out.most = out.most * std::max(1.0, share_of_today(id));
     return out;

@@ -68,6 +68,7 @@ class Appraiser {
   bool needs_network(Id id);
   qos::Estimate assumed(Id id, const std::string& state, const scenario::Scenario& stops);
   std::optional<std::array<double, systems::kAllMachines.size()>> on_machines(Id id);
+  bool is_more_fragile(Id id);
   Count recorded(Id id);
   Count scaled(Id id);
   double share_of_today(Id id);

@@ -58,6 +58,11 @@ std::vector<std::pair<std::string, systems::System>> along(const systems::System
   return out;
 }
 
+bool is_setting(const systems::System& system, const std::string& name) {
+  const systems::Parameter parameter = parameter_of(system, name);
+  return name == system.dial().name || (!parameter.name.empty() && parameter.is_setting);
+}
+
 std::vector<detect::Value> dial_values_of(const std::string& input, Overrides& overrides) {
   if (overrides.axes.empty() || !can_be_read_twice(input)) return {};
   Overrides rest = overrides;

@@ -18,8 +18,7 @@ class Picker {
       : request_(request), question_(question), appraiser_(appraiser), ladder_(ladder) {}
 
   Pick pick() {
-    const bool has_wish =
-        !request_.targets.empty() || !request_.survives.empty() || request_.losses;
+    const bool has_wish = request_.has_wish();
     if (!has_wish && appraiser_.node_months()) return {std::max(lowest(), worth_it())};
     const std::size_t least = lowest();
     const std::size_t from = stays() ? std::max(least, ladder_.start) : least;
@@ -85,11 +84,13 @@ class Picker {
   // assumption must not undercut what makers ship, nor the product's own silence.
   std::size_t lowest() {
     if (is_counted_today()) return ladder_.start;
-    if (!request_.system || ladder_.is_given) return 0;
+    if (!request_.system) return 0;
     std::size_t out = 0;
-    while (appraiser_.basis() == Basis::assumed && out + 1 < size() &&
+    while (appraiser_.basis() == Basis::assumed && out < size() &&
            shipping_of(*system(out)) == Shipping::below)
       ++out;
+    // The user has listed nothing that makers ship.
+    if (out == size()) return 0;
     if (!request_.system->own_silence()) return out;
     return first_where(out, size() - 1, ladder_.start,
                        [&](std::size_t i) { return outlasts_own_silence(appraiser_, id(i)); });
@@ -135,11 +136,11 @@ class Picker {
   // three times as long.
   bool is_far_beyond_record(std::size_t i) {
     constexpr double kFar = 10, kFarEnough = 3;
-    const std::optional<Duration> longest = request_.record->longest_silence();
-    if (!longest) return false;
     const auto shipped = system(i) ? system(i)->shipped() : std::nullopt;
     const bool is_at_end = shipped && shipped->values.size() > 1 &&
                            size_of(system(i)->dial_value()) >= size_of(shipped->values.back());
+    const std::optional<Duration> longest = request_.record->longest_silence();
+    if (!longest) return is_at_end;
     const std::optional<double> survives = appraiser_.tolerance(id(i)).survives_s();
     return !survives || *survives >= (is_at_end ? kFarEnough : kFar) * longest->seconds();
   }
@@ -212,7 +213,8 @@ class Picker {
       Figures figures = appraiser_.figures(id(i));
       figures.monthly = appraiser_.monthly(id(i));
       // A record without a false alarm does not prove that there are none.
-      if (figures.monthly.mean == 0.0) figures.monthly.mean.reset();
+      if (appraiser_.basis() == Basis::recording && figures.monthly.hi)
+        figures.monthly.mean.reset();
       return question_.rank(figures);
     };
     std::size_t best = from;

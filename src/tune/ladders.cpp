@@ -110,9 +110,12 @@ void show_shipped(Ranking& ranking, std::ptrdiff_t chosen, std::size_t most) {
   ranking.show(above.empty() ? chosen + kNear : above.front(), most);
   if (!below.empty() || !has_range)
     ranking.show(below.empty() ? chosen - kNear : below.front(), most);
+  // The knee may lie right above the chosen step. Members that judge each other have no row to
+  // spare.
+  const bool is_far = !above.empty() && above.front() > chosen + kNear;
+  if (is_far && (most > 4 || above.size() < 2)) ranking.show(chosen + 1, most - 1);
   if (above.size() > 1) ranking.show(above[1], most - 1);
-  if (above.size() < 2 || above.front() > chosen + kNear)
-    ranking.show(above.empty() ? chosen + kFar : chosen + 1, most - 1);
+  if (above.empty()) ranking.show(chosen + kFar, most - 1);
   if (above.size() > 1) ranking.show(above.back(), most);
 }
 
@@ -141,11 +144,13 @@ Ladder ladder_of_product(const TuneRequest& request, const systems::System& toda
   const auto step = [=](const systems::System& system) {
     return step_of(system, site, turned, today);
   };
-  const std::vector<detect::Value> given = dial_values_in(request);
+  std::vector<detect::Value> given = dial_values_in(request);
   Ladder out;
   out.is_given = !given.empty();
+  // What runs today can always stay.
+  if (out.is_given && !now_of(request).empty()) given.push_back(start.dial_value());
   for (const detect::Value& value : ascending(given)) {
-    const auto system = start.dialled(value);
+    const auto system = value == start.dial_value() ? std::optional(start) : start.dialled(value);
     if (system) out.steps.push_back(appraiser.add(step(*system)));
     if (size_of(value) <= size_of(start.dial_value()) && system) out.start = out.steps.size() - 1;
   }
@@ -185,7 +190,7 @@ Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Si
   }
   std::vector<detect::Value> values = round_values(line);
   const bool has_today = today != nullptr && today->line->judged.info == line.judged.info;
-  if (has_today && !line.given) values.push_back(*today->candidate.dial);
+  if (has_today) values.push_back(*today->candidate.dial);
   values = ascending(values);
   out.start = values.size() / 3;
   for (const detect::Value& value : values) {

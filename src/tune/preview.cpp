@@ -58,8 +58,14 @@ Answer preview(const TuneRequest& request) {
   const Limits limits = limits_of(request);
 
   const double monthly = limits.monthly.value_or(1);
-  const std::optional<double> wait_s =
+  std::optional<double> wait_s =
       limits.monthly || !limits.within_s ? wait_for(forecast, monthly) : limits.within_s;
+  // A silence that must be survived needs no formula.
+  const bool is_by_time = limits.within_s && !limits.monthly && request.survives.empty();
+  if (!request.survives.empty() && !limits.monthly) wait_s = 0;
+  for (const systems::Silence& silence : request.survives) {
+    if (wait_s) wait_s = std::max(*wait_s, silence.length.seconds());
+  }
   Answer answer;
   report::ChartPage& page = answer.page;
   page.kind = "flatline tune --preview";
@@ -68,11 +74,14 @@ Answer preview(const TuneRequest& request) {
   page.leads_with_answer = true;
   answer.rows.columns = {"system", "title", "nodes", "wait_s", "false_alarms_per_node_month"};
   const std::string alarms = "a healthy " + system.watched() + " is " + system.verdict();
-  const std::string allowed = often(monthly) + " at most";
+  const std::string allowed =
+      often(limits.monthly || request.survives.empty() || !wait_s ? monthly
+                                                                  : forecast(*wait_s) * kMonth) +
+      " at most";
   if (!wait_s) {
     page.summary = {"No wait of up to a day is likely to ensure that " + alarms + " " + allowed +
                     "."};
-  } else if (limits.within_s && !limits.monthly) {
+  } else if (is_by_time) {
     page.summary = {"With a wait of " + report::readable_time(*wait_s) + ", " + alarms +
                     " roughly " + often(forecast(*wait_s) * kMonth) + "."};
   } else if (*wait_s <= kShortestWait) {

@@ -21,9 +21,9 @@ constexpr double kFirstPrecision = 0.3;  // where many settings are tried
 constexpr double kCrashesToChoose = 40;
 constexpr std::uint64_t kMostCostlyLooks = 3;
 constexpr std::size_t kCostlyValues = 8;
-constexpr std::size_t kValues = 24;         // of a line, after the first look
-constexpr std::size_t kPromising = 6;       // lines of a look after the first
-constexpr std::size_t kCheapest = 8;        // the same where the longest interval is wanted
+constexpr std::size_t kValues = 24;    // of a line, after the first look
+constexpr std::size_t kPromising = 6;  // lines of a look after the first
+constexpr std::size_t kCheapest = 8;   // the same where the longest interval is wanted
 constexpr double kCloseInterval = 0.005;
 constexpr double kCloseEnough = 0.02;  // of the best, in rank
 

@@ -218,6 +218,10 @@ Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
       out.following.push_back(named_value(system, one.name));
     is_default = is_default && (is_dial || !is_turned || one.value == one.usual);
   }
+  // Nor is a value a maker's default if it only follows from another that the user has set.
+  if (const auto plain = systems::System::find(system.name());
+      plain.ok() && !system.shipped() && !system.has("version"))
+    is_default = is_default && plain.value().usual_dial_value() == system.usual_dial_value();
   for (const systems::System::Default& one : system.dial_defaults()) {
     if (is_default && one.value == *out.dial) out.default_of = one.whose;
   }

@@ -27,8 +27,11 @@ std::optional<double> wanted_record_s(const Advice& advice);
 /// Whether only an assumption speaks for a value beyond what makers ship.
 bool is_unshipped(const Advice& advice, const Candidate& one);
 
-/// Whether there are lines to paste: none for a missed target, and none for a value that only an
-/// assumption leads beyond what makers ship.
+/// Whether the dial stands clearly above all that makers ship.
+bool is_far_out(const systems::System& system);
+
+/// Whether there are lines to paste: none for a target that is probably missed, and none for a
+/// value that only an assumption or an estimate leads beyond what makers ship.
 bool offers_paste(const Advice& advice);
 
 /// The comment above those lines. REQUIRES: advice.chosen.

@@ -241,7 +241,7 @@ class Evidence(CheckTest):
         self.assertIn("(45 s)", answer["sentence"])
         self.assertEqual(self.proposal(answer)["verdict"], "met")
         # No setting that outlasts it is so quick, and tune gives it up too.
-        self.assertIn("gives up", " ".join(self.judged(HELD, "flags", *asked, "--within", "30s")["sentences"]))
+        self.assertIn("What you give up", " ".join(self.judged(HELD, "flags", *asked, "--within", "30s")["sentences"]))
 
     def test_heartbeats_are_held_against_the_setting(self):
         seconds = [at for at in range(0, 2 * DAY, 2) if at % 3600 >= 30 or at == 0]

@@ -170,7 +170,7 @@ class Together(FactsTest):
         for name, wish, hold in (
                 ("patroni", ["--within", "22s"], lambda v: v["ttl"] < 30 and
                  v["loop_wait"] + 2 * v["retry_timeout"] <= v["ttl"]),
-                ("etcd", ["--at-most", "5/month"], lambda v: v["election-timeout"] > 1000 and
+                ("etcd", ["--survives", "2s"], lambda v: v["election-timeout"] > 1000 and
                  v["election-timeout"] == 10 * v["heartbeat-interval"]),
                 ("corosync", ["--within", "5s"], lambda v: v["token"] < 3000 and
                  v["consensus"] == 1.2 * (v["token"] + 650)),
@@ -189,7 +189,7 @@ class Together(FactsTest):
             self.assertLess(int(answer["setting"][dial]), 0.85 * default)
 
     def test_an_axis_over_the_dial_gives_the_values_to_choose_from(self):
-        for name, dial, values, within, best in (("spark", "spark.network.timeout", "100s,200s", "300s", "100s"),
+        for name, dial, values, within, best in (("spark", "spark.network.timeout", "150s,200s", "300s", "150s"),
                                                  ("patroni", "ttl", "25,40", "45s", "25"),
                                                  ("haproxy", "inter", "100ms,3s,4s", "1m", "3s")):
             answer = self.tuned(name, "--axis", f"{dial}={values}", "--within", within, "--at-most", "3/month")

@@ -209,7 +209,32 @@ class Advice(KnownTest):
         self.assertEqual(self.tuned(*question)["setting"][GRACE], "50s")
         hurried = self.tuned(*question, "--within", "30s")
         self.assertLess(hurried["detection_time_s"]["p99"], 30)
-        self.assertRegex(" ".join(hurried["sentences"]), r"It gives up a dead .*connection \(45 s\)")
+        self.assertRegex(" ".join(hurried["sentences"]), r"What you give up: a dead .*connection \(45 s\)")
+
+    def test_listed_values_keep_to_the_same_floors_and_to_today(self):
+        timeout = "broker.session.timeout.ms"
+        self.write("calm.csv", "time,pause_ms\n2026-01-01T00:00:00Z,50\n2026-07-20T00:00:00Z,70\n")
+        answer = self.tuned("calm.csv", "--system", "kubernetes", "--axis", f"{GRACE}=15s,50s", "--at-most", "1/month")
+        self.assertEqual(answer["setting"][GRACE], "50s")
+        answer = self.tuned("kafka-broker", "--seen", "20/week", "--now", f"{timeout}=9000", "--axis",
+                            f"{timeout}=3000,6000", "--at-most", "100/week")
+        self.assertEqual((answer["verdict"], answer["setting"][timeout]), ("met", "9000"))
+        self.assertIn("You count 20 a week", " ".join(answer["sentences"]))
+
+    def test_targets_hold_under_all_values_of_an_axis_that_is_no_setting(self):
+        limit = ["--at-most", "1/month per cluster"]
+        both, large = (self.tuned("kafka-broker", *limit, *nodes)["setting"]["broker.session.timeout.ms"]
+                       for nodes in (["--axis", "nodes=3,300"], ["--set", "nodes=300"]))
+        self.assertEqual(both, large)
+
+    def test_rarer_heartbeats_spare_no_alarm_though_the_mean_wait_grows(self):
+        self.write("alarms.csv", "node,down,up\n" + "".join(
+            f"n{day % 5},2026-03-{day:02}T10:00:00Z,2026-03-{day:02}T10:00:01Z\n" for day in range(1, 31)))
+        for name, timeout, interval in (("old", 9000, 2000), ("new", 20000, 19900)):
+            self.write(name, f"broker.session.timeout.ms={timeout}\nbroker.heartbeat.interval.ms={interval}\n")
+        done = self.flatline("check", "new", "--system", "kafka-broker", "--against", "old", "--evidence",
+                             "alarms.csv", "--at-most", "1/month")
+        self.assertEqual(done.code, 10, done)
 
     def test_two_alarms_where_a_hundred_are_allowed_change_nothing(self):
         self.write("two.csv", "node,down,up\nn1,2026-03-10T10:00:00Z,2026-03-10T10:00:08Z\n"

@@ -40,8 +40,8 @@ class Members(ProgramTest):
     def test_the_values_that_were_asked_about_are_answered_first(self):
         done = self.succeed("tune", "redis-sentinel", "--set", "machines=rough", "--axis",
                             "down-after-milliseconds=5000,10000", "--html", "p", "-q")
-        self.assertTrue(flowing(done.out).startswith("Of these values, down-after-milliseconds 10000 (10 s) is "
-                                                     "expected to err least often."), done)
+        self.assertTrue(flowing(done.out).startswith("Of these values, down-after-milliseconds 10000 (10 s) errs "
+                                                     "least often."), done)
         self.assertIn("The rates are assumed, not measured. If you see more, ", flowing(done.out))
 
     def test_a_crash_outlasts_a_long_timeout(self):
@@ -77,7 +77,7 @@ class Members(ProgramTest):
                     "expected one of election-timeout, nodes, ", 'did you mean "election-timeout"?')
 
     def test_the_cure_is_told_beside_the_setting(self):
-        self.assertIn("Give the agents enough CPU", flowing(self.succeed("explain", "system", "consul").out)[:600])
+        self.assertIn("Give the agents enough CPU", flowing(self.succeed("explain", "system", "consul").out)[:900])
         told = flowing(self.succeed("tune", "serf", "--axis", "suspicion_mult=4", "--why").out)
         self.assertRegex(told, "If you see more, .*Give the agents enough CPU")
 

@@ -33,7 +33,7 @@ class ShortRecord(ProgramTest):
 
     def test_the_setting_comes_first_and_then_what_it_probably_costs(self):
         told = self.told(*ASKED)
-        self.assertTrue(told.startswith("Set timeout to 10 min. That may not be enough: the record is too short"), told)
+        self.assertTrue(told.startswith("Set timeout to 10 min. That is an estimate, and may not be enough: "), told)
         # None in 40 hours may be 3.69 in 40 hours, or 66.4 a month; and one a month needs 3.69 months.
         self.assertIn("False alarms in 40 hours of ping to one host: none. That is at most 67 a month", told)
         self.assertIn("The longest silence was 8 min.", told)

@@ -54,6 +54,7 @@ def fill(folder, flatline):
     own = (SOURCE / "scenarios/database-failover.json").read_text()
     for name in ("scenario.json", "before.json", "after.json"):
         write(name, own)
+    write("service.conf", "interval=5s\nmisses=4\n")
     write("mine.json", (SOURCE / "scenarios/systems/zookeeper.json").read_text())
     write("system.log", "".join(f"INFO  [GossipStage:1] 2026-03-0{day} 10:0{minute}:00,000 Gossiper.java:1011 - "
                                 f"InetAddress /10.0.0.7 is now {state}\n"

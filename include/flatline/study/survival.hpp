@@ -14,11 +14,16 @@ namespace flatline::study {
 struct Survival {
   std::vector<systems::Silence> survived;  ///< Ascending by length.
   std::optional<systems::Silence> next;    ///< The shortest silence that is not survived.
-  bool is_close = false;  ///< `next` is survived in most cases, though not in 99 of 100.
+  /// The two stops that people are told: the longest that is survived, and the shortest that is
+  /// not.
+  std::optional<systems::Silence> below = {}, above = {};
+  bool is_close = false;  ///< `above` is survived in most cases, though not in 99 of 100.
 };
 
-/// Calls `cuts` at most once, and only if a named cut could be survived.
-Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& cuts);
+/// Calls `cuts` at most once, and only if a named cut could be survived. `lacks_jvm`: people are
+/// not told of its collections.
+Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& cuts,
+                     bool lacks_jvm = false);
 
 /// "That is enough for a vMotion (0.5 s), but not for a snapshot of the machine (4 s)."
 std::string survival_sentence(const Survival& survival);

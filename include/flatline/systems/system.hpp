@@ -149,6 +149,8 @@ class System {
   [[nodiscard]] std::optional<Machines> machines() const;
   /// A copy on other machines. REQUIRES: machines().
   [[nodiscard]] System on(Machines machines) const;
+  /// Whether its watched nodes are known to run no JVM. A service of one's own may run one.
+  [[nodiscard]] bool lacks_jvm() const;
   /// The silence that belongs to the product, whatever its machines: the dead connection of a
   /// kubelet. A log of pauses cannot show it.
   [[nodiscard]] std::optional<Silence> own_silence() const;

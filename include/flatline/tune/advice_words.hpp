@@ -17,6 +17,8 @@ class RateWords {
   /// "0.37", with one digit if it is assumed. `monthly` is of one node, as everywhere. A rate above
   /// the limit is never rounded down to it.
   [[nodiscard]] std::string number(double monthly) const;
+  /// A rate that was counted, with two digits.
+  [[nodiscard]] std::string counted(double monthly) const;
   /// A rate with two digits, never less than it is.
   [[nodiscard]] std::string bound(double monthly) const;
   /// "0.3 to 0.74"

@@ -108,6 +108,8 @@ struct TuneRequest {
   /// Of the scenario, or of all hosts: their records are as good as one that is as long as all.
   [[nodiscard]] std::optional<scenario::Evidence> evidence() const;
   [[nodiscard]] std::size_t nodes() const;  ///< That are watched.
+  /// Whether anything says which setting is wanted.
+  [[nodiscard]] bool has_wish() const { return !targets.empty() || !survives.empty() || losses; }
 };
 
 /// Takes the one axis out of `overrides` if it is over a setting of the product that `input` names,
@@ -119,6 +121,9 @@ std::vector<Choice> choices_of(const std::string& input, Overrides& overrides,
 /// Takes an axis out of `overrides` if it is over the dial of the product that `input` names and
 /// each value needs a scenario of its own, and gives its values. Throws Failure.
 std::vector<detect::Value> dial_values_of(const std::string& input, Overrides& overrides);
+
+/// Whether an operator chooses this parameter. The others describe the cluster.
+bool is_setting(const systems::System& system, const std::string& name);
 
 /// Whether tune() searches what `key` sets, in the words of --set: a timeout, a threshold.
 bool is_dial(const Loaded& loaded, const std::string& key);

@@ -232,8 +232,11 @@ TEST_CASE("the words for a survived pause round down and name the silences aroun
   CHECK(said(0.1, 0) == "That is not enough even for a young Java collection (0.2 s).");
   CHECK(cuts_asked == 0);
   CHECK(said(100, 100).starts_with("That is enough even for "));
-  CHECK(said(46, 40).ends_with("(30 s), but not for a 45 s network cut (dead HTTP/2 connection)."));
-  CHECK(cuts_asked == 2);
+  CHECK(said(46, 40).ends_with("(30 s), but not for a stalled cloud disk (60 s)."));
+  CHECK(said(70, 40) == "That is enough even for a stalled cloud disk (60 s).");
+  CHECK(cuts_asked == 3);
+  CHECK(study::survival_sentence(study::survival_of(until(12), {}, true))
+            .ends_with("Azure's long maintenance (30 s)."));
 }
 
 }  // namespace tolerance_test

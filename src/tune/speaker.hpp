@@ -1,0 +1,74 @@
+#pragma once
+// Puts an advice into words. advice_sentences.cpp has the sentences above the table, and
+// advice_closing.cpp has those below it.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tune/views.hpp"
+
+namespace flatline::study {
+
+class Speaker {
+ public:
+  explicit Speaker(const Advice& advice)
+      : advice_(advice),
+        rates_(advice),
+        system_(advice.system()),
+        base_(advice.base ? &advice.candidates[*advice.base] : nullptr) {}
+
+  Sentences speak();
+
+ private:
+  // How much the screen needs a sentence.
+  enum class Need : std::uint8_t { little, some, much, always };
+
+  void say(std::vector<std::string>& where, const std::string& sentence, Need need = Need::always) {
+    if (sentence.empty()) return;
+    where.push_back(sentence);
+    if (need != Need::always) spare_.emplace_back(need, sentence);
+  }
+  [[nodiscard]] std::size_t wishes() const {
+    return advice_.targets.size() + advice_.survives.size();
+  }
+  [[nodiscard]] const char* your_targets() const {
+    return wishes() == 1 ? "your target" : "your targets";
+  }
+
+  [[nodiscard]] bool blames_a_node() const {
+    return advice_.causes && advice_.causes->blames_a_node;
+  }
+
+  void lead_with_range();
+  void lead_with_choice(const Candidate& one);
+  [[nodiscard]] std::string among_values(const Candidate& one, const std::string& name) const;
+  [[nodiscard]] std::string answer(const Candidate& one) const;
+  [[nodiscard]] std::string unusual(const Candidate& one) const;
+  [[nodiscard]] std::string reservation(const Candidate& one) const;
+  [[nodiscard]] bool is_above_limit(const std::optional<double>& monthly) const;
+  [[nodiscard]] bool holds_as_read(const Candidate& one) const;
+  void say_other_times(const Candidate& one);
+  [[nodiscard]] std::string watched_text() const;
+  [[nodiscard]] std::string logged_text() const;
+  [[nodiscard]] std::string rare_limit() const;
+  [[nodiscard]] std::string rate_sentence(const Candidate& one) const;
+  [[nodiscard]] std::string other_end(const Candidate& other) const;
+  void close_on_causes();
+  void close_on_basis();
+  void close_on_recording();
+  void close_on_alarms();
+  void close_on_length(double node_months, double nodes);
+  void close_on_question();
+
+  const Advice& advice_;
+  RateWords rates_;
+  const systems::System* system_;
+  const Candidate* base_;
+  Sentences out_;
+  std::vector<std::pair<Need, std::string>> spare_;
+};
+
+}  // namespace flatline::study
