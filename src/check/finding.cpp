@@ -91,8 +91,9 @@ class Judge {
   Finding finding_of(const Setup& setup, const Setup* old) {
     Finding out;
     out.is_changed = old == nullptr || !differences(setup, *old).empty();
-    if (old != nullptr && old->unknown.empty()) out.before = standings_of(*old, *old);
-    out.now = standings_of(setup, out.before ? *old : setup);
+    const Setup& ran = old != nullptr && old->unknown.empty() ? *old : setup;
+    if (old != nullptr && old->unknown.empty()) out.before = standings_of(ran, ran);
+    out.now = standings_of(setup, ran);
     if (out.now.each.empty()) {
       out.is_excused = !out.is_changed && !(request_.targets.empty() && request_.survives.empty());
       out.promise = out.is_excused ? Promise::held : Promise::cannot_tell;

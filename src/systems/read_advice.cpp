@@ -32,8 +32,8 @@ std::vector<Turn> turns_of(Reader& reader, const Spot& list, const Product& prod
     if (!reader.object(spot, product.names())) continue;
     for (const scenario::Member& member : spot.node->members) {
       const auto fact = product.place_of(member.name);
-      if (!fact) continue;
       const Spot amount = reader.get(spot, member.name);
+      if (!fact || amount.node == nullptr) continue;
       if (product.facts[*fact].unit == Unit::word) {
         reader.add(amount, member.name + " is a word", "a setting that is a time or a number");
         continue;

@@ -28,7 +28,7 @@ void Speaker::close_on_basis() {
                             ? "The rates are assumed, not measured." +
                                   (has_cure ? " If you see more, " + look : "")
                             : advice_.assumed);
-      say(out_.closing, own_figures(*system_), Need::much);
+      if (system_ != nullptr) say(out_.closing, own_figures(*system_), Need::much);
       return;
     case Basis::scenario:
       say(out_.closing, advice_.assumed, Need::much);

@@ -81,6 +81,7 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
                    advice.base.value_or(advice.candidates.size() / 2))])
       out.chosen = out.stops.size();
     std::vector<std::string> parts;
+    parts.reserve(varied.size());
     for (const std::size_t v : varied)
       parts.push_back(varied.size() == 1
                           ? one->values[v].full

@@ -49,6 +49,7 @@ void add_setting_columns(const Rows& rows, report::PageTable& table) {
   if (is_one) table.columns = {names};
   for (const Candidate* one : rows) {
     std::vector<std::string> cells;
+    cells.reserve(one->values.size());
     for (const std::size_t v : shown) cells.push_back(one->values[v].brief);
     for (const NamedValue& value : one->values) {
       if (!are_alike) cells.push_back(text_of_value(value, value.brief));
@@ -277,7 +278,7 @@ std::string time_text(const Advice& advice, const std::optional<double>& seconds
 }
 
 std::string facts_of(const Advice& advice, const Candidate& candidate) {
-  const std::string notices =
+  std::string notices =
       candidate.detection_p99.mean
           ? "notices 99 % of crashes within " + time_text(advice, candidate.detection_p99.mean)
           : "notices no simulated crash";

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <utility>
 
+#include "flatline/qos/scaled.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"

@@ -28,7 +28,7 @@ class Tuner {
     for (Duration interval = longest;;) {
       space_ = space_of(request_, longest, interval);
       found_ = search(request_, space_, question_, options_);
-      const Verdict verdict = confirmed();
+      Verdict verdict = confirmed();
       const bool is_open = verdict.standing == Standing::undecided;
       if (!is_cheap || (verdict.standing != Standing::missed && !is_open)) return verdict;
       // What may do is worth one look for what surely does, at shorter intervals.

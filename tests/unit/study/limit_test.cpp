@@ -5,11 +5,10 @@
 #include "flatline/random/stream.hpp"
 #include "support/catch.hpp"
 
-using namespace flatline;
-using namespace flatline::study;
-using report::Standing;
-
+namespace flatline::study {
 namespace {
+
+using report::Standing;
 
 WatchedDays first_days(std::int64_t count) {
   WatchedDays out;
@@ -102,3 +101,5 @@ TEST_CASE("a truth at the limit passes 100 looks for a proof in at most 6 % of t
   CHECK(at_one_look > 60);
   CHECK(at_any_look <= 36);
 }
+
+}  // namespace flatline::study

@@ -74,6 +74,7 @@ void check_rate(Scenario scenario, const std::string& state, double stops, doubl
   const auto use = [&](std::size_t, const sweep::World& world, const flatline::qos::Tally& tally) {
     const auto rows = sweep::judged_rows(world);
     std::vector<std::string> states;
+    states.reserve(rows.size());
     for (const auto& row : rows) states.emplace_back(name_of(row.state));
     const auto measures =
         flatline::qos::Measurer(tally, flatline::sim::knowledge_of(scenario))
@@ -220,7 +221,7 @@ TEST_CASE("the words for a survived pause round down and name the silences aroun
   const auto until = [](double seconds) { return Tolerance{{{seconds, 0, 0}, {seconds, 1, 1}}}; };
   int cuts_asked = 0;
   const auto said = [&](double stop_s, double cut_s) {
-    const std::string sentence = study::survival_sentence(study::survival_of(until(stop_s), [&] {
+    std::string sentence = study::survival_sentence(study::survival_of(until(stop_s), [&] {
       ++cuts_asked;
       return until(cut_s);
     }));
