@@ -59,18 +59,6 @@ void add_setting_columns(const Rows& rows, report::PageTable& table) {
   }
 }
 
-// Long names side by side leave the figures no room in 80 columns, so they share one column.
-void join_wide_columns(report::PageTable& table) {
-  constexpr std::size_t kWidest = 40;
-  const auto join = [](std::vector<std::string>& cells) {
-    std::string all = fmt::format("{}", fmt::join(cells, " / "));
-    cells.assign(1, all);
-  };
-  if (fmt::format("{}", fmt::join(table.columns, "  ")).size() <= kWidest) return;
-  join(table.columns);
-  for (std::vector<std::string>& row : table.rows) join(row);
-}
-
 template <typename Cell>
 void add_column(const Rows& rows, std::string heading, report::PageTable& table, Cell cell) {
   table.columns.push_back(std::move(heading));
@@ -312,7 +300,6 @@ report::PageTable table_of(const Advice& advice, int rank) {
     if (rows[r] == &advice.choice()) table.marked = {r};
   }
   add_setting_columns(rows, table);
-  join_wide_columns(table);
   for (std::size_t r = 0; r < rows.size(); ++r) {
     const bool is_now = rows[r]->is_now && (advice.is_today_told || rows[r]->default_of.empty());
     const bool is_default =

@@ -312,12 +312,12 @@ bool Appraiser::can_prove() const {
 }
 
 std::optional<double> Appraiser::estimate(Id id) {
-  if (basis_ != Basis::recording && basis_ != Basis::alarms) return std::nullopt;
+  if (!is_counted_in_record()) return std::nullopt;
   return request_.record->estimate(tried(id), tried(basis_ == Basis::alarms ? today_ : id));
 }
 
 std::vector<std::string> Appraiser::cautions(Id id) {
-  if (basis_ != Basis::recording && basis_ != Basis::alarms) return {};
+  if (!is_counted_in_record()) return {};
   return request_.record->cautions(tried(id), tried(basis_ == Basis::alarms ? today_ : id),
                                    request_.targets);
 }

@@ -27,6 +27,14 @@ class Appraiser {
   void set_today(Id id) { today_ = id; }
 
   [[nodiscard]] Basis basis() const { return basis_; }
+  /// Whether the rates rest on the false alarms that today's setting made.
+  [[nodiscard]] bool is_counted_today() const {
+    return basis_ == Basis::alarms || basis_ == Basis::count;
+  }
+  /// Whether the record counts the false alarms of each setting.
+  [[nodiscard]] bool is_counted_in_record() const {
+    return basis_ == Basis::recording || basis_ == Basis::alarms;
+  }
   [[nodiscard]] const Step& step(Id id) const { return entries_[id].step; }
   [[nodiscard]] std::optional<double> node_months() const { return node_months_; }
   /// Whether a record without any false alarm would prove all limits.

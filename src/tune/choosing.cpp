@@ -38,9 +38,6 @@ class Picker {
   [[nodiscard]] const std::optional<systems::System>& system(std::size_t i) const {
     return appraiser_.step(id(i)).candidate.system;
   }
-  [[nodiscard]] bool is_counted_today() const {
-    return appraiser_.basis() == Basis::alarms || appraiser_.basis() == Basis::count;
-  }
   [[nodiscard]] bool asks(bool for_rate) const {
     return std::ranges::any_of(request_.targets,
                                [&](const auto& target) { return target.is_rate() == for_rate; });
@@ -83,7 +80,7 @@ class Picker {
   // Only --within leads below this step: a count knows nothing of quicker settings, and an
   // assumption must not undercut what makers ship, nor the product's own silence.
   std::size_t lowest() {
-    if (is_counted_today()) return ladder_.start;
+    if (appraiser_.is_counted_today()) return ladder_.start;
     if (!request_.system) return 0;
     std::size_t out = 0;
     while (appraiser_.basis() == Basis::assumed && out < size() &&
@@ -101,7 +98,7 @@ class Picker {
   std::size_t highest() {
     const std::size_t far = ladder_.start + kTenfold;
     // A scenario's troubles may be of any length.
-    if (!is_counted_today() || !request_.system || ladder_.is_given || far + 1 >= size())
+    if (!appraiser_.is_counted_today() || !request_.system || ladder_.is_given || far + 1 >= size())
       return size() - 1;
     if (!asks(false) || !is_quick(far)) return far;
     return first_where(far, size(), far, [&](std::size_t i) { return !is_quick(i); }) - 1;
@@ -114,8 +111,7 @@ class Picker {
       return first_where(from, std::max(from, ladder_.start), asks(true) ? ladder_.start : from,
                          [&](std::size_t i) { return appraiser_.is_quiet(id(i)); });
     const std::size_t top = std::max(from, highest());
-    const bool is_counted =
-        appraiser_.basis() == Basis::recording || appraiser_.basis() == Basis::alarms;
+    const bool is_counted = appraiser_.is_counted_in_record();
     if (!is_counted || appraiser_.can_prove()) {
       const std::size_t quiet = first_where(
           from, top + 1, ladder_.start, [&](std::size_t i) { return appraiser_.is_quiet(id(i)); });

@@ -224,7 +224,7 @@ std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, c
   // Where members judge each other, each row takes about a second.
   const bool is_dear = request.base().team != nullptr;
   const std::size_t most = is_dear ? 4 : 5;
-  const bool begins_today = appraiser.basis() == Basis::alarms || appraiser.basis() == Basis::count;
+  const bool begins_today = appraiser.is_counted_today();
   if (appraiser.basis() == Basis::assumed) {
     show_shipped(ranking, chosen, most);
   } else if (begins_today) {

@@ -156,8 +156,6 @@ bool sweeps_interval(const std::vector<Site>& sites) {
 
 }  // namespace
 
-namespace {}  // namespace
-
 std::vector<detect::Value> ascending(std::vector<detect::Value> values) {
   std::sort(values.begin(), values.end());
   values.erase(std::unique(values.begin(), values.end()), values.end());
