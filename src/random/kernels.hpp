@@ -10,6 +10,7 @@
 #include <cstdint>
 
 #include "flatline/random/distribution.hpp"
+#include "flatline/random/instruction_set.hpp"
 #include "flatline/random/stream.hpp"
 
 namespace flatline::random {
@@ -60,6 +61,13 @@ extern const Kernels kV4Kernels;
 #endif
 
 /// Those of the instruction set in use.
-const Kernels& kernels();
+inline const Kernels& kernels() {
+#if defined(__x86_64__)
+  const InstructionSet set = instruction_set();
+  if (set == InstructionSet::x86_64_v4) return kV4Kernels;
+  if (set == InstructionSet::x86_64_v3) return kV3Kernels;
+#endif
+  return kPortableKernels;
+}
 
 }  // namespace flatline::random

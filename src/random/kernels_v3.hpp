@@ -8,9 +8,9 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "flatline/base/lanes.hpp"
 #include "flatline/random/stream.hpp"
 
-#define FLATLINE_V3 __attribute__((target("avx2,bmi2,fma,popcnt")))
 #define FLATLINE_V3_PART FLATLINE_V3 __attribute__((always_inline)) inline
 
 namespace flatline::random::v3 {

@@ -6,6 +6,7 @@
 
 #include <immintrin.h>
 
+#include "flatline/base/lanes.hpp"
 #include "flatline/random/distribution.hpp"
 
 // g++ 12 takes the undefined operands of its own intrinsics for a mistake of ours (GCC bug 105593).
@@ -13,8 +14,6 @@
 #pragma GCC diagnostic ignored "-Wmaybe-uninitialized"
 #endif
 
-#define FLATLINE_V4 \
-  __attribute__((target("avx2,bmi2,popcnt,avx512f,avx512bw,avx512cd,avx512dq,avx512vl")))
 #define FLATLINE_V4_PART FLATLINE_V4 __attribute__((always_inline)) inline
 
 namespace flatline::random {

@@ -15,6 +15,7 @@
 #include "sim/calm.hpp"
 #include "sim/pair_account.hpp"
 #include "sim/panel.hpp"
+#include "sim/run_buffer.hpp"
 #include "sim/sample.hpp"
 
 namespace flatline::sim {
@@ -40,23 +41,6 @@ constexpr protocol::CatchUp catch_up_of(world::OnWake on_wake) {
   }
   return protocol::CatchUp::last;
 }
-
-/// Room to make the heartbeats of a run in. The vectors are room, and only grow.
-struct RunBuffer {
-  std::vector<std::uint64_t> bits;
-  std::vector<LocalInstant> due;
-  std::vector<SimInstant> made, fates;  ///< When each was sent, and when it arrives or never().
-  std::vector<SimInstant> lost;         ///< Of these, when the lost ones were sent.
-  // Those on their way.
-  std::size_t count = 0;
-  std::vector<SimInstant> sent, at;
-  std::vector<SeqNo> seq;
-
-  /// For n heartbeats more.
-  void make_room(std::size_t n);
-  /// Forgets the first n on their way.
-  void drop(std::size_t n);
-};
 
 struct Stage {
   Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& settings,

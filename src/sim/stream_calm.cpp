@@ -139,7 +139,7 @@ bool StreamPair::make_last_calm(RunBuffer& buffer, protocol::BeatSchedule& ahead
     move(ahead, end - back);
     make_sends(buffer, ahead, SimInstant::never(), n);
     link_.preview_run(std::span(buffer.made).first(n), address_of(end - back), buffer.fates);
-    sort_out(buffer, end - back, n);
+    buffer.sort_out(end - back, n);
     if (fills(recall, std::span(buffer.at).subspan(under_way, buffer.count - under_way)))
       return true;
     buffer.count = under_way;

@@ -94,7 +94,6 @@ class StreamPair {
   void make_beats(RunBuffer& buffer, SimInstant before);
   std::size_t make_sends(RunBuffer& buffer, protocol::BeatSchedule& schedule, SimInstant before,
                          std::size_t most) const;
-  static std::size_t sort_out(RunBuffer& buffer, std::int64_t first, std::size_t n);
   std::size_t take_in_order(RunBuffer& buffer, SimInstant before);
   void give_back_flights(const RunBuffer& buffer);
   // In stream_calm.cpp: heartbeats that are only counted.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "flatline/base/lanes.hpp"
 #include "sim/stop_flag.hpp"
 #include "sim/stream_engine.hpp"
 
@@ -16,32 +17,6 @@ constexpr std::size_t kWorthIt = 16;
 constexpr int kLongestPause = 512;
 
 }  // namespace
-
-void RunBuffer::make_room(std::size_t n) {
-  if (bits.size() < n) {
-    bits.resize(n);
-    due.resize(n);
-    made.resize(n);
-    fates.resize(n);
-  }
-  // One more: the loser of a choice without a branch is written, too.
-  if (lost.size() < n + 1) lost.resize(n + 1);
-  if (sent.size() < count + n + 1) {
-    sent.resize(2 * (count + n) + 1);
-    at.resize(2 * (count + n) + 1);
-    seq.resize(2 * (count + n) + 1);
-  }
-}
-
-void RunBuffer::drop(std::size_t n) {
-  std::copy(sent.begin() + static_cast<std::ptrdiff_t>(n),
-            sent.begin() + static_cast<std::ptrdiff_t>(count), sent.begin());
-  std::copy(at.begin() + static_cast<std::ptrdiff_t>(n),
-            at.begin() + static_cast<std::ptrdiff_t>(count), at.begin());
-  std::copy(seq.begin() + static_cast<std::ptrdiff_t>(n),
-            seq.begin() + static_cast<std::ptrdiff_t>(count), seq.begin());
-  count -= n;
-}
 
 // Nothing sent later arrives before this.
 SimInstant StreamPair::arrivals_before(SimInstant before) const {
@@ -121,7 +96,7 @@ void StreamPair::make_beats(RunBuffer& buffer, SimInstant before) {
   to_simulate_ -= static_cast<std::int64_t>(n);
   link_.transmit_run(std::span(buffer.made).first(n), address_of(first),
                      push_->bytes + kHeaderBytes, std::span(buffer.fates).first(n));
-  const std::size_t losses = sort_out(buffer, first, n);
+  const std::size_t losses = buffer.sort_out(first, n);
   account_->lost_run(std::span(buffer.lost).first(losses), buffer.count > 0);
   const auto sent = static_cast<std::int64_t>(n);
   account_->sent_run(buffer.made[n - 1], sent, sent - static_cast<std::int64_t>(losses));
@@ -136,43 +111,14 @@ std::size_t StreamPair::make_sends(RunBuffer& buffer, protocol::BeatSchedule& sc
     jitter_.fill(address_of(schedule.index() + 1), std::span(buffer.bits).first(most));
   const std::size_t n =
       schedule.advance_run(buffer.bits, {before.ns}, std::span(buffer.due).first(most));
-  for (std::size_t i = 0; i < n; ++i) buffer.made[i] = {buffer.due[i].ns};
+  lanes::copy_instants(buffer.due.data(), n, buffer.made.data());
   return n;
-}
-
-// Parts those on their way from those lost, and counts the latter. Both kinds are written and one
-// is kept: no branch on a loss.
-std::size_t StreamPair::sort_out(RunBuffer& buffer, std::int64_t first, std::size_t n) {
-  SimInstant* const sent = buffer.sent.data();
-  SimInstant* const at = buffer.at.data();
-  SeqNo* const seq = buffer.seq.data();
-  SimInstant* const lost = buffer.lost.data();
-  std::size_t on_way = buffer.count, losses = 0;
-  for (std::size_t i = 0; i < n; ++i) {
-    const SimInstant made = buffer.made[i], fate = buffer.fates[i];
-    const bool arrives = fate != SimInstant::never();
-    sent[on_way] = made;
-    at[on_way] = fate;
-    seq[on_way] = {first + static_cast<std::int64_t>(i)};
-    lost[losses] = made;
-    on_way += arrives ? 1 : 0;
-    losses += arrives ? 0 : 1;
-  }
-  buffer.count = on_way;
-  return losses;
 }
 
 // Hands over those that arrive in order of their numbers and before all others; returns how many.
 std::size_t StreamPair::take_in_order(RunBuffer& buffer, SimInstant before) {
-  const SimInstant limit = arrivals_before(before);
   const std::span<const SimInstant> at(buffer.at.data(), buffer.count);
-  std::size_t n = 0;
-  while (n < at.size() && at[n] < limit && (n == 0 || at[n] > at[n - 1])) ++n;
-  if (n < at.size()) {
-    const SimInstant next =
-        *std::min_element(at.begin() + static_cast<std::ptrdiff_t>(n), at.end());
-    while (n > 0 && at[n - 1] >= next) --n;
-  }
+  const std::size_t n = buffer.in_order(arrivals_before(before));
   if (n == 0) return 0;
   clock_ = at[n - 1];
   account_->observe_run(

@@ -1,13 +1,12 @@
-#include "flatline/random/instruction_set.hpp"
+#include "flatline/base/instruction_set.hpp"
 
 #include <algorithm>
 #include <array>
 #include <atomic>
 
 #include "flatline/base/check.hpp"
-#include "random/kernels.hpp"
 
-namespace flatline::random {
+namespace flatline::lanes {
 namespace {
 
 constexpr std::array<std::string_view, 3> kSetNames{"portable", "x86-64-v3", "x86-64-v4"};
@@ -33,30 +32,11 @@ Available look() {
   return found;
 }
 
-const Kernels& kernels_of(InstructionSet set) {
-#if defined(__x86_64__)
-  if (set == InstructionSet::x86_64_v3) return kV3Kernels;
-  if (set == InstructionSet::x86_64_v4) return kV4Kernels;
-#endif
-  static_cast<void>(set);
-  return kPortableKernels;
-}
-
-// What is in use; before the first call nothing has been picked. The kernels are constants, so no
-// thread needs to see more than the pointer.
-constinit std::atomic<const Kernels*> kernels_in_use{nullptr};
+// The number of the set in use. No thread needs to see more than that number.
+constexpr int kNotPicked = -1;
+constinit std::atomic<int> set_in_use{kNotPicked};
 
 }  // namespace
-
-const Kernels& kernels() {
-  const Kernels* in_use = kernels_in_use.load(std::memory_order_relaxed);
-  if (in_use != nullptr) [[likely]]
-    return *in_use;
-  const Kernels& widest = kernels_of(available_instruction_sets().back());
-  // Another thread may have forced a set in between: that one stands.
-  kernels_in_use.compare_exchange_strong(in_use, &widest, std::memory_order_relaxed);
-  return in_use != nullptr ? *in_use : widest;
-}
 
 std::string_view name_of(InstructionSet set) {
   return kSetNames[static_cast<std::size_t>(set)];
@@ -74,18 +54,21 @@ std::span<const InstructionSet> available_instruction_sets() {
 }
 
 InstructionSet instruction_set() {
-  const Kernels* in_use = &kernels();
-  for (const InstructionSet set : available_instruction_sets()) {
-    if (&kernels_of(set) == in_use) return set;
+  int in_use = set_in_use.load(std::memory_order_relaxed);
+  if (in_use == kNotPicked) [[unlikely]] {
+    const auto widest = static_cast<int>(available_instruction_sets().back());
+    // Another thread may have forced a set in between: that one stands.
+    if (set_in_use.compare_exchange_strong(in_use, widest, std::memory_order_relaxed))
+      in_use = widest;
   }
-  return InstructionSet::portable;
+  return static_cast<InstructionSet>(in_use);
 }
 
 void use_instruction_set(InstructionSet set) {
   const auto available = available_instruction_sets();
   FLATLINE_CHECK(std::find(available.begin(), available.end(), set) != available.end(),
                  "an instruction set of this machine");
-  kernels_in_use.store(&kernels_of(set), std::memory_order_relaxed);
+  set_in_use.store(static_cast<int>(set), std::memory_order_relaxed);
 }
 
-}  // namespace flatline::random
+}  // namespace flatline::lanes
