@@ -10,13 +10,16 @@ namespace flatline::world {
 namespace {
 
 // Rates are in 1e-15 s per second: a walk of a thousandth of a ppm an hour still makes whole steps.
-constexpr __int128 kOne = 1'000'000'000'000'000;
+constexpr std::int64_t kOne = 1'000'000'000'000'000;
 constexpr double kPpm = 1e9;
 // However far the rate wanders, a clock goes on.
 constexpr double kFastest = 5e14;
 
+// Rounds as std::llround() does, without a call.
 std::int64_t rate_of(double rate) {
-  return std::llround(std::clamp(rate, -kFastest, kFastest));
+  const double bounded = std::clamp(rate, -kFastest, kFastest);
+  const auto whole = static_cast<std::int64_t>(bounded);
+  return whole + static_cast<std::int64_t>(2 * (bounded - static_cast<double>(whole)));
 }
 
 }  // namespace
@@ -39,6 +42,7 @@ Clock::Clock(const ClockLaw& law, const random::StreamFactory& streams, const st
              Timeline steps, SimInstant begin, SimInstant end)
     : perfect_(law.drift_ppm == 0 && law.drift_spread_ppm == 0 && law.wander_ppm == 0 &&
                law.granularity.ns == 0 && steps.empty()),
+      is_set_(!steps.empty()),
       granularity_(law.granularity.ns),
       wander_draws_(streams.stream("clock/" + name + "/wander")),
       steps_(std::move(steps)),
@@ -52,113 +56,138 @@ Clock::Clock(const ClockLaw& law, const random::StreamFactory& streams, const st
     ppm += law.drift_spread_ppm * normal_from(streams.stream("clock/" + name + "/drift").bits(0));
   }
   first.rate = rate_of(ppm * kPpm);
+  await_step(first);
   pieces_.push_back(first);
   if (law.wander_ppm != 0) {
     wander_ = law.wander_ppm * kPpm * std::sqrt(kWanderStep.seconds() / 3600);
     next_wander_ = begin + kWanderStep;
   }
-  next_step_ = steps_.next();
+  first_until_ = until(0);
+}
+
+Pace Clock::Piece::shown() const {
+  return {fraction, rate, kOne};
+}
+
+Pace Clock::Piece::wait() const {
+  const std::int64_t slope = kOne + rate;
+  return {slope - 1 - fraction, -rate, slope};
+}
+
+void Clock::await_step(Piece& piece) {
+  const std::optional<Interval> step = steps_.next();
+  piece.next_step = step ? std::max(piece.from, step->start) : SimInstant::never();
+  if (piece.next_step > end_) piece.next_step = SimInstant::never();
+  if (step) next_step_by_ = step->by;
+}
+
+// When piece i ends; never() if it goes on for ever.
+SimInstant Clock::until(std::size_t i) const {
+  if (i + 1 < pieces_.size()) return pieces_[i + 1].from;
+  const SimInstant change = std::min(pieces_.back().next_step, next_wander_);
+  return change > end_ ? SimInstant::never() : change;
 }
 
 // The next piece, unless the last goes on for ever.
 bool Clock::extend() {
-  const SimInstant step = next_step_ ? next_step_->start : SimInstant::never();
-  const Piece& last = pieces_.back();
-  Piece next = last;
-  next.from = std::max(last.from, std::min(step, next_wander_));
-  if (next.from == SimInstant::never() || next.from > end_) return false;
-  const __int128 shown = shown_since(last, next.from - last.from);
-  next.monotonic = last.monotonic + static_cast<std::int64_t>(shown / kOne);
-  next.fraction = static_cast<std::int64_t>(shown % kOne);
-  next.step = false;
-  if (next_wander_ <= next.from) {
-    next.rate = rate_of(static_cast<double>(last.rate) +
+  const SimInstant from = until(pieces_.size() - 1);
+  if (from == SimInstant::never()) return false;
+  Piece next = pieces_.back();
+  const Pace::Quotient shown = next.shown()((from - next.from).ns);
+  next.from = from;
+  next.monotonic += static_cast<std::int64_t>(shown.whole);
+  next.fraction = shown.rest;
+  if (is_set_) tops_.push(next.monotonic + next.forward - next.back);
+  if (next_wander_ <= from) {
+    next.rate = rate_of(static_cast<double>(next.rate) +
                         wander_ * normal_from(wander_draws_.bits(wander_index_++)));
     next_wander_ += kWanderStep;
   }
-  if (step <= next.from) {
-    next.step = true;
-    (next_step_->by.ns > 0 ? next.forward : next.back) += std::abs(next_step_->by.ns);
-    next_step_ = steps_.next();
+  if (next.next_step <= from) {
+    (next_step_by_.ns > 0 ? next.forward : next.back) += std::abs(next_step_by_.ns);
+    await_step(next);
   }
-  tops_.push(next.monotonic + last.forward - last.back);
   pieces_.push_back(next);
   return true;
 }
 
-// In 1e-15 ns.
-__int128 Clock::shown_since(const Piece& piece, Duration time) {
-  return piece.fraction + (kOne + piece.rate) * time.ns;
-}
-
-std::size_t Clock::piece_at(SimInstant t) {
-  while (pieces_.back().from <= t && extend()) {
+// The last piece that has begun, or the first if none has. The piece after it is made, too. Mostly
+// it follows the piece `near`.
+template <typename Begun>
+std::size_t Clock::last_piece(std::size_t near, Begun begun) {
+  if (begun(pieces_.back())) {
+    do {
+      if (!extend()) return pieces_.size() - 1;
+    } while (begun(pieces_.back()));
+    return pieces_.size() - 2;
   }
-  // Mostly it is the one of before.
-  if (pieces_.size() == 1 || t < pieces_[1].from) return 0;
-  const auto after = std::partition_point(pieces_.begin(), pieces_.end(),
-                                          [t](const Piece& piece) { return piece.from <= t; });
-  return static_cast<std::size_t>(after - pieces_.begin()) - 1;
+  const Piece* const all = pieces_.data();
+  if (near >= first_ && begun(all[near]) && begun(all[near + 1]) && !begun(all[near + 2]))
+    return near + 1;
+  const Piece* const next = std::partition_point(all + first_ + 1, all + pieces_.size(), begun);
+  return static_cast<std::size_t>(next - all) - 1;
 }
 
-LocalInstant Clock::at(SimInstant t, Face face) {
-  if (perfect_) return {t.ns};
-  const Piece& piece = pieces_[piece_at(t)];
-  const auto shown = static_cast<std::int64_t>(shown_since(piece, t - piece.from) / kOne);
-  return {piece.monotonic + shown + (face == Face::wall ? piece.forward : 0)};
+void Clock::find_present(SimInstant t) {
+  const std::size_t i = last_piece(present_.piece, [t](const Piece& p) { return p.from <= t; });
+  const Piece& piece = pieces_[i];
+  present_ = {piece.from,    until(i), piece.next_step, piece.monotonic, piece.forward,
+              piece.shown(), i};
 }
 
-std::size_t Clock::first_reaching(std::int64_t reading, Face face, std::size_t i) const {
-  if (face == Face::wall) return tops_.first_reaching(reading, i);
-  const auto from = pieces_.begin() + static_cast<std::ptrdiff_t>(i) + 1;
-  const auto next = std::partition_point(
-      from, pieces_.end(), [reading](const Piece& piece) { return piece.monotonic < reading; });
-  return static_cast<std::size_t>(next - pieces_.begin()) - 1;
+// False if the first piece begins with so much.
+bool Clock::find_target(std::int64_t reading) {
+  if (reading <= pieces_[first_].monotonic) return false;
+  const std::size_t i =
+      last_piece(target_.piece, [reading](const Piece& p) { return p.monotonic < reading; });
+  const Piece& piece = pieces_[i];
+  const std::int64_t top = i + 1 < pieces_.size() ? pieces_[i + 1].monotonic : INT64_MAX;
+  target_ = {piece.monotonic, top, piece.from, piece.wait(), i};
+  return true;
 }
 
-SimInstant Clock::when(LocalInstant reading, Face face, SimInstant since) {
-  if (perfect_) return std::max(since, SimInstant{reading.ns});
-  // Nothing lasts that long.
-  if (reading.ns > kLongestTime.ns) return SimInstant::never();
-  std::int64_t wanted = reading.ns;
-  if (granularity_ > 0) {
-    const std::int64_t over = ((wanted % granularity_) + granularity_) % granularity_;
-    if (over > 0) wanted += granularity_ - over;
-  }
-  std::size_t i = piece_at(since);
-  const std::int64_t back_before = pieces_[i].back;
-  const std::int64_t height = face == Face::wall ? wanted - back_before : wanted;
+// when() for a wall clock that is set.
+SimInstant Clock::wall_reaches(std::int64_t reading, SimInstant since) {
+  const Present& now = present(since);
+  const SimInstant unless_set = std::max(since, reaches(reading - now.forward));
+  return unless_set < now.next_step ? unless_set : across_steps(reading, since);
+}
+
+// The same if it is set before the timer fires.
+SimInstant Clock::across_steps(std::int64_t reading, SimInstant since) {
+  std::size_t i = present(since).piece;
+  const std::int64_t height = reading - pieces_[i].back;
   // It may lie far ahead, and is asked for again and again: no walk through what is known.
-  for (i = first_reaching(height, face, i);; i = first_reaching(height, face, i + 1)) {
+  for (;; ++i) {
+    i = first_ + tops_.first_reaching(height, i - first_);
     const bool last = i + 1 == pieces_.size() && !extend();
     const Piece& piece = pieces_[i];
-    const std::int64_t ahead = face == Face::wall ? piece.forward - (piece.back - back_before) : 0;
+    const std::int64_t rest = height - (piece.monotonic + piece.forward - piece.back);
     // The first instant from the piece's start on, were it the last.
-    const __int128 rest = static_cast<__int128>(wanted - ahead - piece.monotonic) * kOne;
-    const __int128 slope = kOne + piece.rate;
-    const __int128 wait = std::max<__int128>(0, (rest - piece.fraction + slope - 1) / slope);
-    const SimInstant start = std::max(since, piece.from);
-    const SimInstant end = last ? SimInstant::never() : pieces_[i + 1].from;
-    const __int128 at = std::max<__int128>(piece.from.ns + wait, start.ns);
-    if (at < end.ns) return {static_cast<std::int64_t>(at)};
+    const __int128 wait = rest > 0 ? piece.wait()(rest).whole : 0;
+    const __int128 at = std::max<__int128>(piece.from.ns + wait, since.ns);
+    if (at < until(i).ns) return {static_cast<std::int64_t>(at)};
     if (last) return SimInstant::never();
   }
 }
 
 std::optional<SimInstant> Clock::step_in(SimInstant from, SimInstant to) {
-  if (perfect_) return std::nullopt;
-  piece_at(to);
-  for (std::size_t i = piece_at(from) + 1; i < pieces_.size() && pieces_[i].from <= to; ++i) {
-    if (pieces_[i].step) return pieces_[i].from;
-  }
-  return std::nullopt;
+  if (!is_set_) return std::nullopt;
+  const SimInstant step = present(from).next_step;
+  return step <= to && step != SimInstant::never() ? std::optional(step) : std::nullopt;
 }
 
-void Clock::forget_before(SimInstant t) {
-  if (perfect_) return;
-  const std::size_t keep = piece_at(t);
-  pieces_.erase(pieces_.begin(), pieces_.begin() + static_cast<std::ptrdiff_t>(keep));
-  tops_.drop(keep);
+void Clock::drop_before(SimInstant t) {
+  const std::size_t keep = present(t).piece;
+  if (is_set_) tops_.drop(keep - first_);
+  first_ = keep;
+  first_until_ = present_.until;
+  // The others move up seldom enough that it costs little for each.
+  if (2 * first_ < pieces_.size()) return;
+  pieces_.erase(pieces_.begin(), pieces_.begin() + static_cast<std::ptrdiff_t>(first_));
+  present_.piece = 0;
+  target_.piece -= std::min(target_.piece, first_);
+  first_ = 0;
 }
 
 }  // namespace flatline::world
