@@ -106,10 +106,11 @@ void CrashExperiments::report_calm(const Curve& curve, std::size_t first, std::s
   for (const Books::Spans::Moment& moment : books_->spans().moments) {
     if (moment.span < first || moment.span >= last) continue;
     const detect::Line line = judge_->room().line(curve.line, moment.span - 1);
+    const SimInstant since{judge_->room().at[moment.span - 1].ns};
     for (std::size_t k = 0; k < curve.rows.size(); ++k) {
       const std::uint32_t shared = judge_->panel().shared_by(curve.rows[k]);
       if (shared != Panel::kNotShared)
-        moment.suspicions[shared] = judge_->due_of(curve, line, k, {});
+        moment.suspicions[shared] = judge_->due_of(curve, line, k, since);
     }
   }
 }
@@ -201,8 +202,9 @@ void CrashExperiments::book_piece(const Curve& curve, const Run& run, SeqNo befo
   const JudgeScratch& room = judge_->room();
   const SimInstant begin{room.sent[piece.first - 1].ns};
   const std::size_t batch_index = books_->batch_of(begin);
-  if (curve.shared && curve.sloped) return book_sloped(curve, run, before, piece, batch_index);
-  if (curve.shared) {
+  const bool together = curve.shared && true_time_;
+  if (together && curve.sloped) return book_sloped(curve, run, before, piece, batch_index);
+  if (together) {
     qos::CurveBatch& batch = for_rows_above(curve.rows[0], batch_index);
     batch.span_ns += Wide{room.sent[piece.last - 1].ns - begin.ns} * piece.weight;
     book_spans(piece,
@@ -214,7 +216,12 @@ void CrashExperiments::book_piece(const Curve& curve, const Run& run, SeqNo befo
     qos::RowTally& row = books_->row(curve.rows[k]);
     qos::RowBatch& batch = row.batches[batch_index];
     const Detected into{batch.detection, batch.detection_twice, row.detection_max_ns};
-    if (curve.sloped || curve.check_every.ns > 0) {
+    if (!judge_->plain_clock()) {
+      const SimInstant* const due =
+          judge_->dues_by_clock(curve, k, piece.first - 1, piece.last - 1);
+      book_spans(
+          piece, [due](std::size_t t) { return due[t].ns; }, into);
+    } else if (curve.sloped || curve.check_every.ns > 0) {
       book_spans(
           piece,
           [&](std::size_t t) { return judge_->due_of(curve, room.line(curve.line, t), k, {}).ns; },

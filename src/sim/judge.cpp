@@ -114,12 +114,6 @@ void Judge::find_earliest(Verdicts& verdicts) const {
   verdicts.earliest_due = earliest;
 }
 
-SimInstant Judge::fires(LocalInstant due, world::Face clock, SimInstant since) const {
-  if (due == LocalInstant::never()) return SimInstant::never();
-  if (due == LocalInstant::before_all()) return SimInstant::before_all();
-  return own_->clock.when(due, clock, since);
-}
-
 void Judge::forget_guards_before(SimInstant t) const {
   if (!own_) return;
   for (std::optional<GuardedStalls>& guard : own_->guards) {

@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -113,7 +114,7 @@ class Judge {
   // the caller passes over those where all rows trust and goes on trusting, and asks for the others
   // one by one.
 
-  /// The detectors take in the run; `room` then holds its lines. REQUIRES: plain_clock().
+  /// The detectors take in the run; `room` then holds its lines.
   void observe_run(Verdicts& verdicts, const Run& run, SimInstant newest_sent, SimInstant taken_in,
                    Incarnation incarnation) const;
   /// The detectors take in the last of many calm heartbeats (Family::resume()); all rows go on
@@ -158,6 +159,10 @@ class Judge {
                                   std::size_t k) const {
     return due_of(panel_->curves()[curve], verdicts.curves[curve].line, k, verdicts.observed_at);
   }
+  /// The same after each heartbeat t of the run, under index t, for t in [first, last). Valid until
+  /// the next call. REQUIRES: no plain_clock(); mark_steps() was last called for this curve.
+  [[nodiscard]] const SimInstant* dues_by_clock(const Curve& curve, std::size_t k,
+                                                std::size_t first, std::size_t last) const;
   /// A row's verdict due at `t` is spoken then, or when the monitor wakes, or when its guard lets
   /// it.
   [[nodiscard]] SimInstant defer(std::uint32_t row, SimInstant t) const {
@@ -234,7 +239,14 @@ class Judge {
   [[nodiscard]] LocalInstant shown(std::size_t f, SimInstant now) const {
     return plain_clock_ ? LocalInstant{now.ns} : own_->clock.at(now, panel_->family_clocks()[f]);
   }
-  [[nodiscard]] SimInstant fires(LocalInstant due, world::Face clock, SimInstant since) const;
+  [[nodiscard]] SimInstant fires(LocalInstant due, world::Face clock, SimInstant since) const {
+    if (due == LocalInstant::before_all()) return SimInstant::before_all();
+    return own_->clock.when(due, clock, since);
+  }
+  // In judge_clock.cpp. What the clock of family f shows at the n arrivals of the run. REQUIRES:
+  // the families ask in their order.
+  [[nodiscard]] std::span<const LocalInstant> shown_in_run(std::size_t f, std::size_t n) const;
+  void mark_steps_by_clock(const Curve& curve, std::size_t n) const;
 
   const Panel* panel_;
   const Monitor* monitor_;

@@ -107,11 +107,13 @@ void Judge::observe_run(Verdicts& verdicts, const Run& run, SimInstant newest_se
     room.base[line][0] = verdicts.curves[c].line.base;
     if (room.sloped[line]) room.slope[line][0] = verdicts.curves[c].line.slope;
   }
-  const detect::Beats beats{{room.at.data() + 1, n}, run.seq, {room.sent.data() + 1, n}};
+  const std::span<const LocalInstant> stamps =
+      run.stamps.empty() ? std::span(room.sent).subspan(1, n) : run.stamps;
   const std::vector<std::size_t>& first_line = panel_->first_line();
   for (std::size_t f = 0; f < verdicts.families.size(); ++f) {
     verdicts.families[f]->observe_run(
-        beats, incarnation, {room.lines.data() + first_line[f], first_line[f + 1] - first_line[f]});
+        {shown_in_run(f, n), run.seq, stamps}, incarnation,
+        {room.lines.data() + first_line[f], first_line[f + 1] - first_line[f]});
   }
 }
 
@@ -138,6 +140,7 @@ void Judge::mark_steps(const Curve& curve, std::size_t n) const {
     for (std::size_t t = 1; t <= n; ++t) room.step_at(t);
     return;
   }
+  if (!plain_clock_) return mark_steps_by_clock(curve, n);
   if (curve.sloped) {
     mark_curve<true>(room, curve, n);
   } else if (!all_calm(room, curve, n)) {

@@ -19,6 +19,7 @@ namespace flatline::sim {
 struct Run {
   std::span<const SimInstant> sent, at;  ///< Ascending.
   std::span<const SeqNo> seq;
+  std::span<const LocalInstant> stamps = {};  ///< By the sender's clock; empty if it shows `sent`.
 };
 
 struct JudgeScratch {
@@ -38,6 +39,10 @@ struct JudgeScratch {
   std::vector<bool> sloped;                       ///< Per line.
   std::vector<detect::LineRun> lines;             ///< Both, from index 1 on.
   SimInstant next_stall{};                        ///< The monitor's.
+  // Only if the monitor's clock is wrong.
+  std::vector<LocalInstant> shown;    ///< What it shows at the arrivals, counted from 0.
+  std::vector<SimInstant> first_due;  ///< Judge::unchecked_due() of the first row of one curve.
+  std::vector<SimInstant> due;        ///< Judge::dues_by_clock().
 
   [[nodiscard]] detect::Line line(std::size_t l, std::size_t t) const {
     return {base[l][t], slope[l].empty() ? detect::Slope{} : slope[l][t]};

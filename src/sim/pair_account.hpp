@@ -92,9 +92,7 @@ class PairAccount {
   // Many heartbeats of the newest incarnation at once.
 
   /// Whether observe_run() may be used from here on: the newest incarnation has been seen.
-  [[nodiscard]] bool can_run() const {
-    return both_work() && has_seen_ && experiments_.true_time() && !log_.holds_arrivals();
-  }
+  [[nodiscard]] bool can_run() const { return both_work() && has_seen_ && !log_.holds_arrivals(); }
   /// The newest heartbeat seen; but for its number REQUIRES: can_run().
   [[nodiscard]] NewestSeen newest_seen() const {
     if (!gathered_ || gathered_->count == 0) return {heard_.sent, newest_seq_, incarnation_};
@@ -199,6 +197,7 @@ class PairAccount {
     std::size_t count = 0;
     std::array<SimInstant, kMost> sent, at;
     std::array<SeqNo, kMost> seq;
+    std::vector<LocalInstant> stamps;  // only if a clock is wrong
     SimInstant batch_end{};  // of the first: a run is quickest within one batch
   };
   std::unique_ptr<Gathered> gathered_;  // once there is one

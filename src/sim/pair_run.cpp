@@ -32,6 +32,7 @@ bool PairAccount::gather(SimInstant now, const detect::Observation& observation)
   gathered.sent[i] = sent;
   gathered.at[i] = now;
   gathered.seq[i] = observation.seq;
+  if (!experiments_.true_time()) gathered.stamps.push_back(observation.sent_at);
   if (gathered.count == Gathered::kMost || sent >= gathered.batch_end) judge_gathered();
   return true;
 }
@@ -40,7 +41,8 @@ void PairAccount::judge_gathered() {
   if (!gathered_ || gathered_->count == 0) return;
   const std::size_t n = std::exchange(gathered_->count, 0);
   observe_run({std::span(gathered_->sent).first(n), std::span(gathered_->at).first(n),
-               std::span(gathered_->seq).first(n)});
+               std::span(gathered_->seq).first(n), gathered_->stamps});
+  gathered_->stamps.clear();
 }
 
 void PairAccount::observe_run(const Run& run) {
@@ -50,6 +52,8 @@ void PairAccount::observe_run(const Run& run) {
   for (std::size_t c = 0; c < verdicts_.curves.size(); ++c) run_curve(run, c);
   heard_ = {run.sent.back(), run.at.back()};
   newest_seq_ = run.seq.back();
+  verdicts_.observed_at = heard_.taken_in;
+  judge_.forget_clock_before(heard_.taken_in);
   forget();
   judge_.find_earliest(verdicts_);
 }
@@ -133,6 +137,7 @@ bool PairAccount::note_silence(const Run& run, std::size_t c, std::size_t t) {
 void PairAccount::step(const Run& run, std::size_t c, std::size_t t) {
   const SimInstant now = run.at[t - 1];
   const Heard heard = heard_before(run, t);
+  verdicts_.observed_at = heard.taken_in;
   judge_.settle_curve(verdicts_, c, now, [&](std::size_t row, Verdict& verdict) {
     begin_suspicion(row, verdict, heard);
   });

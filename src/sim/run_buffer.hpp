@@ -16,6 +16,7 @@ struct RunBuffer {
   std::vector<LocalInstant> due;
   std::vector<SimInstant> made, fates;  ///< When each was sent, and when it arrives or never().
   std::vector<SimInstant> lost;         ///< Of these, when the lost ones were sent.
+  std::vector<LocalInstant> stamps;     ///< Run::stamps.
   // Those on their way.
   std::size_t count = 0;
   std::vector<SimInstant> sent, at;

@@ -110,7 +110,8 @@ void StreamPair::set_timer() {
   if (sender_clock_.perfect()) [[likely]]
     return;
   timer_ = sender_clock_.when(schedule_.due(), world::Face::monotonic, clock_);
-  sender_clock_.forget_before(clock_);
+  // A run reads the stamps of those on their way from the clock again.
+  sender_clock_.forget_before(std::min(clock_, account_->flights().oldest_sent()));
 }
 
 void StreamPair::handle_timer(SimInstant now, protocol::CatchUp catch_up) {

@@ -92,10 +92,14 @@ class StreamPair {
   bool run_many(SimInstant last, const std::atomic<bool>* stop);
   bool take_flights(RunBuffer& buffer);
   void make_beats(RunBuffer& buffer, SimInstant before);
+  void send(RunBuffer& buffer, std::int64_t first, std::size_t n);
   std::size_t make_sends(RunBuffer& buffer, protocol::BeatSchedule& schedule, SimInstant before,
                          std::size_t most) const;
   std::size_t take_in_order(RunBuffer& buffer, SimInstant before);
   void give_back_flights(const RunBuffer& buffer);
+  // In stream_clock.cpp: the same for a sender whose clock is wrong.
+  void make_beats_by_clock(RunBuffer& buffer, SimInstant before, std::size_t most);
+  std::span<const LocalInstant> stamp(RunBuffer& buffer, std::size_t n);
   // In stream_calm.cpp: heartbeats that are only counted.
   struct CalmStart {
     std::int64_t lost = 0;    // in a row, just before the next heartbeat

@@ -20,7 +20,7 @@ constexpr int kLongestPause = 512;
 
 // Nothing sent later arrives before this.
 SimInstant StreamPair::arrivals_before(SimInstant before) const {
-  return std::min(before, timer_ + nanoseconds(1));
+  return timer_ < before ? timer_ + nanoseconds(1) : before;
 }
 
 bool StreamPair::may_run() const {
@@ -90,10 +90,17 @@ void StreamPair::make_beats(RunBuffer& buffer, SimInstant before) {
   const std::int64_t expected = (before - timer_).ns / push_->interval.ns;
   std::int64_t most = std::min(expected + 2, kBlock);
   if (calm_finder_ != nullptr) most = std::min(most, to_simulate_);
+  if (!sender_clock_.perfect())
+    return make_beats_by_clock(buffer, before, static_cast<std::size_t>(most));
   const std::int64_t first = schedule_.index();
   const std::size_t n = make_sends(buffer, schedule_, before, static_cast<std::size_t>(most));
   timer_ = {schedule_.due().ns};
   to_simulate_ -= static_cast<std::int64_t>(n);
+  send(buffer, first, n);
+}
+
+// Sends the n heartbeats that were made, from number `first` on. REQUIRES: n > 0.
+void StreamPair::send(RunBuffer& buffer, std::int64_t first, std::size_t n) {
   link_.transmit_run(std::span(buffer.made).first(n), address_of(first),
                      push_->bytes + kHeaderBytes, std::span(buffer.fates).first(n));
   const std::size_t losses = buffer.sort_out(first, n);
@@ -121,8 +128,8 @@ std::size_t StreamPair::take_in_order(RunBuffer& buffer, SimInstant before) {
   const std::size_t n = buffer.in_order(arrivals_before(before));
   if (n == 0) return 0;
   clock_ = at[n - 1];
-  account_->observe_run(
-      {std::span(buffer.sent).first(n), at.first(n), std::span(buffer.seq).first(n)});
+  account_->observe_run({std::span(buffer.sent).first(n), at.first(n),
+                         std::span(buffer.seq).first(n), stamp(buffer, n)});
   if (clock_.ns >= 0) arrived_ += static_cast<std::int64_t>(n);
   buffer.drop(n);
   return n;
@@ -130,7 +137,8 @@ std::size_t StreamPair::take_in_order(RunBuffer& buffer, SimInstant before) {
 
 void StreamPair::give_back_flights(const RunBuffer& buffer) {
   for (std::size_t i = 0; i < buffer.count; ++i) {
-    fly({buffer.sent[i], {buffer.sent[i].ns}, buffer.at[i], buffer.seq[i], sender_.incarnation});
+    fly({buffer.sent[i], sender_clock(buffer.sent[i]), buffer.at[i], buffer.seq[i],
+         sender_.incarnation});
   }
 }
 

@@ -1,0 +1,51 @@
+// Runs of heartbeats from a sender whose clock is wrong. Its schedule lies on that clock.
+
+#include <algorithm>
+
+#include "sim/stream_engine.hpp"
+
+namespace flatline::sim {
+
+// As make_beats(), with at most so many of the schedule.
+void StreamPair::make_beats_by_clock(RunBuffer& buffer, SimInstant before, std::size_t most) {
+  constexpr world::Face kFace = world::Face::monotonic;
+  // Nobody asks what the clock shows at `before`: that may be years of wandering ahead.
+  const LocalInstant beyond{std::max(kLongestTime.ns, schedule_.due().ns) + 1};
+  const protocol::BeatSchedule start = schedule_;
+  const std::size_t due = make_sends(buffer, schedule_, {beyond.ns}, most);
+  const bool may_skip = sender_clock_.overshoot() >= schedule_.shortest_gap();
+  SimInstant timer = timer_;
+  std::size_t i = 0, in_a_row = 0;
+  const auto send_row = [&] {
+    if (in_a_row > 0)
+      send(buffer, start.index() + static_cast<std::int64_t>(i - in_a_row), in_a_row);
+    in_a_row = 0;
+  };
+  for (; i < due && timer < before; ++i) {
+    const LocalInstant next = i + 1 < due ? buffer.due[i + 1] : schedule_.due();
+    // Of those that are due when the timer fires, only the last is sent.
+    if (may_skip && next <= sender_clock_.at(timer, kFace)) {
+      send_row();
+      continue;
+    }
+    buffer.made[in_a_row++] = timer;
+    timer = sender_clock_.when(next, kFace, timer);
+  }
+  send_row();
+  timer_ = timer;
+  if (i == due) return;
+  schedule_ = start;
+  schedule_.advance_run(buffer.bits, beyond, std::span(buffer.due).first(i));
+}
+
+// Run::stamps of the first n on their way. The clock then forgets what lies before them.
+std::span<const LocalInstant> StreamPair::stamp(RunBuffer& buffer, std::size_t n) {
+  if (sender_clock_.perfect()) return {};
+  buffer.stamps.resize(n);
+  for (std::size_t i = 0; i < n; ++i)
+    buffer.stamps[i] = sender_clock_.at(buffer.sent[i], world::Face::monotonic);
+  sender_clock_.forget_before(buffer.sent[n - 1]);
+  return buffer.stamps;
+}
+
+}  // namespace flatline::sim

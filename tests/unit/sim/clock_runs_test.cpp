@@ -1,0 +1,73 @@
+// Pairs with wrong clocks take their heartbeats in runs, too. Both engines must book what judging
+// them one by one does.
+
+#include <string>
+#include <vector>
+
+#include "support/troubled_worlds.hpp"
+#include "unit/sim/engines.hpp"
+
+namespace flatline::sim {
+namespace {
+
+void add_wrong_clock(scenario::Scenario& scenario, const char* who, Dice& dice) {
+  const Duration interval = scenario.push.interval;
+  world::ClockRule rule;
+  rule.nodes = scenario.world.cluster.find(who);
+  if (dice.one_in(2)) rule.drift_ppm = dice.one_in(2) ? 100'000 : -100'000;
+  if (dice.one_in(2)) rule.drift_spread_ppm = 50;
+  if (dice.one_in(2)) rule.wander_ppm = dice.one_in(2) ? 1 : 100'000;
+  // A coarse timer skips heartbeats: some, most, or more than a block of them.
+  if (dice.one_in(2)) rule.granularity = dice.tenths(interval, 0, dice.one_in(2) ? 12 : 40);
+  if (dice.one_in(12)) rule.granularity = interval * 600;
+  scenario.world.clocks.push_back(rule);
+  for (const std::int64_t sign : {1, -1}) {
+    if (dice.one_in(2)) continue;
+    world::Strikes strikes;
+    strikes.mean_time_between = interval * (dice.one_in(2) ? 5 : 200);
+    scenario.world.faults.clock_steps.push_back(
+        {{rule.nodes, std::string("clock_step/") + who + "#" + std::to_string(sign + 1)},
+         strikes,
+         dice.tenths(interval, 1, 40) * sign});
+  }
+}
+
+// Calm enough for long runs, with a few faults that end them.
+scenario::Scenario world_with_wrong_clocks(std::uint64_t seed) {
+  Dice dice(seed * 104'729);
+  scenario::Scenario scenario = nasty_world(seed);
+  const Duration interval = scenario.push.interval;
+  world::LinkRule& link = scenario.world.default_link;
+  link.delay = exponential(dice.tenths(interval, 0, 3) + nanoseconds(1));
+  link.loss = world::Loss{0.02, std::nullopt};
+  link.duplicate.reset();
+  world::Faults& faults = scenario.world.faults;
+  for (auto& stalls : faults.random_stalls) stalls.mean_time_between = interval * 300;
+  for (auto& cuts : faults.random_partitions) cuts.mean_time_between = interval * 700;
+  for (auto& crashes : faults.random_crashes) crashes.mean_time_between = interval * 700;
+  scenario.duration = interval * 2'000;
+  scenario.replications = 1;
+  if (seed % 3 != 0) add_wrong_clock(scenario, "worker", dice);
+  if (seed % 3 != 1) add_wrong_clock(scenario, "monitor", dice);
+  return scenario;
+}
+
+}  // namespace
+
+TEST_CASE("both engines give the same tallies in long runs with wrong clocks") {
+  for (std::uint64_t seed = 1; seed <= 90; ++seed) {
+    const scenario::Scenario scenario = world_with_wrong_clocks(seed);
+    const Duration interval = scenario.push.interval;
+    std::vector<JudgedSetting> settings = troubled(some_detectors(interval, seed), interval, seed);
+    // Rows enough to share a curve, and one that reads the sender's stamps.
+    for (std::int64_t i = 0; i < 18; ++i) {
+      settings.push_back(
+          judged("fixed_timeout", {{"timeout", format_duration(interval * (3 + i) / 2)}}));
+      settings.back().wall_clock = seed % 2 == 0;
+    }
+    settings.push_back(judged("nfd_s", {{"shift", format_duration(interval * 2)}}));
+    compare(scenario, settings);
+  }
+}
+
+}  // namespace flatline::sim
