@@ -1,0 +1,22 @@
+#pragma once
+// What many cells cost when there is next to nothing to simulate: whole processes of the flatline
+// program, with their tables on disk. Each world has 2 nodes, 10 minutes and 1,000 timeouts.
+
+#include <string>
+
+namespace flatline::bench {
+
+struct ProcessCost {
+  double cpu_seconds = 0;  ///< In the program and in the kernel.
+  double peak_megabytes = 0;
+};
+
+/// `flatline sweep -j1` of so many loss rates: 10,000 cells by default. `program` is the path of
+/// flatline. The files lie in a temporary folder. Throws std::runtime_error if the program fails.
+ProcessCost cost_of_cells(const std::string& program, int losses = 10);
+
+/// `flatline report` of such a sweep, without the sweep itself: 200,000 rows by default. They need
+/// 5 GB of disk for a moment.
+ProcessCost cost_of_page(const std::string& program, int losses = 200);
+
+}  // namespace flatline::bench
