@@ -3,13 +3,15 @@
 #include <cmath>
 #include <limits>
 
+#include "flatline/base/exp_steps.hpp"
+
 namespace flatline {
 namespace {
 
+using exp_steps::kLn2High;
+using exp_steps::kLn2Low;
+
 constexpr double kInverseSqrtTwoPi = 0.398942280401432678;
-// ln 2 in two parts: the first has trailing zeros, so a small multiple of it is exact.
-constexpr double kLn2High = 6.93147180369123816490e-01;
-constexpr double kLn2Low = 1.90821492927058770002e-10;
 // Below this e^x is less than the smallest double.
 constexpr double kLeastExponent = -746;
 constexpr double kLargestExponent = 710;
@@ -51,10 +53,10 @@ double plain_log(double x) {
 double plain_exp(double x) {
   if (x < kLeastExponent) return 0;
   if (x > kLargestExponent) return std::numeric_limits<double>::infinity();
-  const double multiple = std::floor(x / (kLn2High + kLn2Low) + 0.5);
-  const double rest = (x - multiple * kLn2High) - multiple * kLn2Low;
+  const double multiple = exp_steps::multiple_of(x);
+  const double rest = exp_steps::rest_of(x, multiple);
   double sum = 1;
-  for (int k = 18; k >= 1; --k) sum = 1 + sum * rest / k;
+  for (int k = exp_steps::kTerms; k >= 1; --k) sum = exp_steps::with_term(sum, rest, k);
   return std::ldexp(sum, static_cast<int>(multiple));
 }
 
