@@ -14,10 +14,10 @@
 
 namespace flatline::sim {
 
-/// Heartbeats that were sent and arrive one after the other, none overtaken and no two at once,
+/// Heartbeats that were sent and arrive one after the other, none overtaken and none twice,
 /// while nothing strikes either node and the link is not cut.
 struct Run {
-  std::span<const SimInstant> sent, at;  ///< Ascending.
+  std::span<const SimInstant> sent, at;  ///< Ascending; some may arrive at once.
   std::span<const SeqNo> seq;
   std::span<const LocalInstant> stamps = {};  ///< By the sender's clock; empty if it shows `sent`.
 };

@@ -52,8 +52,10 @@ class PairAccount {
   /// One that did not, or that will be late, and why: it was lost, cut off or held up, and perhaps
   /// sent again. REQUIRES: `why` is not `delivered`.
   void not_in_time(SimInstant sent, world::Fate why = world::Fate::lost);
-  /// Many that were lost; `others`: some that were sent among them are on their way.
-  void lost_run(std::span<const SimInstant> sent, bool others) { log_.lose(sent, others); }
+  /// Many that were lost, or late by a loss; `others`: the engine holds some that are on their way.
+  void lost_run(std::span<const SimInstant> sent, bool others) {
+    log_.lose(sent, others || !log_.flights.empty() || (gathered_ && gathered_->count > 0));
+  }
   /// The sender is stalled and a heartbeat is due. `host`: others are stalled with it.
   void beat_held(SimInstant at, bool host) {
     log_.note(host ? qos::Cause::host_stall : qos::Cause::sender_stall, at);
@@ -99,21 +101,24 @@ class PairAccount {
     const std::size_t last = gathered_->count - 1;
     return {gathered_->sent[last], gathered_->seq[last], incarnation_};
   }
-  /// What is on its way. An engine that takes it over tells of each again: by observe_run() when it
-  /// arrives, or by in_flight().
+  /// What is on its way, as far as the engine has told.
   [[nodiscard]] const Flights& flights() const { return log_.flights; }
   /// The one with this number that has arrived by `now` and was not taken in. Valid until the next
   /// call.
   [[nodiscard]] const Flight* find_flight(SimInstant now, Incarnation incarnation, SeqNo seq) {
     return log_.flights.find(now, incarnation, seq);
   }
-  void take_over_flights() {
+  /// Whether the engine may go on with a run or with calm time: nothing that it has told of is on
+  /// its way. It may hold later heartbeats back until they arrive or overtake.
+  [[nodiscard]] bool catch_up() {
+    if (!log_.flights.empty()) return false;
     judge_gathered();
-    log_.flights.clear();
+    return true;
   }
+  /// REQUIRES: catch_up().
   void observe_run(const Run& run);
 
-  // Calm heartbeats that are not simulated. REQUIRES: the engine has taken over the flights.
+  // Calm heartbeats that are not simulated. REQUIRES: catch_up().
 
   [[nodiscard]] const Heard& heard() const { return heard_; }
   /// How far heartbeats may be passed over, if the next arrives by `next_arrival` and all further

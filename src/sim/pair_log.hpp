@@ -105,7 +105,8 @@ class PairLog {
   }
   /// One that was sent now is lost.
   void lose(SimInstant sent);
-  /// Many are, in the order of sending. `others`: some that were sent among them got onto the link.
+  /// Many are, in the order of sending. `others`: some that were sent among them or before are
+  /// still on their way.
   void lose(std::span<const SimInstant> sent, bool others);
   /// Why one that is sent at `at`, or is due then, comes late or never.
   void note(qos::Cause what, SimInstant at);

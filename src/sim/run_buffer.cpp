@@ -96,6 +96,12 @@ void RunBuffer::make_room(std::size_t n) {
 }
 
 std::size_t RunBuffer::sort_out(std::int64_t first, std::size_t n) {
+  for (const world::Incidents::Copy& copy : incidents.copies) {
+    SimInstant& fate = fates[copy.message];
+    twice.push_back({{first + static_cast<std::int64_t>(copy.message)}, fate, copy.arrival});
+    fate = std::min(fate, copy.arrival);
+  }
+  incidents.copies.clear();
   const Sorter begun{made.data(),       fates.data(),       first,      sent.data() + count,
                      at.data() + count, seq.data() + count, lost.data()};
   const std::size_t losses = lanes::run([=] {
@@ -107,22 +113,32 @@ std::size_t RunBuffer::sort_out(std::int64_t first, std::size_t n) {
   return losses;
 }
 
-std::size_t RunBuffer::in_order(SimInstant limit) const {
-  const SimInstant* const first = at.data();
-  const SimInstant* const end = first + count;
-  if (count == 0) return 0;
-  if (!lanes::any_negative(count - 1,
-                           [=](std::size_t i) { return first[i + 1].ns - first[i].ns - 1; })) {
-    // Only the last few are still on their way then.
-    std::size_t n = count;
-    while (n > 0 && first[n - 1] >= limit) --n;
-    return n;
+const SimInstant* RunBuffer::first_arrivals() {
+  const SimInstant* const all = at.data();
+  if (count < 2 ||
+      !lanes::any_negative(count - 1, [=](std::size_t i) { return all[i + 1].ns - all[i].ns; }))
+    return all;
+  if (soonest.size() < count) soonest.resize(at.size());
+  std::int64_t first = SimInstant::never().ns;
+  for (std::size_t i = count; i-- > 0;) soonest[i].ns = first = std::min(first, all[i].ns);
+  return soonest.data();
+}
+
+std::size_t RunBuffer::in_order(const SimInstant* first_arrivals, std::size_t begin,
+                                SimInstant limit, SeqNo next_twice) const {
+  std::size_t end = count;
+  if (next_twice <= seq[end - 1]) {
+    // It lies there, or a few places before if some were lost.
+    end = std::min(end, begin + 1 + static_cast<std::size_t>(next_twice.value - seq[begin].value));
+    while (seq[end - 1] > next_twice) --end;
   }
-  std::size_t n = 0;
-  while (n < count && first[n] < limit && (n == 0 || first[n] > first[n - 1])) ++n;
-  const SimInstant next = *std::min_element(first + n, end);
-  while (n > 0 && first[n - 1] >= next) --n;
-  return n;
+  if (first_arrivals != at.data()) {
+    std::size_t overtaken = begin;
+    while (overtaken < end && at[overtaken] == first_arrivals[overtaken]) ++overtaken;
+    end = overtaken;
+  }
+  if (end == begin || at[end - 1] < limit) return end;
+  return static_cast<std::size_t>(std::lower_bound(&at[begin], &at[end - 1], limit) - at.data());
 }
 
 void RunBuffer::drop(std::size_t n) {

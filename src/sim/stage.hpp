@@ -75,6 +75,7 @@ struct Stage {
   JudgeScratch judge_scratch;
   RunBuffer run_buffer;
   std::int64_t passed_over = 0;  ///< Heartbeats that were counted and not simulated.
+  std::int64_t in_runs = 0;      ///< Heartbeats that the stream engine has handed over in runs.
   static constexpr std::uint32_t kAbsent = UINT32_MAX;
   /// Where the running engine has a node: its place among others, or kAbsent.
   struct Address {

@@ -38,13 +38,14 @@ void StreamPair::make_beats_by_clock(RunBuffer& buffer, SimInstant before, std::
   schedule_.advance_run(buffer.bits, beyond, std::span(buffer.due).first(i));
 }
 
-// Run::stamps of the first n on their way. The clock then forgets what lies before them.
-std::span<const LocalInstant> StreamPair::stamp(RunBuffer& buffer, std::size_t n) {
+// Run::stamps of some on their way. The clock then forgets what lies before them.
+std::span<const LocalInstant> StreamPair::stamp(RunBuffer& buffer,
+                                                std::span<const SimInstant> sent) {
   if (sender_clock_.perfect()) return {};
-  buffer.stamps.resize(n);
-  for (std::size_t i = 0; i < n; ++i)
-    buffer.stamps[i] = sender_clock_.at(buffer.sent[i], world::Face::monotonic);
-  sender_clock_.forget_before(buffer.sent[n - 1]);
+  buffer.stamps.resize(sent.size());
+  for (std::size_t i = 0; i < sent.size(); ++i)
+    buffer.stamps[i] = sender_clock_.at(sent[i], world::Face::monotonic);
+  sender_clock_.forget_before(sent.back());
   return buffer.stamps;
 }
 

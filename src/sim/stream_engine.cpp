@@ -110,8 +110,7 @@ void StreamPair::set_timer() {
   if (sender_clock_.perfect()) [[likely]]
     return;
   timer_ = sender_clock_.when(schedule_.due(), world::Face::monotonic, clock_);
-  // A run reads the stamps of those on their way from the clock again.
-  sender_clock_.forget_before(std::min(clock_, account_->flights().oldest_sent()));
+  sender_clock_.forget_before(clock_);
 }
 
 void StreamPair::handle_timer(SimInstant now, protocol::CatchUp catch_up) {

@@ -90,16 +90,22 @@ class StreamPair {
   [[nodiscard]] SimInstant arrivals_before(SimInstant before) const;
   [[nodiscard]] bool may_run() const;
   bool run_many(SimInstant last, const std::atomic<bool>* stop);
-  bool take_flights(RunBuffer& buffer);
   void make_beats(RunBuffer& buffer, SimInstant before);
   void send(RunBuffer& buffer, std::int64_t first, std::size_t n);
   std::size_t make_sends(RunBuffer& buffer, protocol::BeatSchedule& schedule, SimInstant before,
                          std::size_t most) const;
-  std::size_t take_in_order(RunBuffer& buffer, SimInstant before);
-  void give_back_flights(const RunBuffer& buffer);
+  void tell_losses(RunBuffer& buffer, std::size_t losses);
+  [[nodiscard]] bool catch_up() { return arrivals_.empty() && account_->catch_up(); }
+  // The first in the buffer that the account has not heard of, and the first such that comes twice.
+  struct Cursor {
+    std::size_t next = 0, twice = 0;
+  };
+  std::size_t take_arrivals(RunBuffer& buffer, SimInstant before);
+  void take_run(RunBuffer& buffer, Cursor& cursor, std::size_t end);
+  void fly_next(const RunBuffer& buffer, Cursor& cursor);
   // In stream_clock.cpp: the same for a sender whose clock is wrong.
   void make_beats_by_clock(RunBuffer& buffer, SimInstant before, std::size_t most);
-  std::span<const LocalInstant> stamp(RunBuffer& buffer, std::size_t n);
+  std::span<const LocalInstant> stamp(RunBuffer& buffer, std::span<const SimInstant> sent);
   // In stream_calm.cpp: heartbeats that are only counted.
   struct CalmStart {
     std::int64_t lost = 0;    // in a row, just before the next heartbeat

@@ -1,8 +1,9 @@
 // Many heartbeats of one pair at once. Between two faults, a sender's heartbeats depend on nothing
-// but their draws: they are made in blocks, and as long as none overtakes another the account takes
-// them in as runs. Whatever else happens is left to StreamPair::handle, one event at a time.
+// but their draws: they are made in blocks, and the account takes them in as runs. Only those that
+// overtake, are overtaken or come again go one at a time. Faults are left to StreamPair::handle.
 
 #include <algorithm>
+#include <utility>
 
 #include "flatline/base/lanes.hpp"
 #include "sim/stop_flag.hpp"
@@ -15,6 +16,12 @@ constexpr std::int64_t kBlock = 512;
 // A run shorter than this was hardly worth the try.
 constexpr std::size_t kWorthIt = 16;
 constexpr int kLongestPause = 512;
+
+// If heartbeat i of the buffer comes twice, its entry is number `next`, which then moves on.
+const RunBuffer::Twice* take_twice(const RunBuffer& buffer, std::size_t& next, std::size_t i) {
+  if (next == buffer.twice.size() || buffer.twice[next].seq != buffer.seq[i]) return nullptr;
+  return &buffer.twice[next++];
+}
 
 }  // namespace
 
@@ -29,59 +36,32 @@ bool StreamPair::may_run() const {
   return calm && newest_ == sender_.incarnation && link_.runs() && account_->can_run();
 }
 
-// Goes on up to the next fault, cut, hold-up or `last`, or until a heartbeat overtakes another.
-// False if `*stop` was set.
+// Goes on up to the next fault, cut, hold-up or `last`. False if `*stop` was set.
 bool StreamPair::run_many(SimInstant last, const std::atomic<bool>* stop) {
   SimInstant before = std::min({last, sender_.faults.at(), monitor_.faults.at()});
   if (clock_.ns < 0) before = std::min(before, SimInstant{0});
   before = std::min(before, link_.next_interruption(clock_));
   RunBuffer& buffer = stage_->run_buffer;
   std::size_t taken = 0;
-  bool go_on = before > clock_ && take_flights(buffer), stopped = false;
-  if (go_on) {
-    for (bool ordered = true; ordered && !stopped;) {
-      if (calm_finder_ != nullptr && to_simulate_ <= 0 && timer_ < before)
-        taken += static_cast<std::size_t>(pass_calm(buffer, before));
+  bool stopped = false;
+  if (before > clock_) {
+    buffer.count = 0;
+    taken += take_arrivals(buffer, before);
+    while (timer_ < before && !stopped) {
+      if (calm_finder_ != nullptr && to_simulate_ <= 0) {
+        taken +=
+            static_cast<std::size_t>(catch_up() ? pass_calm(buffer, before) : wait_for_calm(0));
+      }
       make_beats(buffer, before);
-      const std::size_t in_order = take_in_order(buffer, before);
-      taken += in_order;
-      // Whatever could be taken and was not was overtaken.
-      ordered = buffer.count == 0 ||
-                *std::min_element(buffer.at.data(), buffer.at.data() + buffer.count) >=
-                    arrivals_before(before);
-      if (timer_ >= before) break;
+      taken += take_arrivals(buffer, before);
       stopped = is_set(stop);
     }
-    give_back_flights(buffer);
+    for (Cursor cursor; cursor.next < buffer.count;) fly_next(buffer, cursor);
+    buffer.twice.clear();
   }
   next_pause_ = taken >= kWorthIt ? 0 : std::min(2 * next_pause_ + 1, kLongestPause);
   pause_ = next_pause_;
   return !stopped;
-}
-
-// What is on its way becomes the front of the buffer, if it arrives in order.
-bool StreamPair::take_flights(RunBuffer& buffer) {
-  buffer.count = 0;
-  buffer.make_room(arrivals_.size());
-  NewestSeen last = account_->newest_seen();
-  SimInstant arrival = SimInstant::before_all();
-  bool ordered = true;
-  account_->flights().for_each([&](const Flight& flight) {
-    ordered = ordered && buffer.count < arrivals_.size() &&
-              flight.incarnation == last.incarnation && flight.seq > last.seq &&
-              flight.sent > last.sent && flight.arrival > arrival;
-    if (!ordered) return;
-    last = {flight.sent, flight.seq, flight.incarnation};
-    arrival = flight.arrival;
-    buffer.sent[buffer.count] = flight.sent;
-    buffer.at[buffer.count] = flight.arrival;
-    buffer.seq[buffer.count++] = flight.seq;
-  });
-  // More arrive than the account waits for if some are of a process that is gone.
-  if (!ordered || buffer.count != arrivals_.size()) return false;
-  arrivals_.clear();
-  account_->take_over_flights();
-  return true;
 }
 
 // Adds a block of the heartbeats that are sent before `before`.
@@ -102,12 +82,23 @@ void StreamPair::make_beats(RunBuffer& buffer, SimInstant before) {
 // Sends the n heartbeats that were made, from number `first` on. REQUIRES: n > 0.
 void StreamPair::send(RunBuffer& buffer, std::int64_t first, std::size_t n) {
   link_.transmit_run(std::span(buffer.made).first(n), address_of(first),
-                     push_->bytes + kHeaderBytes, std::span(buffer.fates).first(n));
+                     push_->bytes + kHeaderBytes, std::span(buffer.fates).first(n),
+                     buffer.incidents);
   const std::size_t losses = buffer.sort_out(first, n);
-  account_->lost_run(std::span(buffer.lost).first(losses), buffer.count > 0);
+  tell_losses(buffer, losses);
   const auto sent = static_cast<std::int64_t>(n);
   account_->sent_run(buffer.made[n - 1], sent, sent - static_cast<std::int64_t>(losses));
   if (buffer.made[0].ns >= 0) sent_ += sent;
+}
+
+// A heartbeat that is late by a loss explains a false alarm as a lost one does.
+void StreamPair::tell_losses(RunBuffer& buffer, std::size_t losses) {
+  const auto lost = buffer.lost.begin();
+  const auto late = lost + static_cast<std::ptrdiff_t>(losses);
+  auto end = late;
+  for (const std::size_t message : buffer.incidents.late) *end++ = buffer.made[message];
+  if (lost != late && late != end) std::inplace_merge(lost, late, end);
+  account_->lost_run({lost, end}, buffer.count > 0);
 }
 
 // Writes when the next heartbeats of the schedule are sent, and returns how many they are.
@@ -122,24 +113,61 @@ std::size_t StreamPair::make_sends(RunBuffer& buffer, protocol::BeatSchedule& sc
   return n;
 }
 
-// Hands over those that arrive in order of their numbers and before all others; returns how many.
-std::size_t StreamPair::take_in_order(RunBuffer& buffer, SimInstant before) {
-  const std::span<const SimInstant> at(buffer.at.data(), buffer.count);
-  const std::size_t n = buffer.in_order(arrivals_before(before));
-  if (n == 0) return 0;
-  clock_ = at[n - 1];
-  account_->observe_run({std::span(buffer.sent).first(n), at.first(n),
-                         std::span(buffer.seq).first(n), stamp(buffer, n)});
-  if (clock_.ns >= 0) arrived_ += static_cast<std::int64_t>(n);
-  buffer.drop(n);
-  return n;
+// Hands over all that arrive before any that is not yet made; returns how many. Those in arrivals_
+// are older than those in the buffer. One goes there only if a later one or it comes first.
+std::size_t StreamPair::take_arrivals(RunBuffer& buffer, SimInstant before) {
+  const SimInstant limit = arrivals_before(before);
+  const SimInstant* const first_arrivals = buffer.first_arrivals();
+  Cursor cursor;
+  std::size_t taken = 0;
+  for (;;) {
+    const std::size_t next = cursor.next;
+    const SimInstant newer = next < buffer.count ? first_arrivals[next] : SimInstant::never();
+    const SimInstant older = arrivals_.empty() ? SimInstant::never() : arrivals_.front().at;
+    if (std::min(older, newer) >= limit) break;
+    if (older <= newer) {
+      clock_ = older;
+      arrive(next_arrival());
+      ++taken;
+    } else if (buffer.at[next] == newer && catch_up()) {
+      const SeqNo twice =
+          cursor.twice < buffer.twice.size() ? buffer.twice[cursor.twice].seq : SeqNo{INT64_MAX};
+      take_run(buffer, cursor, buffer.in_order(first_arrivals, next, limit, twice));
+      taken += cursor.next - next;
+    } else {
+      fly_next(buffer, cursor);
+    }
+  }
+  buffer.drop(cursor.next);
+  buffer.twice.erase(buffer.twice.begin(),
+                     buffer.twice.begin() + static_cast<std::ptrdiff_t>(cursor.twice));
+  return taken;
 }
 
-void StreamPair::give_back_flights(const RunBuffer& buffer) {
-  for (std::size_t i = 0; i < buffer.count; ++i) {
-    fly({buffer.sent[i], sender_clock(buffer.sent[i]), buffer.at[i], buffer.seq[i],
-         sender_.incarnation});
+void StreamPair::take_run(RunBuffer& buffer, Cursor& cursor, std::size_t end) {
+  const std::size_t begin = std::exchange(cursor.next, end), n = end - begin;
+  clock_ = buffer.at[end - 1];
+  const auto sent = std::span(buffer.sent).subspan(begin, n);
+  account_->observe_run({sent, std::span(buffer.at).subspan(begin, n),
+                         std::span(buffer.seq).subspan(begin, n), stamp(buffer, sent)});
+  stage_->in_runs += static_cast<std::int64_t>(n);
+  if (clock_.ns >= 0) arrived_ += static_cast<std::int64_t>(n);
+  if (const RunBuffer::Twice* const twice = take_twice(buffer, cursor.twice, end - 1)) {
+    fly({sent.back(), sender_clock(sent.back()), std::max(twice->original, twice->copy), twice->seq,
+         sender_.incarnation, twice->copy >= twice->original});
   }
+}
+
+// From here on the next in the buffer goes by itself.
+void StreamPair::fly_next(const RunBuffer& buffer, Cursor& cursor) {
+  const std::size_t i = cursor.next++;
+  const SimInstant sent = buffer.sent[i];
+  const LocalInstant stamp = sender_clock(sent);
+  if (!sender_clock_.perfect()) sender_clock_.forget_before(sent);
+  const RunBuffer::Twice* const twice = take_twice(buffer, cursor.twice, i);
+  fly({sent, stamp, twice != nullptr ? twice->original : buffer.at[i], buffer.seq[i],
+       sender_.incarnation});
+  if (twice != nullptr) fly({sent, stamp, twice->copy, twice->seq, sender_.incarnation, true});
 }
 
 }  // namespace flatline::sim

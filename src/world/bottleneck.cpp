@@ -7,6 +7,7 @@
 #include "flatline/base/check.hpp"
 #include "flatline/random/exponential_times.hpp"
 #include "world/laws.hpp"
+#include "world/packets.hpp"
 
 namespace flatline::world {
 namespace {
@@ -35,53 +36,86 @@ CrossTraffic cross_traffic(const Queue& queue) {
 Bottleneck::Bottleneck(const Queue& queue, CrossTraffic cross, const random::StreamFactory& streams,
                        const std::string& name, SimInstant begin)
     : rate_(queue.bytes_per_second),
+      by_rate_(std::max<std::int64_t>(1, rate_)),
       room_(static_cast<Work>(queue.buffer_bytes) * kNsPerSecond),
       packet_(static_cast<Work>(queue.packet_bytes) * kNsPerSecond),
-      at_(begin),
-      cross_(std::move(cross)),
-      draws_(streams.stream(name + "/cross")) {
+      at_(begin) {
   FLATLINE_CHECK(rate_ > 0, "a queue has a rate");
-  if (!cross_.any) return;
-  next_packet_ = begin;
-  next_packet();
+  if (!cross.any) return;
+  packets_ = std::make_unique<Packets>(std::move(cross), streams.stream(name + "/cross"), begin,
+                                       rate_, packet_, room_ > 0);
+  next_at_ = packets_->at(0);
 }
 
-void Bottleneck::next_packet() {
-  const std::size_t place = drawn_ % gaps_.size();
-  if (place == 0) cross_.gap.fill(draws_, drawn_, gaps_);
-  ++drawn_;
-  const std::int64_t gap = fraction_ + gaps_[place];
-  next_packet_ += Duration{gap >> cross_.fraction_bits};
-  fraction_ = gap & ((std::int64_t{1} << cross_.fraction_bits) - 1);
+Bottleneck::~Bottleneck() = default;
+Bottleneck::Bottleneck(Bottleneck&& other) noexcept = default;
+Bottleneck& Bottleneck::operator=(Bottleneck&& other) noexcept = default;
+
+void Bottleneck::draw_ahead() {
+  if (packets_) packets_->draw_ahead();
 }
 
-inline void Bottleneck::work_off(SimInstant t) {
+// Either the queue has been busy ever since at_, or it was empty once and holds only packets now.
+// REQUIRES: no packet of the block is lost up to `end`.
+inline void Bottleneck::take_together(std::size_t end) {
+  const SimInstant last = packets_->at(end - 1);
+  const std::int64_t change =
+      static_cast<std::int64_t>(end - next_) * static_cast<std::int64_t>(packet_) -
+      rate_ * (last - at_).ns;
+  work_ = std::max<Work>(work_ + change, packets_->work_after(end - 1));
+  at_ = last;
+}
+
+template <typename Number>
+void Bottleneck::take_each(std::size_t end) {
+  const auto packet = static_cast<Number>(packet_), room = static_cast<Number>(room_);
+  auto work = static_cast<Number>(work_);
+  SimInstant last = at_;
+  bool has_lost = has_lost_;
+  for (std::size_t i = next_; i < end; ++i) {
+    const SimInstant at = packets_->at(i);
+    work = std::max<Number>(0, work - Number{rate_} * (at - last).ns);
+    last = at;
+    const bool fits = room == 0 || work <= room - packet;
+    work = fits ? work + packet : work;
+    has_lost |= !fits;
+  }
+  work_ = work;
+  at_ = last;
+  has_lost_ = has_lost;
+}
+
+void Bottleneck::take_packets(SimInstant t) {
+  Packets& packets = *packets_;
+  const std::size_t end = packets.count_by(t);
+  // The queue never holds more than it does now and what the packets alone would leave.
+  if (packets.is_small() && (room_ == 0 || (!has_lost_ && work_ + packets.peak() <= room_))) {
+    take_together(end);
+  } else if (packets.is_small() && room_ < Work{1} << 62) {
+    take_each<std::int64_t>(end);
+  } else {
+    take_each<Work>(end);
+  }
+  next_ = end;
+  if (next_ == packets.size()) {
+    packets.draw_next();
+    next_ = 0;
+    has_lost_ = false;
+  }
+  next_at_ = packets.at(next_);
+}
+
+Duration Bottleneck::offer(SimInstant t, std::int64_t bytes) {
+  while (next_at_ <= t) take_packets(t);
   work_ = std::max<Work>(0, work_ - static_cast<Work>(rate_) * (t - at_).ns);
   at_ = t;
-}
-
-inline bool Bottleneck::take_in(Work work) {
-  if (room_ > 0 && work_ + work > room_) return false;
-  work_ += work;
-  return true;
-}
-
-void Bottleneck::walk_to(SimInstant t) {
-  while (next_packet_ <= t) {
-    work_off(next_packet_);
-    take_in(packet_);
-    next_packet();
-  }
-  work_off(t);
-}
-
-std::optional<Duration> Bottleneck::pass(SimInstant t, std::int64_t bytes) {
-  walk_to(t);
-  if (!take_in(static_cast<Work>(bytes) * kNsPerSecond)) return std::nullopt;
+  const Work with_it = work_ + static_cast<Work>(bytes) * kNsPerSecond;
+  if (room_ > 0 && with_it > room_) return kNoRoom;
+  work_ = with_it;
   const Work rounded_up = work_ + rate_ - 1;
   if (rounded_up <= std::numeric_limits<std::int64_t>::max()) [[likely]] {
-    // A division of 64 bits takes a fraction of the time.
-    return Duration{std::min(static_cast<std::int64_t>(rounded_up) / rate_, kLongestTime.ns)};
+    return Duration{
+        std::min(by_rate_.into(static_cast<std::int64_t>(rounded_up)), kLongestTime.ns)};
   }
   return Duration{static_cast<std::int64_t>(std::min<Work>(rounded_up / rate_, kLongestTime.ns))};
 }

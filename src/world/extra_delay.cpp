@@ -16,7 +16,10 @@ std::int64_t per_second(double share) {
 
 // What comes together at `rate` (1e-9 s per second) in `time`, at most kLongestTime.
 std::int64_t gathered(std::int64_t rate, Duration time) {
-  const __int128 ns = static_cast<__int128>(rate) * time.ns / kBillionths;
+  // Whole seconds and their rest apart: a division of 128 bits is slow.
+  const std::int64_t whole = time.ns / kBillionths, rest = time.ns % kBillionths;
+  const __int128 ns = static_cast<__int128>(rate) * whole + rate / kBillionths * rest +
+                      rate % kBillionths * rest / kBillionths;
   return static_cast<std::int64_t>(std::min<__int128>(ns, kLongestTime.ns));
 }
 

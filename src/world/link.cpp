@@ -1,18 +1,11 @@
 #include "flatline/world/link.hpp"
 
-#include <algorithm>
-#include <array>
+#include <utility>
 
 #include "flatline/base/check.hpp"
 #include "world/link_extras.hpp"
 
 namespace flatline::world {
-namespace {
-
-// Messages of a run taken at a time.
-constexpr std::size_t kPart = 512;
-
-}  // namespace
 
 Link::Chance Link::chance(double probability) {
   if (probability >= 1) return {0, true};
@@ -51,7 +44,6 @@ Link::Link(LinkLaw law, const random::StreamFactory& streams, const std::string&
       law.draws_each_delay() && !queued && conditions.shifts.empty() && conditions.backlogs.empty();
   if (plain && conditions.hold_ups.empty() && conditions.steering == nullptr) return;
   extras_ = std::make_unique<Extras>();
-  extras_->only_hold_ups = plain;
   extras_->steering = conditions.steering;
   extras_->hold_ups = TimelineView(std::move(conditions.hold_ups));
   if (law.correlation_time.ns > 0)
@@ -78,7 +70,6 @@ Link& Link::operator=(Link&& other) noexcept = default;
 
 void Link::connect(const Tcp& law, const random::Stream& retries) {
   // It brings everything in once and in order.
-  fifo_ = true;
   copies_.reset();
   Connection& connection = *(extras_->connection = std::make_unique<Connection>());
   connection.law = law;
@@ -91,78 +82,6 @@ std::shared_ptr<Bottleneck> shared_queue(const LinkLaw& law, const random::Strea
   FLATLINE_CHECK(!law.queue.shared.empty(), "a shared queue has a name");
   return std::make_shared<Bottleneck>(law.queue, law.cross_traffic, streams,
                                       "shared/" + law.queue.shared + "/queue", begin);
-}
-
-SimInstant Link::next_interruption(SimInstant t) {
-  const SimInstant cut = partitions_.next_start(t);
-  if (!extras_) return cut;
-  const SimInstant held = std::min(cut, extras_->hold_ups.next_start(t));
-  return extras_->steering != nullptr ? std::min(held, extras_->steering->next_window(t)) : held;
-}
-
-void Link::lose_by(const Chance& now, std::uint64_t first,
-                   std::span<std::int64_t> arrival_ns) const {
-  if (now.always) {
-    std::fill(arrival_ns.begin(), arrival_ns.end(), SimInstant::never().ns);
-  } else if (now.threshold > 0) {
-    loss_draws_.mark_below(first, now.threshold, SimInstant::never().ns, arrival_ns);
-  }
-}
-
-void Link::lose(std::span<const SimInstant> sent, std::uint64_t first,
-                std::span<std::int64_t> arrival_ns) {
-  if (!may_lose_) return;
-  if (!bursts_) return lose_by(loss_good_, first, arrival_ns);
-  for (std::size_t i = 0; i < sent.size();) {
-    BurstState& state = bursts_->state;
-    const Chance& now = state.bad_at(sent[i]) ? bursts_->loss : loss_good_;
-    std::size_t end = sent.size();
-    if (sent.back() >= state.until()) {
-      const auto from = sent.begin() + static_cast<std::ptrdiff_t>(i) + 1;
-      end = static_cast<std::size_t>(std::lower_bound(from, sent.end(), state.until()) -
-                                     sent.begin());
-    }
-    lose_by(now, first + i, arrival_ns.subspan(i, end - i));
-    i = end;
-  }
-}
-
-void Link::transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
-                        std::span<SimInstant> arrival) {
-  if (extras_ && !extras_->only_hold_ups) {
-    for (std::size_t i = 0; i < sent.size(); ++i) {
-      const Passage passage = transmit_specially(sent[i], first + i, bytes);
-      arrival[i] = passage.fate == Fate::delivered ? passage.arrival : SimInstant::never();
-    }
-    return;
-  }
-  preview_run(sent, first, arrival);
-  if (!fifo_) return;
-  // A lost message is never overtaken, and holds nobody up.
-  for (SimInstant& at : arrival.first(sent.size())) {
-    const bool lost = at == SimInstant::never();
-    at = std::max(at, last_arrival_);
-    last_arrival_ = lost ? last_arrival_ : at;
-  }
-}
-
-void Link::preview_run(std::span<const SimInstant> sent, std::uint64_t first,
-                       std::span<SimInstant> arrival) {
-  // On the stack and not in the link: links are many.
-  std::array<std::int64_t, kPart> scratch;
-  const std::int64_t shift = shift_.ns;
-  const bool instant = delay_.min_ns() + shift < 1;
-  for (std::size_t begin = 0; begin < sent.size(); begin += kPart) {
-    const auto part = sent.subspan(begin, std::min(kPart, sent.size() - begin));
-    const auto ns = std::span(scratch).first(part.size());
-    delay_.fill(delay_draws_, first + begin, ns);
-    if (instant) {
-      for (std::int64_t& delay : ns) delay = std::max<std::int64_t>(1 - shift, delay);
-    }
-    for (std::size_t i = 0; i < ns.size(); ++i) ns[i] += part[i].ns + shift;
-    lose(part, first + begin, ns);
-    for (std::size_t i = 0; i < ns.size(); ++i) arrival[begin + i] = {ns[i]};
-  }
 }
 
 }  // namespace flatline::world

@@ -1,10 +1,6 @@
 #include "world/link_extras.hpp"
 
 #include <algorithm>
-#include <cmath>
-
-#include "flatline/base/plain_math.hpp"
-#include "world/normal.hpp"
 
 namespace flatline::world {
 namespace {
@@ -15,32 +11,15 @@ Fate fate_of(const Transmission& transmission) {
 
 }  // namespace
 
-std::uint64_t LinkedDraws::next(SimInstant t, std::uint64_t fresh) {
-  const double news = normal_from(fresh);
-  if (!last_) {
-    score_ = news;
-  } else {
-    if (t - *last_ != gap_) {
-      gap_ = t - *last_;
-      keep_ = plain_exp(-static_cast<double>(gap_.ns) / tau_ns_);
-      renew_ = std::sqrt((1 - keep_) * (1 + keep_));
-    }
-    score_ = keep_ * score_ + renew_ * news;
-  }
-  last_ = t;
-  return normal_rank(score_);
-}
-
-bool StatesAhead::bad_at(SimInstant t) {
+StatesAhead::Sojourn StatesAhead::at(SimInstant t) {
   while (known_.empty() || known_.back().until <= t) {
     // The state at the end of what is known: the next one.
     const SimInstant from = known_.empty() ? t : known_.back().until;
     const bool bad = state_.bad_at(from);
     known_.push_back({state_.until(), bad});
   }
-  const auto at = std::partition_point(known_.begin(), known_.end(),
-                                       [t](const Sojourn& each) { return each.until <= t; });
-  return at->bad;
+  return *std::partition_point(known_.begin(), known_.end(),
+                               [t](const Sojourn& each) { return each.until <= t; });
 }
 
 void StatesAhead::forget_before(SimInstant t) {
@@ -55,6 +34,13 @@ Duration Link::Extras::extra_delay(SimInstant t) {
   return std::min(sum, kLongestTime);
 }
 
+SimInstant Link::Extras::Detours::steady_until(SimInstant t) const {
+  SimInstant until = SimInstant::never();
+  for (const RouteShift& shift : shifts) until = std::min(until, shift.steady_until(t));
+  for (const Backlog& backlog : backlogs) until = std::min(until, backlog.steady_until(t));
+  return until;
+}
+
 std::optional<Transmission> Link::steered(SimInstant sent, SimInstant at) {
   LinkSteering* const steering = extras_->steering;
   if (steering == nullptr) return std::nullopt;
@@ -63,7 +49,7 @@ std::optional<Transmission> Link::steered(SimInstant sent, SimInstant at) {
   if (!bursts_) return steering->transmit(sent, at, false);
   const std::unique_ptr<Connection>& connection = extras_->connection;
   return steering->transmit(
-      sent, at, connection ? connection->states->bad_at(at) : bursts_->state.bad_at(at));
+      sent, at, connection ? connection->states->at(at).bad : bursts_->state.bad_at(at));
 }
 
 Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t bytes) {
@@ -105,7 +91,7 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
     if (passing) extra += *passing;
     if (!passing) fate = Fate::lost;
   }
-  if (extras.connection) return transmit_reliably(t, index, fate, extra, bits);
+  if (extras.connection) return transmit_reliably(t, index, fate, on_way({delay_(bits)}, extra));
   passage.fate = fate;
   if (fate != Fate::delivered) return passage;
   if (const SimInstant leaves = extras.hold_ups.defer(t); leaves > t) {
@@ -120,8 +106,7 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
 }
 
 // By the time each transmission is made; the message's delay is the same whichever gets through.
-Passage Link::transmit_reliably(SimInstant t, std::uint64_t index, Fate first, Duration extra,
-                                std::uint64_t bits) {
+Passage Link::transmit_reliably(SimInstant t, std::uint64_t index, Fate first, Duration way) {
   Connection& connection = *extras_->connection;
   const Duration longest = std::max(connection.law.longest_timeout, connection.law.first_timeout);
   Passage passage;
@@ -142,17 +127,13 @@ Passage Link::transmit_reliably(SimInstant t, std::uint64_t index, Fate first, D
     connection.reset = at + timeout;
     connection.reset_by = first;
     connection.held_up_by = Fate::delivered;
-    last_arrival_ = SimInstant::before_all();
+    connection.last_arrival = SimInstant::before_all();
     return passage;
   }
   const SimInstant leaves = extras_->hold_ups.defer(at);
   if (first == Fate::delivered && leaves > at) first = Fate::held;
-  const SimInstant arrival = leaves + Duration{std::max<std::int64_t>(1, delay_(bits) + extra.ns)};
-  const bool waits = arrival < last_arrival_;
-  passage.arrival = std::max(arrival, last_arrival_);
-  passage.held_up_by = first == Fate::delivered && waits ? connection.held_up_by : first;
-  last_arrival_ = passage.arrival;
-  connection.held_up_by = passage.held_up_by;
+  passage.arrival = connection.line_up(leaves + way, first);
+  passage.held_up_by = connection.held_up_by;
   return passage;
 }
 
@@ -161,7 +142,7 @@ Fate Link::met_by(SimInstant t, std::uint64_t bits) {
   if (partitions_.start_after(t) <= t) return Fate::cut;
   if (!may_lose_) return Fate::delivered;
   std::optional<StatesAhead>& states = extras_->connection->states;
-  const Chance& now = states && states->bad_at(t) ? bursts_->loss : loss_good_;
+  const Chance& now = states && states->at(t).bad ? bursts_->loss : loss_good_;
   return now.hits(bits) ? Fate::lost : Fate::delivered;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 // What a plain link does without: delays that hang together, a queue, extra delays, retransmission.
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <memory>
@@ -11,39 +12,22 @@
 
 #include "flatline/world/link.hpp"
 #include "flatline/world/steering.hpp"
+#include "world/linked_draws.hpp"
 
 namespace flatline::world {
-
-/// Draws of delays that hang together: normal scores that follow an Ornstein-Uhlenbeck process,
-/// looked at when messages are sent. Each draw by itself is uniform.
-class LinkedDraws {
- public:
-  explicit LinkedDraws(Duration correlation_time)
-      : tau_ns_(static_cast<double>(correlation_time.ns)) {}
-  /// The draw of a message offered at `t`; `fresh` are its own 64 bits. REQUIRES: `t` never goes
-  /// back.
-  [[nodiscard]] std::uint64_t next(SimInstant t, std::uint64_t fresh);
-
- private:
-  double tau_ns_;
-  double score_ = 0;
-  double keep_ = 0, renew_ = 1;  // after gap_
-  Duration gap_{-1};
-  std::optional<SimInstant> last_;
-};
 
 /// A two-state process that can be asked about the times ahead without moving on.
 class StatesAhead {
  public:
-  explicit StatesAhead(BurstState state) : state_(std::move(state)) {}
-  [[nodiscard]] bool bad_at(SimInstant t);
-  void forget_before(SimInstant t);
-
- private:
   struct Sojourn {
     SimInstant until;
     bool bad;
   };
+  explicit StatesAhead(BurstState state) : state_(std::move(state)) {}
+  [[nodiscard]] Sojourn at(SimInstant t);
+  void forget_before(SimInstant t);
+
+ private:
   BurstState state_;
   std::deque<Sojourn> known_;
 };
@@ -53,11 +37,25 @@ struct Connection {
   Tcp law;
   random::Stream retries;
   std::optional<StatesAhead> states;  // bursty loss
+  SimInstant last_arrival = SimInstant::before_all();
   Fate held_up_by = Fate::delivered;  // what held up the last to arrive
   // Messages sent before this wait for one that is never acknowledged, and are lost with it, by
   // what its first transmission met.
   SimInstant reset = SimInstant::before_all();
   Fate reset_by = Fate::lost;
+
+  /// When a message is handed over that comes at `arrival`; its first transmission met `first`.
+  SimInstant line_up(SimInstant arrival, Fate first) {
+    const bool waits = arrival < last_arrival;
+    if (first != Fate::delivered || !waits) held_up_by = first;
+    last_arrival = std::max(arrival, last_arrival);
+    return last_arrival;
+  }
+  /// Whether a message that is sent at `t` or later may still suffer from a cut or a hold-up.
+  [[nodiscard]] bool is_interrupted(SimInstant t) const {
+    return (t < reset && reset_by != Fate::lost) ||
+           (t < last_arrival && (held_up_by == Fate::cut || held_up_by == Fate::held));
+  }
 };
 
 struct Link::Extras {
@@ -67,12 +65,13 @@ struct Link::Extras {
   struct Detours {
     std::vector<RouteShift> shifts;
     std::vector<Backlog> backlogs;
+    /// The extra delay stays as it is at `t` up to this. REQUIRES: it was last asked for at `t`.
+    [[nodiscard]] SimInstant steady_until(SimInstant t) const;
   };
   std::unique_ptr<Detours> detours;  // null: none
   std::unique_ptr<Connection> connection;
   TimelineView hold_ups;
   LinkSteering* steering = nullptr;
-  bool only_hold_ups = false;  // between two of them the link is a plain one
 
   /// Other than the queue's.
   [[nodiscard]] Duration extra_delay(SimInstant t);

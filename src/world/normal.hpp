@@ -2,6 +2,7 @@
 // Normal draws and scores without libm: the same bits everywhere.
 
 #include <cstdint>
+#include <span>
 
 namespace flatline::world {
 
@@ -13,5 +14,9 @@ double normal_from(std::uint64_t bits);
 /// floor(2^64 P(Z > z)), so that both tails keep their digits (relative error of the tail
 /// probability below 1e-8 up to 9 deviations).
 std::uint64_t normal_rank(double z);
+
+// The same for many. REQUIRES: both spans have the same size, at most kPart.
+void normals_from(std::span<const std::uint64_t> bits, std::span<double> normals);
+void normal_ranks(std::span<const double> z, std::span<std::uint64_t> ranks);
 
 }  // namespace flatline::world

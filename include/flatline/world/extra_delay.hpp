@@ -19,6 +19,10 @@ class RouteShift {
 
   /// REQUIRES: `t` never goes back.
   [[nodiscard]] Duration at(SimInstant t);
+  /// The answer of at(t) holds up to this instant. REQUIRES: that was the last question.
+  [[nodiscard]] SimInstant steady_until(SimInstant t) const {
+    return t < now_.start ? now_.start : now_.end;
+  }
 
  private:
   void next();
@@ -39,6 +43,10 @@ class Backlog {
 
   /// REQUIRES: `t` never goes back.
   [[nodiscard]] Duration at(SimInstant t);
+  /// As RouteShift::steady_until(); `t` itself while the backlog grows or drains.
+  [[nodiscard]] SimInstant steady_until(SimInstant t) const {
+    return t < next_.start && left_at(t) == 0 ? next_.start : t;
+  }
 
  private:
   void next();

@@ -4,6 +4,7 @@
 // states by time, so changing the heartbeat interval changes neither the bursts nor another link.
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -98,6 +99,16 @@ struct Uneventful {
   std::int64_t lost_at_end = 0;  ///< In a row, with those before the first if all are lost.
 };
 
+/// What the arrivals of a run do not tell. Messages count from 0 in the run, and ascend.
+struct Incidents {
+  struct Copy {
+    std::size_t message = 0;
+    SimInstant arrival{};
+  };
+  std::vector<Copy> copies;       ///< Passage::duplicate.
+  std::vector<std::size_t> late;  ///< They arrive, but Passage::held_up_by is `lost`.
+};
+
 class LinkSteering;
 struct Transmission;
 
@@ -129,18 +140,22 @@ class Link {
   /// Sends message `index` of `bytes` (headers included) at `t`. Arrival is at least 1 ns later.
   Passage transmit(SimInstant t, std::uint64_t index, std::int64_t bytes);
 
-  /// Whether transmit_run() may be used: no message ever comes twice, and none is sent again.
-  [[nodiscard]] bool runs() const { return !copies_ && !retransmits_; }
-  /// When the link is next cut, held up or steered: `t` if it is, never() if it will never be.
+  /// Whether transmit_run() may be used: always, unless retransmissions are steered.
+  [[nodiscard]] bool runs() const;
+  /// When the link is next cut, held up or steered: `t` if it is, never() if it will never be. A
+  /// connection stays interrupted while messages wait for one that was cut off or held up.
   /// REQUIRES: `t` never goes back.
   [[nodiscard]] SimInstant next_interruption(SimInstant t);
   /// transmit() of messages `first`, `first` + 1 ... sent at `sent`: when each arrives, or never()
   /// if it is lost. REQUIRES: runs(), and the last is sent before next_interruption().
   void transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
                     std::span<SimInstant> arrival);
+  /// The same for links with duplicates or tcp, which have more to tell. It replaces `incidents`.
+  void transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
+                    std::span<SimInstant> arrival, Incidents& incidents);
 
-  // A simulation may search the draws for the messages that matter. REQUIRES: runs(), the law
-  // draws_each_delay(), no route or backlog adds to it, and all are sent before
+  // A simulation may search the draws for the messages that matter. REQUIRES: the law has no
+  // duplicates and draws_each_delay(), no route or backlog adds to it, and all are sent before
   // next_interruption() and before the last losing() ends.
 
   /// How messages are lost from `t` on. REQUIRES: `t` never goes back.
@@ -157,7 +172,11 @@ class Link {
 
  private:
   struct Extras;  // whatever a plain link does without
+  class Part;     // some messages of a run
 
+  [[nodiscard]] static Duration on_way(Duration delay, Duration extra) {
+    return {std::max<std::int64_t>(1, delay.ns + extra.ns)};
+  }
   [[nodiscard]] bool loses(SimInstant t, std::uint64_t index);
   [[nodiscard]] SimInstant arrival_after(SimInstant t, std::uint64_t bits, Duration extra);
   // What a message meets at its send instant.
@@ -167,11 +186,7 @@ class Link {
   [[nodiscard]] std::optional<Transmission> steered(SimInstant sent, SimInstant at);
   void connect(const Tcp& law, const random::Stream& retries);
   Passage transmit_specially(SimInstant t, std::uint64_t index, std::int64_t bytes);
-  Passage transmit_reliably(SimInstant t, std::uint64_t index, Fate first, Duration extra,
-                            std::uint64_t bits);
-  // Puts never() into the arrivals of the messages that are lost.
-  void lose(std::span<const SimInstant> sent, std::uint64_t first,
-            std::span<std::int64_t> arrival_ns);
+  Passage transmit_reliably(SimInstant t, std::uint64_t index, Fate first, Duration way);
 
   struct Chance {
     std::uint64_t threshold = 0;
@@ -182,7 +197,6 @@ class Link {
   [[nodiscard]] const Chance& loss_now() const {
     return bursts_ && bursts_->state.is_bad() ? bursts_->loss : loss_good_;
   }
-  void lose_by(const Chance& now, std::uint64_t first, std::span<std::int64_t> arrival_ns) const;
 
   // What every message reads comes first, close together.
   random::Sampler delay_;
@@ -217,7 +231,7 @@ inline bool Link::loses(SimInstant t, std::uint64_t index) {
 }
 
 inline SimInstant Link::arrival_after(SimInstant t, std::uint64_t bits, Duration extra) {
-  SimInstant arrival = t + Duration{std::max<std::int64_t>(1, delay_(bits) + extra.ns)};
+  SimInstant arrival = t + on_way({delay_(bits)}, extra);
   if (fifo_) {
     arrival = std::max(arrival, last_arrival_);
     last_arrival_ = arrival;

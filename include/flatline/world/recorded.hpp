@@ -6,11 +6,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "flatline/base/time.hpp"
 #include "flatline/random/stream.hpp"
+#include "flatline/world/divisor.hpp"
 
 namespace flatline::world {
 
@@ -45,6 +47,8 @@ class RecordReader {
   /// Stretch k begins at the place of the record that draw k of the stream `name` picks.
   RecordReader(OrderedRecord record, const random::StreamFactory& streams, const std::string& name);
   [[nodiscard]] std::size_t place_at(SimInstant t);
+  /// place_at() of many instants. REQUIRES: places.size() == instants.size().
+  void places_at(std::span<const SimInstant> instants, std::span<std::size_t> places);
   [[nodiscard]] const OrderedRecord& record() const { return record_; }
 
  private:
@@ -52,6 +56,7 @@ class RecordReader {
 
   OrderedRecord record_;
   random::Stream places_;
+  Divisor length_, spacing_, size_;  // of the record
   Duration phase_{};            // of the stretch that goes on at instant zero
   SimInstant begin_{}, end_{};  // of the stretch asked for last
   std::uint64_t first_ = 0;     // the place where it begins

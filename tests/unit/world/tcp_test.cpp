@@ -33,7 +33,6 @@ TEST_CASE("a lost message comes after timeouts that double, as often as the loss
   constexpr int kN = 100'000;
   // So far apart that none waits for another: 15 retransmissions take 805 s.
   Link link = kit::link_of(tcp(milliseconds(10), kLoss), kTcpStreams);
-  CHECK_FALSE(link.runs());
   std::map<std::int64_t, int> counts;
   for (std::int64_t i = 0; i < kN; ++i) {
     const SimInstant at{i * seconds(1000).ns};

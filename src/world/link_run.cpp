@@ -1,0 +1,270 @@
+// Many messages of one link at once. Each step works on a whole part of the run: the delays, what
+// is added to them, the losses, the queue and the order.
+
+#include <algorithm>
+#include <bit>
+#include <limits>
+
+#include "flatline/base/lanes.hpp"
+#include "flatline/world/link.hpp"
+#include "world/link_extras.hpp"
+#include "world/part.hpp"
+
+namespace flatline::world {
+
+class Link::Part {
+ public:
+  /// The messages of a run from place `begin` on, at most kPart.
+  Part(Link& link, std::span<const SimInstant> sent, std::uint64_t first, std::size_t begin)
+      : link_(link),
+        sent_(sent.subspan(begin, std::min(kPart, sent.size() - begin))),
+        first_(first + begin),
+        begin_(begin) {}
+
+  void preview(SimInstant* arrival);
+  void transmit(std::int64_t bytes, SimInstant* arrival, Incidents& incidents);
+
+ private:
+  // In delay_ns_: the message is lost.
+  static constexpr std::int64_t kLost = std::numeric_limits<std::int64_t>::max();
+
+  template <typename Value>
+  [[nodiscard]] std::span<Value> used(ForPart<Value>& values) const {
+    return std::span(values).first(sent_.size());
+  }
+  // The first message after number i that is sent at `until` or later.
+  [[nodiscard]] std::size_t first_from(SimInstant until, std::size_t i) const;
+
+  void draw_plain_delays();
+  void draw_delays();
+  void read_record(RecordReader& reader);
+  void add_detours();
+  void lose();
+  void pass_queue(Bottleneck& queue, std::int64_t bytes);
+  void arrive(SimInstant* arrival) const;
+  void keep_order(SimInstant* arrival, std::size_t from, std::size_t end);
+  void copy_and_keep_order(SimInstant* arrival, Incidents& incidents);
+  void send_reliably(std::int64_t bytes, SimInstant* arrival, Incidents& incidents);
+
+  Link& link_;
+  std::span<const SimInstant> sent_;
+  std::uint64_t first_;
+  std::size_t begin_;
+  ForPart<std::int64_t> delay_ns_;  // by the law of the delay
+  ForPart<std::int64_t> extra_ns_;  // on top of it; a copy has the same
+};
+
+std::size_t Link::Part::first_from(SimInstant until, std::size_t i) const {
+  if (sent_.back() < until) return sent_.size();
+  // Where things change at every message, a search would take longer.
+  if (i + 1 == sent_.size() || sent_[i + 1] >= until) return i + 1;
+  const auto later = sent_.subspan(i + 1);
+  return static_cast<std::size_t>(std::lower_bound(later.begin(), later.end(), until) -
+                                  sent_.begin());
+}
+
+void Link::Part::draw_plain_delays() {
+  link_.delay_.fill(link_.delay_draws_, first_, used(delay_ns_));
+}
+
+void Link::Part::draw_delays() {
+  Extras* const extras = link_.extras_.get();
+  std::fill_n(extra_ns_.begin(), sent_.size(), link_.shift_.ns);
+  if (extras == nullptr) return draw_plain_delays();
+  if (extras->detours) add_detours();
+  const bool is_recorded = extras->recorded && !extras->recorded->record().places->draws.empty();
+  if (extras->recorded) read_record(*extras->recorded);
+  if (is_recorded) return;
+  if (!extras->linked) return draw_plain_delays();
+  ForPart<std::uint64_t> bits;
+  link_.delay_draws_.fill(first_, used(bits));
+  extras->linked->next_run(sent_, used(bits));
+  link_.delay_.fill(used(bits), used(delay_ns_));
+}
+
+void Link::Part::read_record(RecordReader& reader) {
+  const RecordedPlaces& record = *reader.record().places;
+  const std::size_t n = sent_.size();
+  ForPart<std::size_t> places;
+  reader.places_at(sent_, used(places));
+  if (record.has_stalls()) {
+    for (std::size_t i = 0; i < n; ++i) extra_ns_[i] += record.stalled(places[i]).ns;
+  }
+  if (record.draws.empty()) return;
+  ForPart<std::uint64_t> bits;
+  for (std::size_t i = 0; i < n; ++i) bits[i] = record.draws[places[i]];
+  link_.delay_.fill(used(bits), used(delay_ns_));
+}
+
+void Link::Part::add_detours() {
+  for (std::size_t i = 0; i < sent_.size();) {
+    const Duration extra = link_.extras_->extra_delay(sent_[i]);
+    const std::size_t end = first_from(link_.extras_->detours->steady_until(sent_[i]), i);
+    if (extra.ns == 0) i = end;
+    for (; i < end; ++i) extra_ns_[i] += extra.ns;
+  }
+}
+
+void Link::Part::lose() {
+  if (!link_.may_lose_) return;
+  Bursts* const bursts = link_.bursts_.get();
+  for (std::size_t i = 0; i < sent_.size();) {
+    const Chance& now =
+        bursts != nullptr && bursts->state.bad_at(sent_[i]) ? bursts->loss : link_.loss_good_;
+    const std::size_t end = bursts != nullptr ? first_from(bursts->state.until(), i) : sent_.size();
+    const auto alike = std::span(delay_ns_).subspan(i, end - i);
+    if (now.always) {
+      std::fill(alike.begin(), alike.end(), kLost);
+    } else if (now.threshold > 0) {
+      link_.loss_draws_.mark_below(first_ + i, now.threshold, kLost, alike);
+    }
+    i = end;
+  }
+}
+
+// What is lost on the link does not wait for it.
+void Link::Part::pass_queue(Bottleneck& queue, std::int64_t bytes) {
+  for (std::size_t i = 0; i < sent_.size(); ++i) {
+    if (delay_ns_[i] == kLost) continue;
+    if (const Duration passing = queue.offer(sent_[i], bytes); passing != Bottleneck::kNoRoom) {
+      extra_ns_[i] += passing.ns;
+    } else {
+      delay_ns_[i] = kLost;
+    }
+  }
+}
+
+void Link::Part::arrive(SimInstant* arrival) const {
+  lanes::run([this, arrival, sent = sent_] {
+    for (std::size_t i = 0; i < sent.size(); ++i) {
+      const std::int64_t lost = delay_ns_[i] == kLost ? kLost : 0;
+      const SimInstant at = sent[i] + on_way({delay_ns_[i] & ~lost}, {extra_ns_[i]});
+      arrival[i].ns = lost != 0 ? SimInstant::never().ns : at.ns;
+    }
+  });
+}
+
+// A lost message is never overtaken, and holds nobody up.
+void Link::Part::keep_order(SimInstant* arrival, std::size_t from, std::size_t end) {
+  if (!link_.fifo_) return;
+  SimInstant last = link_.last_arrival_;
+  for (std::size_t i = from; i < end; ++i) {
+    const bool lost = arrival[i] == SimInstant::never();
+    arrival[i] = std::max(arrival[i], last);
+    last = lost ? last : arrival[i];
+  }
+  link_.last_arrival_ = last;
+}
+
+void Link::Part::copy_and_keep_order(SimInstant* arrival, Incidents& incidents) {
+  const Copies& copies = *link_.copies_;
+  const std::size_t n = sent_.size();
+  std::array<std::uint64_t, kPart / 64> hits;
+  hits.fill(~std::uint64_t{0});
+  if (!copies.chance.always)
+    copies.draws.bits_below(first_, copies.chance.threshold, std::span(hits).first((n + 63) / 64));
+  std::size_t ordered = 0;
+  for (std::size_t word = 0; 64 * word < n; ++word) {
+    for (std::uint64_t left = hits[word]; left != 0; left &= left - 1) {
+      const std::size_t i = 64 * word + static_cast<std::size_t>(std::countr_zero(left));
+      if (i >= n || delay_ns_[i] == kLost) continue;
+      keep_order(arrival, ordered, i + 1);
+      ordered = i + 1;
+      incidents.copies.push_back(
+          {begin_ + i,
+           link_.arrival_after(sent_[i], copies.delay_draws.bits(first_ + i), {extra_ns_[i]})});
+    }
+  }
+  keep_order(arrival, ordered, n);
+}
+
+// A message that is given up takes those behind it along, and they never reach the queue. So the
+// messages go in turn.
+void Link::Part::send_reliably(std::int64_t bytes, SimInstant* arrival, Incidents& incidents) {
+  Connection& connection = *link_.extras_->connection;
+  Bottleneck* const queue = link_.extras_->queue.get();
+  ForPart<std::uint64_t> loss_bits;
+  link_.loss_draws_.fill(first_, used(loss_bits));
+  Chance now = link_.loss_good_;
+  SimInstant now_until = connection.states ? SimInstant::before_all() : SimInstant::never();
+  for (std::size_t i = 0; i < sent_.size(); ++i) {
+    const SimInstant t = sent_[i];
+    arrival[i] = SimInstant::never();
+    if (t < connection.reset) continue;
+    if (t >= now_until) {
+      connection.states->forget_before(t);
+      const StatesAhead::Sojourn state = connection.states->at(t);
+      now = state.bad ? link_.bursts_->loss : link_.loss_good_;
+      now_until = state.until;
+    }
+    bool is_lost = now.hits(loss_bits[i]);
+    Duration extra{extra_ns_[i]};
+    if (queue != nullptr && !is_lost) {
+      const Duration passing = queue->offer(t, bytes);
+      is_lost = passing == Bottleneck::kNoRoom;
+      if (!is_lost) extra += passing;
+    }
+    const Duration way = on_way({delay_ns_[i]}, extra);
+    if (is_lost) [[unlikely]] {
+      const Passage passage = link_.transmit_reliably(t, first_ + i, Fate::lost, way);
+      if (passage.fate != Fate::delivered) continue;
+      arrival[i] = passage.arrival;
+    } else {
+      arrival[i] = connection.line_up(t + way, Fate::delivered);
+    }
+    if (connection.held_up_by != Fate::delivered) incidents.late.push_back(begin_ + i);
+  }
+}
+
+void Link::Part::preview(SimInstant* arrival) {
+  std::fill_n(extra_ns_.begin(), sent_.size(), link_.shift_.ns);
+  draw_plain_delays();
+  lose();
+  arrive(arrival);
+}
+
+void Link::Part::transmit(std::int64_t bytes, SimInstant* arrival, Incidents& incidents) {
+  Bottleneck* const queue = link_.extras_ ? link_.extras_->queue.get() : nullptr;
+  if (queue != nullptr) queue->draw_ahead();
+  draw_delays();
+  if (link_.retransmits_) return send_reliably(bytes, arrival, incidents);
+  lose();
+  if (queue != nullptr) pass_queue(*queue, bytes);
+  arrive(arrival);
+  if (link_.copies_) return copy_and_keep_order(arrival, incidents);
+  keep_order(arrival, 0, sent_.size());
+}
+
+bool Link::runs() const {
+  return !retransmits_ || extras_->steering == nullptr;
+}
+
+SimInstant Link::next_interruption(SimInstant t) {
+  const SimInstant cut = partitions_.next_start(t);
+  if (!extras_) return cut;
+  if (extras_->connection && extras_->connection->is_interrupted(t)) return t;
+  const SimInstant held = std::min(cut, extras_->hold_ups.next_start(t));
+  return extras_->steering != nullptr ? std::min(held, extras_->steering->next_window(t)) : held;
+}
+
+void Link::transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
+                        std::span<SimInstant> arrival) {
+  Incidents unheard;
+  transmit_run(sent, first, bytes, arrival, unheard);
+}
+
+void Link::transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
+                        std::span<SimInstant> arrival, Incidents& incidents) {
+  incidents.copies.clear();
+  incidents.late.clear();
+  for (std::size_t begin = 0; begin < sent.size(); begin += kPart)
+    Part(*this, sent, first, begin).transmit(bytes, &arrival[begin], incidents);
+}
+
+void Link::preview_run(std::span<const SimInstant> sent, std::uint64_t first,
+                       std::span<SimInstant> arrival) {
+  for (std::size_t begin = 0; begin < sent.size(); begin += kPart)
+    Part(*this, sent, first, begin).preview(&arrival[begin]);
+}
+
+}  // namespace flatline::world

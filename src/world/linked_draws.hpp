@@ -1,0 +1,37 @@
+#pragma once
+// Draws of delays that hang together: normal scores that follow an Ornstein-Uhlenbeck process,
+// looked at when messages are sent. Each draw by itself is uniform.
+
+#include <cstdint>
+#include <optional>
+#include <span>
+
+#include "flatline/base/time.hpp"
+
+namespace flatline::world {
+
+class LinkedDraws {
+ public:
+  explicit LinkedDraws(Duration correlation_time)
+      : tau_ns_(static_cast<double>(correlation_time.ns)) {}
+  /// The draw of a message offered at `t`; `fresh` are its own 64 bits. REQUIRES: `t` never goes
+  /// back.
+  [[nodiscard]] std::uint64_t next(SimInstant t, std::uint64_t fresh);
+  /// next() for many: their draws replace their own `bits`. REQUIRES: 1 to kPart messages.
+  void next_run(std::span<const SimInstant> sent, std::span<std::uint64_t> bits);
+
+ private:
+  // How much of the score outlasts a gap, and how much is new.
+  struct Weights {
+    double keep = 0, renew = 1;
+  };
+  [[nodiscard]] const Weights& after(Duration gap);
+
+  double tau_ns_;
+  double score_ = 0;
+  Weights weights_;  // after gap_
+  Duration gap_{-1};
+  std::optional<SimInstant> last_;
+};
+
+}  // namespace flatline::world

@@ -1,0 +1,125 @@
+#include "world/packets.hpp"
+
+#include <cstring>
+#include <limits>
+#include <utility>
+
+#include "flatline/base/lanes.hpp"
+
+namespace flatline::world {
+namespace {
+
+// Four lanes. As arrays, the compiler would keep sums from row to row in memory.
+using Four = std::int64_t __attribute__((vector_size(32)));
+using FourWords = std::uint64_t __attribute__((vector_size(32)));
+
+}  // namespace
+
+Packets::Packets(CrossTraffic cross, const random::Stream& draws, SimInstant begin,
+                 std::int64_t rate, __int128 packet, bool bounded)
+    : cross_(std::move(cross)), draws_(draws), rate_(rate), bounded_(bounded), begin_(begin) {
+  constexpr __int128 kMostOfOne = (__int128{1} << 61) / kMost;
+  const std::int64_t longest = cross_.gap.max_ns();
+  is_small_ = longest < kMostOfOne && packet < kMostOfOne &&
+              __int128{rate} * ((longest >> cross_.fraction_bits) + 1) < kMostOfOne;
+  if (is_small_) packet_ = static_cast<std::int64_t>(packet);
+  draw_next();
+}
+
+void Packets::draw_next() {
+  if (!at_.empty()) begin_ = {at_.back()};
+  depth_bits_ = next_depth_bits_;
+  at_.resize(kLanes << depth_bits_);
+  draw_gaps();
+  if (!is_small_) return add_up_one_by_one();
+  idle_.resize(size());
+  bounded_ ? add_up<true>() : add_up<false>();
+}
+
+// Into at_: the gap before each packet.
+void Packets::draw_gaps() {
+  std::array<std::uint64_t, kMost> bits;
+  lanes::run([out = bits.data(), draws = draws_, first = drawn_, depth = size() / kLanes] {
+    // Each lane reads a stream of its own, which begins further on.
+    std::array<std::uint64_t, kLanes> keys;
+    for (std::size_t lane = 0; lane < kLanes; ++lane)
+      keys[lane] = draws.k0() + (first + lane * depth) * random::kWeyl;
+    for (std::size_t row = 0; row < depth; ++row) {
+#pragma GCC unroll 1
+      for (std::size_t lane = 0; lane < kLanes; ++lane)
+        out[row * kLanes + lane] = random::Stream(keys[lane], draws.k1()).bits(row);
+    }
+  });
+  cross_.gap.fill(std::span(bits).first(size()), at_);
+  drawn_ += size();
+}
+
+void Packets::add_up_one_by_one() {
+  // Later than anything happens, and a gap more does not overflow.
+  constexpr std::int64_t kBeyond = 4 * kLongestTime.ns;
+  std::int64_t last = begin_.ns;
+  for (std::size_t i = 0; i < size(); ++i) {
+    const std::int64_t gap = fraction_ + at_[slot(i)];
+    at_[slot(i)] = last = std::min(last + (gap >> cross_.fraction_bits), kBeyond);
+    fraction_ = gap & ((std::int64_t{1} << cross_.fraction_bits) - 1);
+  }
+}
+
+// Where each lane begins, in fractions of a nanosecond since begin_.
+inline Packets::Row Packets::lane_starts() {
+  Four low{}, high{}, gaps{};
+  for (const std::int64_t *row = at_.data(), *end = row + size(); row != end; row += kLanes) {
+    std::memcpy(&gaps, row, sizeof gaps);
+    low += gaps;
+    std::memcpy(&gaps, row + 4, sizeof gaps);
+    high += gaps;
+  }
+  Row starts{low[0], low[1], low[2], low[3], high[0], high[1], high[2], high[3]};
+  std::int64_t sum = fraction_;
+  for (std::int64_t& start : starts) sum += std::exchange(start, sum);
+  fraction_ = sum & ((std::int64_t{1} << cross_.fraction_bits) - 1);
+  return starts;
+}
+
+// The service leads by what it could have done when a packet comes, less the packets before. Its
+// longest lead so far is what it has spent idle.
+template <bool kBounded>
+void Packets::add_up() {
+  lanes::run([this] {
+    std::int64_t* const at = at_.data();
+    std::int64_t* const idle = idle_.data();
+    const std::size_t n = size();
+    const std::int64_t rate = rate_, packet = packet_, begin = begin_.ns;
+    const int bits = cross_.fraction_bits;
+    const Row starts = lane_starts();
+    std::int64_t before = 0, most = 0;
+    for (std::size_t first = 0; first < kLanes; first += 4) {
+      Four when{}, gaps{}, waiting{};
+      std::memcpy(&when, &starts[first], sizeof when);
+      Four come = (Four{0, 1, 2, 3} + static_cast<std::int64_t>(first)) * (packet << depth_bits_);
+      Four longest = Four{} + std::numeric_limits<std::int64_t>::min(), least = ~longest;
+      for (std::size_t i = first; i < n; i += kLanes) {
+        std::memcpy(&gaps, at + i, sizeof gaps);
+        when += gaps;
+        const auto ns =
+            __builtin_convertvector(__builtin_convertvector(when, FourWords) >> bits, Four);
+        const Four lead = ns * rate - come, instants = ns + begin;
+        come += packet;
+        longest = longest > lead ? longest : lead;
+        std::memcpy(at + i, &instants, sizeof instants);
+        std::memcpy(idle + i, &longest, sizeof longest);
+        if constexpr (kBounded) {
+          least = least < lead ? least : lead;
+          waiting = waiting > longest - lead ? waiting : longest - lead;
+        }
+      }
+      for (std::size_t lane = 0; lane < 4; ++lane) {
+        if constexpr (kBounded) most = std::max({most, +waiting[lane], before - least[lane]});
+        idle_before_[first + lane] = std::exchange(before, std::max(before, +longest[lane]));
+      }
+    }
+    peak_ = most + packet;
+  });
+}
+
+}  // namespace flatline::world
