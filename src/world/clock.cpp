@@ -14,6 +14,8 @@ constexpr std::int64_t kOne = 1'000'000'000'000'000;
 constexpr double kPpm = 1e9;
 // However far the rate wanders, a clock goes on.
 constexpr double kFastest = 5e14;
+// So many pieces are made at a time, and walked through before a search pays.
+constexpr std::size_t kFewPieces = 8;
 
 // Rounds as std::llround() does, without a call.
 std::int64_t rate_of(double rate) {
@@ -89,43 +91,48 @@ SimInstant Clock::until(std::size_t i) const {
 }
 
 // The next piece, unless the last goes on for ever.
-bool Clock::extend() {
+[[gnu::flatten]] bool Clock::extend() {
   const SimInstant from = until(pieces_.size() - 1);
   if (from == SimInstant::never()) return false;
-  Piece next = pieces_.back();
-  const Pace::Quotient shown = next.shown()((from - next.from).ns);
-  next.from = from;
-  next.monotonic += static_cast<std::int64_t>(shown.whole);
-  next.fraction = shown.rest;
-  if (is_set_) tops_.push(next.monotonic + next.forward - next.back);
+  const Piece& last = pieces_.back();
+  const Pace::Quotient shown = last.shown()((from - last.from).ns);
+  const std::int64_t monotonic = last.monotonic + static_cast<std::int64_t>(shown.whole);
+  if (is_set_) tops_.push(monotonic + last.forward - last.back);
+  std::int64_t rate = last.rate;
   if (next_wander_ <= from) {
-    next.rate = rate_of(static_cast<double>(next.rate) +
-                        wander_ * normal_from(wander_draws_.bits(wander_index_++)));
+    rate = rate_of(static_cast<double>(rate) +
+                   wander_ * normal_from(wander_draws_.bits(wander_index_++)));
     next_wander_ += kWanderStep;
   }
+  // It is written in place: a copy would wait for each of its parts.
+  Piece& next = pieces_.emplace_back();
+  const Piece& before = pieces_[pieces_.size() - 2];
+  next = {from, monotonic, shown.rest, rate, before.forward, before.back, before.next_step};
   if (next.next_step <= from) {
     (next_step_by_.ns > 0 ? next.forward : next.back) += std::abs(next_step_by_.ns);
     await_step(next);
   }
-  pieces_.push_back(next);
   return true;
 }
 
 // The last piece that has begun, or the first if none has. The piece after it is made, too. Mostly
-// it follows the piece `near`.
+// it lies a few pieces after the piece `near`.
 template <typename Begun>
 std::size_t Clock::last_piece(std::size_t near, Begun begun) {
-  if (begun(pieces_.back())) {
-    do {
-      if (!extend()) return pieces_.size() - 1;
-    } while (begun(pieces_.back()));
-    return pieces_.size() - 2;
+  while (begun(pieces_.back())) {
+    if (!extend()) return pieces_.size() - 1;
+    // In a row, the draws for several pieces overlap in the processor.
+    for (std::size_t i = 1; i < kFewPieces && wander_ != 0; ++i) extend();
   }
-  const Piece* const all = pieces_.data();
-  if (near >= first_ && begun(all[near]) && begun(all[near + 1]) && !begun(all[near + 2]))
-    return near + 1;
-  const Piece* const next = std::partition_point(all + first_ + 1, all + pieces_.size(), begun);
-  return static_cast<std::size_t>(next - all) - 1;
+  const Piece* next = pieces_.data() + first_ + 1;
+  const Piece* const end = pieces_.data() + pieces_.size();
+  if (near >= first_ && begun(pieces_[near])) {
+    next = pieces_.data() + near + 1;
+    for (std::size_t i = 0; i < kFewPieces; ++i, ++next) {
+      if (!begun(*next)) return near + i;
+    }
+  }
+  return static_cast<std::size_t>(std::partition_point(next, end, begun) - pieces_.data()) - 1;
 }
 
 void Clock::find_present(SimInstant t) {
