@@ -124,26 +124,33 @@ class alignas(64) SwimMember : public Member {
     send(context, sender, {static_cast<std::uint8_t>(SwimKind::ack), 0, 0});
   }
 
-  // What a large team holds is in no cache: fetched for all items at once, it is waited for once.
-  void expect(std::span<const std::byte> payload) {
-    const Beliefs::Row known = held();
-    read_items(payload, [&](const Item& item) { known.expect(item.about); });
+  using Items = boost::container::static_vector<Item, kMostSwimItems>;
+
+  void expect_changes(const Items& items) {
     boost::container::static_vector<std::uint32_t, kMostSwimItems> changing;
-    read_items(payload, [&](const Item& item) {
-      if (item.claim <= known.of(item.about)) return;
+    for (const Item& item : items) {
       changing.push_back(item.about);
       suspicions().expect(item.about);
-    });
-    if (!changing.empty()) news_.expect({changing.data(), changing.size()});
+    }
+    news_.expect({changing.data(), changing.size()});
   }
 
   [[gnu::noinline]] void read_news(Context& context, std::uint32_t sender,
                                    std::span<const std::byte> payload) {
-    if (is_worth_fetching(payload)) expect(payload);
+    // What a large team holds is in no cache: fetched for all items at once, it is waited for once.
+    const bool fetches = is_worth_fetching(payload);
+    const Beliefs::Row known = held();
+    if (fetches) read_items(payload, [&](const Item& item) { known.expect(item.about); });
+    // Claims only rise, so what is stale now stays stale. After a partition that is most news.
+    Items fresh;
     read_items(payload, [&](const Item& item) {
+      if (item.claim > known.of(item.about) || item.about == self()) fresh.push_back(item);
+    });
+    if (fetches && !fresh.empty()) expect_changes(fresh);
+    for (const Item& item : fresh) {
       if (is_outdated(item, sender)) remind(context, sender);
       hear(context, item);
-    });
+    }
   }
 
   // Nobody got an answer within the period.
