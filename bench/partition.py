@@ -4,8 +4,9 @@
     python3 bench/partition.py build/flatline [MEMBERS...]
 
 The time follows the protocol's own work, so the table has that, too: the false verdicts of death, the bytes sent, and
-how long a verdict lasts that is taken back. SWIM probes nobody whom it holds dead. So its halves rejoin only if a member still trusts one
-of the other half when the cut ends. Then every member contradicts its death, and all others must hear that.
+how long a verdict lasts that is taken back. SWIM probes nobody whom it holds dead. So its halves rejoin only if a
+member still trusts one of the other half when the cut ends. Then every member contradicts its death, and all others
+must hear that.
 """
 
 import csv
@@ -49,7 +50,8 @@ def main() -> None:
         sys.exit(__doc__)
     program = Path(sys.argv[1]).resolve()
     sizes = [int(text) for text in sys.argv[2:]] or [400, 800, 1600]
-    print(f"{'':12}{'members':>8}{'seconds':>9}{'growth':>8}{'deaths':>10}{'MB sent':>9}{'ms per MB':>11}{'lasts s':>9}")
+    print(f"{'':12}{'members':>8}{'seconds':>9}{'growth':>8}{'deaths':>10}{'MB sent':>9}"
+          f"{'ms per MB':>11}{'lasts s':>9}")
     for protocol in ("memberlist", "swim"):
         last = 0.0
         for members in sizes:
