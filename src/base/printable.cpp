@@ -31,6 +31,12 @@ std::string without_controls(std::string_view text, std::string_view allowed) {
   std::string out;
   out.reserve(text.size());
   while (!text.empty()) {
+    const auto* const other = std::find_if(text.begin(), text.end(),
+                                           [](unsigned char c) { return c < 0x20 || c >= 0x7f; });
+    const auto plain = static_cast<std::size_t>(other - text.begin());
+    out += text.substr(0, plain);
+    text.remove_prefix(plain);
+    if (text.empty()) break;
     const bool is_allowed = allowed.find(text.front()) != std::string_view::npos;
     const std::size_t length = character_length(text);
     out += is_allowed || control_length(text) == 0 ? text.substr(0, length) : "?";

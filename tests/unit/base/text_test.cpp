@@ -1,7 +1,12 @@
 #include "flatline/base/text.hpp"
 
+#include <array>
+#include <charconv>
+#include <cmath>
 #include <cstdint>
+#include <random>
 
+#include "flatline/base/digits.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;
@@ -85,4 +90,51 @@ TEST_CASE("numbers are written shortest and without a locale") {
   CHECK(rough_duration(Duration{10'002'510}) == "10ms");
   CHECK(rough_duration(Duration{118'029'618'000}) == "1m58s");
   CHECK(rough_duration(Duration{-999'600}) == "-1ms");
+}
+
+TEST_CASE("numbers have the digits that the standard library gives them") {
+  const auto plain = [](double value, int digits) {
+    std::array<char, 64> text{};
+    return std::string(text.data(), std::to_chars(text.data(), text.data() + text.size(), value,
+                                                  std::chars_format::general, digits)
+                                        .ptr);
+  };
+  std::mt19937_64 bits(47);
+  for (int i = 0; i < 100'000; ++i) {
+    const int digits = i % 2 == 0 ? 10 : 1 + static_cast<int>(bits() % 17);
+    // Few digits bring halves, nines bring a carry, and the neighbours of both are the hardest.
+    std::string text = std::to_string(bits() >> bits() % 63 | 1);
+    if (i % 5 == 0) text = std::string(bits() % 14, '9') + "5";
+    if (i % 7 == 0) text = "1";
+    double value =
+        parse_number(text + "e" + std::to_string(static_cast<int>(bits() % 70) - 45)).value();
+    if (i % 3 == 0) value = std::nextafter(value, bits() % 2 == 0 ? 0 : 1e99);
+    if (i % 11 == 0) value = -value;
+    std::string expected = plain(value, digits);
+    if (digits < 10 && expected.find("e+") != std::string::npos)
+      expected = plain(parse_number(expected).value(), 10);
+    if (format_number(value, digits) != expected) FAIL(plain(value, 17) << " in " << digits);
+  }
+}
+
+TEST_CASE("whole numbers of any length are written as digit by digit") {
+  const auto check = [](__int128 number) {
+    std::string expected;
+    for (__int128 rest = number; rest > 0 || expected.empty(); rest /= 10)
+      expected.insert(expected.begin(), static_cast<char>('0' + rest % 10));
+    std::array<char, kRoomForWhole> text{};
+    if (std::string(text.data(), write_whole(text.data(), number)) != expected) FAIL(expected);
+  };
+  for (int small = 0; small < 20'000; ++small) check(small);
+  __int128 power = 1;
+  for (int i = 0; i < 38; ++i) {
+    power *= 10;
+    check(power - 1);
+    check(power);
+  }
+  std::mt19937_64 bits(47);
+  for (int i = 0; i < 20'000; ++i) {
+    const __int128 high = bits() >> 1, low = bits();
+    check((high << 64 | low) >> bits() % 127);
+  }
 }
