@@ -5,47 +5,9 @@
 namespace flatline::qos {
 namespace {
 
-DetectionPoints moved(DetectionPoints points, std::int64_t shift) {
-  for (DetectionHistogram::Point& point : points) point.edge += shift;
-  return points;
-}
-
-// The last bin ends beyond the longest time that was booked; nothing lies there.
-DetectionPoints ended_at(DetectionPoints points, std::int64_t longest) {
-  if (!points.empty()) points.back().edge = std::min(points.back().edge, longest);
-  return points;
-}
-
-// The weight below `x`; `above` is the first point beyond it.
-Wide below_at(const DetectionPoints& points, std::size_t above, std::int64_t x) {
-  if (above == 0) return 0;
-  if (above == points.size()) return points.back().below;
-  const auto &a = points[above - 1], &b = points[above];
-  const double share = static_cast<double>(x - a.edge) / static_cast<double>(b.edge - a.edge);
-  const Wide between = b.below - a.below;
-  // The processor converts 64 bits by itself, which is many times quicker.
-  if (between >> 62 == 0) {
-    return a.below + static_cast<std::int64_t>(
-                         static_cast<double>(static_cast<std::int64_t>(between)) * share);
-  }
-  return a.below + static_cast<Wide>(static_cast<double>(between) * share);
-}
-
-// The sum of two distributions, at the edges of both.
-DetectionPoints sum_of(const DetectionPoints& x, const DetectionPoints& y) {
-  if (x.empty()) return y;
-  if (y.empty()) return x;
-  DetectionPoints out;
-  out.reserve(x.size() + y.size());
-  std::size_t i = 0, j = 0;
-  while (i < x.size() || j < y.size()) {
-    const std::int64_t edge =
-        j == y.size() || (i < x.size() && x[i].edge <= y[j].edge) ? x[i].edge : y[j].edge;
-    while (i < x.size() && x[i].edge <= edge) ++i;
-    while (j < y.size() && y[j].edge <= edge) ++j;
-    out.push_back({edge, below_at(x, i, edge) + below_at(y, j, edge)});
-  }
-  return out;
+// Adds what one row has booked to what the rows below it have. Mostly that is nothing.
+Shifted with_bins(FilledBins bins, std::int64_t longest, const Shifted& below) {
+  return bins.empty() ? below : Shifted(sum_of(ended_at(points_of(bins), longest), below));
 }
 
 }  // namespace
@@ -65,21 +27,21 @@ void DetectionTimes::gather(const CurveRows& curve) {
   for (std::size_t k = 0; k < curve.rows.size(); ++k) {
     const RowTally& row = tally_->rows[curve.rows[k]];
     if (!row.upwards.empty()) {
-      const Place below{curve.shift[k] - from, 0, all.empty() ? nullptr : &all.back()};
+      const std::int64_t shift = curve.shift[k] - from;
+      const Gathered* below = all.empty() ? nullptr : &all.back();
       Gathered next;
-      DetectionHistogram everything;
-      next.detection.max_ns = row.upwards_max_ns;
-      for (const CurveBatch& batch : row.upwards) {
-        next.span.push_back(batch.span_ns);
-        next.detection.twice.push_back(batch.detection_twice);
-        next.detection.points.push_back(ended_at(batch.detection.cumulative(), row.upwards_max_ns));
-        everything.merge(batch.detection);
+      std::vector<DetectionHistogram::Filled> bins;
+      for (std::size_t b = 0; b < row.upwards.size(); ++b) {
+        const CurveBatch& batch = row.upwards[b];
+        const std::size_t first = bins.size();
+        batch.detection.append_filled(bins);
+        next.span.push_back(batch.span_ns + (below ? below->span[b] : 0));
+        next.twice.push_back(batch.detection_twice + (below ? below->twice_at(b, shift, 0) : 0));
+        next.batches.push_back(with_bins(FilledBins(bins).subspan(first), row.upwards_max_ns,
+                                         below ? below->batches[b].later(shift) : Shifted()));
       }
-      next.detection.all = ended_at(everything.cumulative(), row.upwards_max_ns);
-      if (below.gathered != nullptr) {
-        add(next.detection, below);
-        for (std::size_t b = 0; b < next.span.size(); ++b) next.span[b] += below.gathered->span[b];
-      }
+      next.all = with_bins(bins, row.upwards_max_ns, below ? below->all.later(shift) : Shifted());
+      next.max_ns = std::max(row.upwards_max_ns, below ? below->max_at(shift) : 0);
       all.push_back(std::move(next));
       from = curve.shift[k];
     }
@@ -95,8 +57,7 @@ void DetectionTimes::gather_sloped(const CurveRows& curve) {
       Gathered next;
       if (all.empty()) {
         const std::vector<Wide> none(row.upwards.size());
-        next.span = next.slope = next.fraction = none;
-        next.detection.twice = next.detection.unbooked = none;
+        next.span = next.slope = next.fraction = next.twice = next.unbooked = none;
       } else {
         next = all.back();
       }
@@ -105,8 +66,8 @@ void DetectionTimes::gather_sloped(const CurveRows& curve) {
         next.span[b] += batch.span_ns;
         next.slope[b] += batch.slope_sum;
         next.fraction[b] += batch.fraction_sum;
-        next.detection.twice[b] += batch.detection_twice;
-        next.detection.unbooked[b] += batch.span_ns - batch.sampled_ns;
+        next.twice[b] += batch.detection_twice;
+        next.unbooked[b] += batch.span_ns - batch.sampled_ns;
       }
       all.push_back(std::move(next));
     }
@@ -115,26 +76,16 @@ void DetectionTimes::gather_sloped(const CurveRows& curve) {
 }
 
 // Deadlines are rounded up to a whole nanosecond, these sums are not.
-void DetectionTimes::add(RowDetection& row, const Place& place) {
-  const Gathered& gathered = *place.gathered;
-  const RowDetection& below = gathered.detection;
-  for (std::size_t b = 0; b < below.twice.size(); ++b) {
-    Wide later = place.shift * gathered.span[b];
-    if (!gathered.slope.empty()) {
-      // In two halves of the sum: their products fit.
-      constexpr Wide kLow = (Wide{1} << 32) - 1;
-      const Wide sum = gathered.slope[b];
-      later += ((sum >> 32) * place.factor + (((sum & kLow) * place.factor) >> 32) +
-                gathered.fraction[b]) >>
-               16;
-    }
-    row.twice[b] += below.twice[b] + 2 * later;
-    if (!below.unbooked.empty()) row.unbooked[b] += below.unbooked[b];
-    if (!below.points.empty())
-      row.points[b] = sum_of(row.points[b], moved(below.points[b], place.shift));
+Wide DetectionTimes::Gathered::twice_at(std::size_t batch, std::int64_t shift,
+                                        std::int64_t factor) const {
+  Wide later = shift * span[batch];
+  if (!slope.empty()) {
+    // In two halves of the sum: their products fit.
+    constexpr Wide kLow = (Wide{1} << 32) - 1;
+    const Wide sum = slope[batch];
+    later += ((sum >> 32) * factor + (((sum & kLow) * factor) >> 32) + fraction[batch]) >> 16;
   }
-  row.all = sum_of(row.all, moved(below.all, place.shift));
-  if (below.max_ns > 0) row.max_ns = std::max(row.max_ns, below.max_ns + place.shift);
+  return twice[batch] + 2 * later;
 }
 
 namespace {
@@ -144,7 +95,7 @@ void count_left_out(const RowTally& row, const std::vector<CommonBatch>& common,
                     RowDetection& times) {
   for (std::size_t b = 0; b < common.size(); ++b) {
     const RowBatch& batch = row.batches[b];
-    const Wide timed = times.points[b].empty() ? 0 : times.points[b].back().below;
+    const Wide timed = times.batches[b].weight();
     const Wide left_out =
         common[b].span_ns - batch.unseen_ns - batch.never_ns - batch.already_ns - timed;
     times.untimed[b] = left_out - times.unbooked[b];
@@ -154,20 +105,19 @@ void count_left_out(const RowTally& row, const std::vector<CommonBatch>& common,
 
 // What was booked is how long silence takes to be noticed.
 void apply(const Notice& notice, RowDetection& row) {
-  const auto change = [&](DetectionPoints& points) {
-    if (points.empty()) return;
-    if (notice.after_ns >= 0)
-      points = {{notice.after_ns, 0}, {notice.after_ns + 1, points.back().below}};
-    for (DetectionHistogram::Point& point : points)
-      if (notice.after_ns < 0) point.edge = notice.apply(point.edge);
+  const auto changed = [&](DetectionPoints points) {
+    if (!points.empty() && notice.after_ns >= 0)
+      return DetectionPoints{{notice.after_ns, 0}, {notice.after_ns + 1, points.back().below}};
+    for (EdgePoint& point : points) point.edge = notice.apply(point.edge);
+    return points;
   };
-  for (std::size_t b = 0; b < row.points.size(); ++b) {
-    const Wide weight = row.points[b].empty() ? 0 : row.points[b].back().below;
+  for (std::size_t b = 0; b < row.batches.size(); ++b) {
+    const Wide weight = row.batches[b].weight();
     row.twice[b] = notice.after_ns >= 0 ? 2 * notice.after_ns * weight
                                         : row.twice[b] - 2 * notice.sooner_ns * weight;
-    change(row.points[b]);
+    row.batches[b] = BatchSum(changed(row.batches[b].points()));
   }
-  change(row.all);
+  row.all = RowSum(changed(row.all.points()), {});
   row.max_ns = notice.apply(row.max_ns);
 }
 
@@ -175,19 +125,30 @@ void apply(const Notice& notice, RowDetection& row) {
 
 RowDetection DetectionTimes::of(std::size_t index) const {
   const RowTally& row = tally_->rows[index];
+  const Gathered nothing;
+  const auto found = places_.find(index);
+  const Place place = found == places_.end() ? Place{0, 0, &nothing} : found->second;
+  const Gathered& below = *place.gathered;
+  const std::size_t batches = row.batches.size();
   RowDetection out;
-  DetectionHistogram everything;
-  for (const RowBatch& batch : row.batches) {
-    out.twice.push_back(batch.detection_twice);
-    out.unbooked.push_back(0);
-    out.untimed.push_back(0);
-    out.points.push_back(ended_at(batch.detection.cumulative(), row.detection_max_ns));
-    everything.merge(batch.detection);
+  out.unbooked = below.unbooked;
+  out.unbooked.resize(batches);
+  out.untimed.resize(batches);
+  out.twice.reserve(batches);
+  out.batches.reserve(batches);
+  std::vector<DetectionHistogram::Filled> bins;
+  for (std::size_t b = 0; b < batches; ++b) {
+    const RowBatch& batch = row.batches[b];
+    const std::size_t first = bins.size();
+    batch.detection.append_filled(bins);
+    out.twice.push_back(batch.detection_twice +
+                        (below.twice.empty() ? 0 : below.twice_at(b, place.shift, place.factor)));
+    out.batches.emplace_back(
+        FilledBins(bins).subspan(first), row.detection_max_ns,
+        below.batches.empty() ? Shifted() : below.batches[b].later(place.shift));
   }
-  out.all = ended_at(everything.cumulative(), row.detection_max_ns);
-  out.max_ns = row.detection_max_ns;
-  const auto place = places_.find(index);
-  if (place != places_.end()) add(out, place->second);
+  out.all = RowSum(ended_at(points_of(bins), row.detection_max_ns), below.all.later(place.shift));
+  out.max_ns = std::max(row.detection_max_ns, below.max_at(place.shift));
   if (tally_->sampled && index < tally_->pair_rows) count_left_out(row, tally_->common, out);
   if (row.notice != Notice{}) apply(row.notice, out);
   return out;

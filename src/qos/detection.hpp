@@ -7,19 +7,18 @@
 #include <vector>
 
 #include "flatline/qos/tally.hpp"
+#include "qos/cumulative.hpp"
 
 namespace flatline::qos {
-
-using DetectionPoints = std::vector<DetectionHistogram::Point>;
 
 /// One row's detection times, per batch and over all.
 struct RowDetection {
   std::vector<Wide> twice;     ///< Per batch: twice the integral of T_D, ns^2.
-  std::vector<Wide> unbooked;  ///< Per batch: crash instants that `points` hold too few of (those
+  std::vector<Wide> unbooked;  ///< Per batch: crash instants that `batches` hold too few of (those
                                ///< of sampled experiments count more than once), maybe negative.
   std::vector<Wide> untimed;   ///< The same for `twice`.
-  std::vector<DetectionPoints> points;
-  DetectionPoints all;
+  std::vector<BatchSum> batches;
+  RowSum all;
   std::int64_t max_ns = 0;
 };
 
@@ -36,8 +35,16 @@ class DetectionTimes {
   // Everything booked upwards at or below a row of a curve, as that row sees it, or as shift 0 and
   // factor 0 would on a curve with a slope.
   struct Gathered {
-    std::vector<Wide> span, slope, fraction;
-    RowDetection detection;
+    std::vector<Wide> span, slope, fraction, twice, unbooked;
+    std::vector<Shifted> batches;  // empty on a curve with a slope, as `all` is
+    Shifted all;
+    std::int64_t max_ns = 0;
+
+    // Twice the integral of T_D in a batch, as a row with this shift and factor sees it.
+    [[nodiscard]] Wide twice_at(std::size_t batch, std::int64_t shift, std::int64_t factor) const;
+    [[nodiscard]] std::int64_t max_at(std::int64_t shift) const {
+      return max_ns > 0 ? max_ns + shift : 0;
+    }
   };
   struct Place {
     std::int64_t shift = 0;  // against the gathered row, or 0
@@ -47,7 +54,6 @@ class DetectionTimes {
 
   void gather(const CurveRows& curve);
   void gather_sloped(const CurveRows& curve);
-  static void add(RowDetection& row, const Place& place);
 
   const Tally* tally_;
   std::vector<std::vector<Gathered>> curves_;

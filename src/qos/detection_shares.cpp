@@ -7,6 +7,28 @@
 #include "flatline/qos/troubles.hpp"
 
 namespace flatline::qos {
+namespace {
+
+constexpr double kAllWholeNumbers = 0x1p53;  // are doubles up to here
+
+// The least whole number whose double is at least `value`. REQUIRES: 0 < value < 2^126.
+Wide least_reaching(double value) {
+  if (value < kAllWholeNumbers) return static_cast<std::int64_t>(std::ceil(value));
+  const auto before = static_cast<Wide>(std::nextafter(value, 0.0));
+  const Wide middle = before + (static_cast<Wide>(value) - before) / 2;
+  return number(middle) < value ? middle + 1 : middle;
+}
+
+// The last instant whose double is at most `ns`.
+std::int64_t last_within(double ns) {
+  if (ns < 0) return -1;
+  if (ns < kAllWholeNumbers) return static_cast<std::int64_t>(ns);
+  constexpr double kBeyond = 0x1p63;
+  if (ns >= kBeyond) return std::numeric_limits<std::int64_t>::max();
+  return static_cast<std::int64_t>(least_reaching(std::nextafter(ns, kBeyond)) - 1);
+}
+
+}  // namespace
 
 double Unseen::most(double longest_s) const {
   const double typical = share > 0 ? longer(share / kMayBeMissed) : 1;
@@ -14,20 +36,44 @@ double Unseen::most(double longest_s) const {
 }
 
 DetectionShares::DetectionShares(const RowTally& row, RowDetection times,
-                                 const std::vector<CommonBatch>& common) {
+                                 const std::vector<CommonBatch>& common)
+    : times_(std::move(times)) {
+  parts_.reserve(common.size());
   for (std::size_t b = 0; b < common.size(); ++b) {
     const RowBatch& batch = row.batches[b];
-    const Wide booked = common[b].span_ns - times.unbooked[b] - batch.unseen_ns;
+    const Wide booked = common[b].span_ns - times_.unbooked[b] - batch.unseen_ns;
     total_ += booked;
     already_ += batch.already_ns;
     never_ += batch.never_ns;
-    Part part;
-    part.points = std::move(times.points[b]);
-    part.already = batch.already_ns;
-    part.total = number(booked);
-    parts_.push_back(std::move(part));
+    parts_.push_back({batch.already_ns, number(booked)});
   }
-  points_ = std::move(times.all);
+}
+
+// A point wherever the share has moved by one part in `points`, with the point before a step:
+// thinned by weight, so that a steep curve keeps its shape.
+std::vector<DetectionPoint> DetectionShares::thinned(std::size_t points) const {
+  std::vector<DetectionPoint> out;
+  if (total_ == 0) return out;
+  if (already_ > 0) out.push_back({0, already_, total_});
+  const RowSum& all = times_.all;
+  if (all.empty()) return out;
+  const Wide part = total_ / static_cast<Wide>(std::max<std::size_t>(1, points));
+  const auto keep = [&](const EdgePoint& point) {
+    DetectionPoint& kept = out.emplace_back();
+    kept.detection_time_ns = point.edge;
+    kept.cumulative_ns = already_ + point.below;
+    kept.total_ns = total_;
+  };
+  const RowSum::At last = all.previous(all.end());
+  for (RowSum::At at;;) {
+    const EdgePoint point = all[at];
+    if (out.empty() || out.back().detection_time_ns != point.edge) keep(point);
+    if (at == last) return out;
+    const RowSum::At next = all.next(at);
+    at = all.reaching(point.below + part, next);
+    if (at == all.end()) at = last;
+    if (at != next) keep(all[all.previous(at)]);
+  }
 }
 
 std::vector<double> DetectionShares::typical_times() const {
@@ -42,10 +88,10 @@ Estimate DetectionShares::quantile_estimate(double q, const Reach& reach,
   if (total_ == 0) return {};
   const Quantile found = quantile(q);
   if (std::isinf(found.seconds)) return {found.seconds, {}, {}};
-  std::vector<double> within, all;
-  for (const Part& part : parts_) {
-    within.push_back(std::min(part.total, part.share_within(found.seconds)));
-    all.push_back(part.total);
+  std::vector<double> within(parts_.size()), all(parts_.size());
+  for (std::size_t b = 0; b < parts_.size(); ++b) {
+    all[b] = parts_[b].total;
+    within[b] = std::min(all[b], weight_within(b, found.seconds));
   }
   const Estimate share = ratio(within, all, {0.0, 1.0}, reach);
   if (!share.lo || !share.hi) return {found.seconds, {}, {}};
@@ -65,30 +111,30 @@ Estimate DetectionShares::quantile_estimate(double q, const Reach& reach,
   return out;
 }
 
-double DetectionShares::Part::share_within(double seconds) const {
+double DetectionShares::weight_within(std::size_t batch, double seconds) const {
   const double ns = seconds / kNs;
-  if (points.empty() || ns < number(points.front().edge)) return number(already);
-  const auto above = std::upper_bound(
-      points.begin(), points.end(), ns,
-      [](double t, const DetectionHistogram::Point& p) { return t < number(p.edge); });
-  if (above == points.end()) return number(already + points.back().below);
-  const auto below = above - 1;
-  const double share = (ns - number(below->edge)) / number(above->edge - below->edge);
-  return number(already + below->below) + share * number(above->below - below->below);
+  const Wide already = parts_[batch].already;
+  const auto [before, after] = times_.batches[batch].around(last_within(ns));
+  if (!before) return number(already);
+  if (!after) return number(already + before->below);
+  const double share = (ns - number(before->edge)) / number(after->edge - before->edge);
+  return number(already + before->below) + share * number(after->below - before->below);
 }
 
-double DetectionShares::density(std::size_t above) const {
-  if (above == 0 || above >= points_.size()) return 0;
-  const auto &a = points_[above - 1], &b = points_[above];
+double DetectionShares::density(RowSum::At above) const {
+  const RowSum& points = times_.all;
+  if (above == RowSum::At{} || above == points.end()) return 0;
+  const EdgePoint a = points[points.previous(above)], b = points[above];
   return number(b.below - a.below) / number(b.edge - a.edge);
 }
 
 // The times of a timeout end all at once: where hardly any lie behind the bin, the density of the
 // bin before goes on up to some point, and that of the bin after begins there.
-double DetectionShares::share_of_bin(std::size_t above, double weight) const {
-  const auto &a = points_[above - 1], &b = points_[above];
+double DetectionShares::share_of_bin(RowSum::At above, double weight) const {
+  const RowSum& points = times_.all;
+  const EdgePoint a = points[points.previous(above)], b = points[above];
   const double width = number(b.edge - a.edge), all = number(b.below - a.below);
-  const double before = density(above - 1), after = density(above + 1);
+  const double before = density(points.previous(above)), after = density(points.next(above));
   const double step = (all - after * width) / (before - after);
   constexpr double kHardlyAny = 0.01;
   const bool ends_here = after < kHardlyAny * before && step > 0 && step < width;
@@ -101,19 +147,18 @@ double DetectionShares::share_of_bin(std::size_t above, double weight) const {
 DetectionShares::Quantile DetectionShares::quantile(double q) const {
   const double target = q * number(total_) - number(already_);
   if (target <= 0) return {};
-  if (points_.empty() || target > number(points_.back().below)) {
-    const double last = never_ > 0        ? std::numeric_limits<double>::infinity()
-                        : points_.empty() ? 0
-                                          : kNs * number(points_.back().edge);
+  const RowSum& points = times_.all;
+  const EdgePoint end_of_all = points.empty() ? EdgePoint{} : points[points.previous(points.end())];
+  if (target > number(end_of_all.below)) {
+    const double last =
+        never_ > 0 ? std::numeric_limits<double>::infinity() : kNs * number(end_of_all.edge);
     return {last, last, last};
   }
-  const auto above = std::lower_bound(
-      points_.begin(), points_.end(), target,
-      [](const DetectionHistogram::Point& p, double t) { return number(p.below) < t; });
-  const auto below = above - 1;  // the first point has nothing below it, so it is not `above`
-  const double share = share_of_bin(static_cast<std::size_t>(above - points_.begin()),
-                                    target - number(below->below));
-  const double begin = kNs * number(below->edge), end = kNs * number(above->edge);
+  const RowSum::At above = points.reaching(least_reaching(target), {});
+  // The first point has nothing below it, so it is not `above`.
+  const EdgePoint below = points[points.previous(above)];
+  const double share = share_of_bin(above, target - number(below.below));
+  const double begin = kNs * number(below.edge), end = kNs * number(points[above].edge);
   return {begin + share * (end - begin), begin, end};
 }
 

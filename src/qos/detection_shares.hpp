@@ -5,15 +5,12 @@
 #include <vector>
 
 #include "flatline/qos/intervals.hpp"
+#include "flatline/qos/measures.hpp"
 #include "qos/detection.hpp"
 
 namespace flatline::qos {
 
 inline constexpr double kNs = 1e-9;
-
-inline double number(Wide wide) {
-  return static_cast<double>(wide);
-}
 
 /// What a run may not have shown of detection times.
 struct Unseen {
@@ -30,9 +27,10 @@ class DetectionShares {
   DetectionShares(const RowTally& row, RowDetection times, const std::vector<CommonBatch>& common);
 
   [[nodiscard]] Wide total() const { return total_; }
-  [[nodiscard]] Wide already() const { return already_; }
   [[nodiscard]] Wide never() const { return never_; }
-  [[nodiscard]] const DetectionPoints& points() const { return points_; }
+  [[nodiscard]] const RowDetection& times() const { return times_; }
+  /// See Measurer::distribution().
+  [[nodiscard]] std::vector<DetectionPoint> thinned(std::size_t points) const;
   /// Times that are each as likely as the others; none without crashes.
   [[nodiscard]] std::vector<double> typical_times() const;
 
@@ -43,11 +41,8 @@ class DetectionShares {
 
  private:
   struct Part {
-    DetectionPoints points;
     Wide already = 0;
     double total = 0;
-
-    [[nodiscard]] double share_within(double seconds) const;
   };
 
   // A detection time, and the bin that it was read off, in seconds.
@@ -55,14 +50,16 @@ class DetectionShares {
     double seconds = 0, bin_begin = 0, bin_end = 0;
   };
 
+  // The crash instants of a batch that are detected within this time.
+  [[nodiscard]] double weight_within(std::size_t batch, double seconds) const;
   // The weight per nanosecond between point `above` and the one before it.
-  [[nodiscard]] double density(std::size_t above) const;
+  [[nodiscard]] double density(RowSum::At above) const;
   // The share of the bin that ends at point `above` in which so much of its weight lies.
-  [[nodiscard]] double share_of_bin(std::size_t above, double weight) const;
+  [[nodiscard]] double share_of_bin(RowSum::At above, double weight) const;
   // The detection time that a share q of the crashes stay within; exact at bin edges.
   [[nodiscard]] Quantile quantile(double q) const;
 
-  DetectionPoints points_;
+  RowDetection times_;
   std::vector<Part> parts_;
   Wide total_ = 0, already_ = 0, never_ = 0;
 };

@@ -2,81 +2,165 @@
 
 #include <algorithm>
 
+#include "qos/cumulative.hpp"
+
 namespace flatline::qos {
 
 DetectionHistogram& DetectionHistogram::operator=(const DetectionHistogram& other) {
   if (this == &other) return *this;
-  first_ = other.first_;
-  for (std::size_t i = 0; i < kOctaves; ++i) {
-    octaves_[i] = other.octaves_[i] ? std::make_unique<Octave>(*other.octaves_[i]) : nullptr;
-  }
+  bins_.reset();
+  listed_.clear();
+  merge(other);
   return *this;
 }
 
+void DetectionHistogram::list(Interval interval) {
+  constexpr std::size_t kFirstRoom = 4, kGrowth = 4;
+  if (listed_.size() == kMostListed) return bins().add({&interval, 1});
+  if (listed_.size() == listed_.capacity())
+    listed_.reserve(std::max(kFirstRoom, kGrowth * listed_.size()));
+  listed_.push_back(interval);
+}
+
+DetectionHistogram::Bins& DetectionHistogram::bins() {
+  if (!bins_) {
+    bins_ = std::make_unique<Bins>();
+    bins_->add(std::exchange(listed_, {}));
+  }
+  return *bins_;
+}
+
+void DetectionHistogram::Bins::add(std::span<const Interval> intervals) {
+  for (const Interval& interval : intervals) {
+    add_end(interval.low, interval.weight);
+    add_end(interval.high, -interval.weight);
+  }
+}
+
+bool DetectionHistogram::Bins::empty() const {
+  return first == Bin{} && std::none_of(octaves.begin(), octaves.end(),
+                                        [](const auto& one) { return one != nullptr; });
+}
+
 void DetectionHistogram::merge(const DetectionHistogram& other) {
-  first_.merge(other.first_);
+  if (other.bins_) return bins().merge(*other.bins_);
+  // A copy, because `other` may be this.
+  for (const Interval& each : std::vector(other.listed_))
+    add_interval(each.low, each.high, each.weight);
+}
+
+void DetectionHistogram::Bins::merge(const Bins& other) {
+  first.merge(other.first);
   for (std::size_t i = 0; i < kOctaves; ++i) {
-    if (!other.octaves_[i]) continue;
-    if (!octaves_[i]) octaves_[i] = std::make_unique<Octave>();
-    for (std::size_t j = 0; j < octaves_[i]->size(); ++j)
-      (*octaves_[i])[j].merge((*other.octaves_[i])[j]);
+    if (!other.octaves[i]) continue;
+    if (!octaves[i]) {
+      octaves[i] = std::make_unique<Octave>(*other.octaves[i]);
+      continue;
+    }
+    for (std::size_t j = 0; j < octaves[i]->size(); ++j)
+      (*octaves[i])[j].merge((*other.octaves[i])[j]);
   }
 }
 
 bool DetectionHistogram::operator==(const DetectionHistogram& other) const {
-  static constexpr Octave kEmpty{};
-  for (std::size_t i = 0; i < kOctaves; ++i) {
-    if (!octaves_[i] && !other.octaves_[i]) continue;
-    if ((octaves_[i] ? *octaves_[i] : kEmpty) != (other.octaves_[i] ? *other.octaves_[i] : kEmpty))
-      return false;
-  }
-  return first_ == other.first_;
+  std::vector<Filled> own, others;
+  append_filled(own);
+  other.append_filled(others);
+  return own == others;
 }
 
 std::vector<DetectionHistogram::Point> DetectionHistogram::cumulative() const {
-  // `open` intervals began in lower bins and go on: each covers the whole bin. One that begins in
-  // the bin covers it from its offset on; one that ends there takes away what lies behind its end.
-  std::vector<Point> points;
-  Wide below = 0;
-  Wide open = 0;
-  const auto step = [&](const Bin& bin, std::int64_t low, std::int64_t high) {
-    const Wide width = high - low;
-    const bool started = below != 0 || open != 0 || bin.count != 0 || bin.offset_sum() != 0;
-    if (started && points.empty()) points.push_back({low, 0});
-    below += open * width + bin.count * width - bin.offset_sum();
-    open += bin.count;
-    if (started) points.push_back({high, below});
-  };
-  step(first_, 0, edge_of(1));
-  std::size_t used = kOctaves;
-  while (used > 0 && !octaves_[used - 1]) --used;
-  static constexpr Octave kEmpty{};
-  for (std::size_t i = 0; i < used; ++i) {
-    const Octave& octave = octaves_[i] ? *octaves_[i] : kEmpty;
-    for (std::size_t j = 0; j < octave.size(); ++j) {
-      const std::size_t index = 1 + (i << kSubBits) + j;
-      step(octave[j], edge_of(index), edge_of(index + 1));
+  std::vector<Filled> bins;
+  append_filled(bins);
+  return points_of(bins);
+}
+
+void DetectionHistogram::append_filled(std::vector<Filled>& out) const {
+  if (bins_) return bins_->append_filled(out);
+  if (listed_.empty()) return;
+  // A bit for each bin puts the ends in order, much sooner than sorting would.
+  constexpr std::size_t kWord = 64, kBins = 1 + (kOctaves << kSubBits);
+  static_assert(2 * kMostListed <= 256, "a byte tells the place of a bin");
+  std::array<std::uint64_t, kBins / kWord + 1> masks{};
+  std::array<std::uint16_t, 2 * kMostListed> bin_of_end{};
+  std::size_t ends = 0;
+  for (const Interval& interval : listed_) {
+    for (const std::int64_t end : {interval.low, interval.high}) {
+      const std::size_t bin = bin_of(end);
+      bin_of_end[ends++] = static_cast<std::uint16_t>(bin);
+      masks[bin / kWord] |= std::uint64_t{1} << bin % kWord;
     }
   }
-  // One point with everything below it is enough.
-  while (points.size() > 2 && points[points.size() - 2].below == below) points.pop_back();
-  return points;
+  const std::size_t first = out.size();
+  std::array<std::uint8_t, kBins> places{};
+  for (std::size_t word = 0; word < masks.size(); ++word) {
+    for (std::uint64_t mask = masks[word]; mask != 0; mask &= mask - 1) {
+      const std::size_t bin = word * kWord + static_cast<std::size_t>(__builtin_ctzll(mask));
+      places[bin] = static_cast<std::uint8_t>(out.size() - first);
+      out.emplace_back().bin = bin;
+    }
+  }
+  ends = 0;
+  const auto add_end = [&](std::int64_t end, std::int64_t weight) {
+    const std::size_t bin = bin_of_end[ends++];
+    Filled& filled = out[first + places[bin]];
+    filled.count += weight;
+    filled.offsets += Wide{weight} * (end - edge_of(bin));
+  };
+  for (const Interval& interval : listed_) {
+    add_end(interval.low, interval.weight);
+    add_end(interval.high, -interval.weight);
+  }
+  const auto cancels = [](const Filled& bin) { return bin.count == 0 && bin.offsets == 0; };
+  out.erase(std::remove_if(out.begin() + static_cast<std::ptrdiff_t>(first), out.end(), cancels),
+            out.end());
+}
+
+void DetectionHistogram::Bins::append_filled(std::vector<Filled>& out) const {
+  const auto append = [&](std::size_t index, const Bin& bin) {
+    Filled& filled = out.emplace_back();
+    filled.bin = index;
+    filled.count = bin.count;
+    filled.offsets = bin.offset_sum();
+  };
+  if (first != Bin{}) append(0, first);
+  for (std::size_t i = 0; i < kOctaves; ++i) {
+    if (!octaves[i]) continue;
+    // A mask first: the processor cannot guess which bins are filled.
+    const Octave& octave = *octaves[i];
+    std::uint64_t mask = 0;
+    for (std::size_t j = octave.size(); j-- > 0;) {
+      const Bin& bin = octave[j];
+      const auto bits = static_cast<std::uint64_t>(bin.count | bin.offset_high) | bin.offset_low;
+      mask = 2 * mask + (bits != 0 ? 1 : 0);
+    }
+    for (; mask != 0; mask &= mask - 1) {
+      const auto j = static_cast<std::size_t>(__builtin_ctzll(mask));
+      append(1 + (i << kSubBits) + j, octave[j]);
+    }
+  }
+}
+
+std::size_t DetectionHistogram::bin_of(std::int64_t instant) {
+  const auto value = static_cast<std::uint64_t>(instant);
+  if (value >> kFirstOctave == 0) return 0;
+  const unsigned octave = 63u ^ static_cast<unsigned>(__builtin_clzll(value));
+  const auto sub = static_cast<std::size_t>(value >> (octave - kSubBits)) - (1u << kSubBits);
+  return 1 + (std::size_t{octave - kFirstOctave} << kSubBits) + sub;
 }
 
 void DetectionHistogram::add_intervals(std::span<const std::int64_t> low,
                                        std::span<const std::int64_t> high, std::int64_t weight) {
-  add_ends(low, weight);
-  add_ends(high, -weight);
-}
-
-// The weight is positive where an interval begins, negative where it ends.
-void DetectionHistogram::add_end(std::int64_t value, std::int64_t weight) {
-  const Place place = place_of(static_cast<std::uint64_t>(value));
-  place.bin->add_sum(weight, weight * Wide{place.offset});
+  if (!bins_ && listed_.size() + low.size() <= kMostListed) {
+    for (std::size_t i = 0; i < low.size(); ++i) list({low[i], high[i], weight});
+    return;
+  }
+  bins().add_ends(low, weight);
+  bins().add_ends(high, -weight);
 }
 
 // Many ends mostly lie in one octave, that of a typical one: add_near_ends() is faster there.
-void DetectionHistogram::add_ends(std::span<const std::int64_t> values, std::int64_t weight) {
+void DetectionHistogram::Bins::add_ends(std::span<const std::int64_t> values, std::int64_t weight) {
   constexpr std::size_t kWorthwhile = 32;
   // Offsets in octave 40 are below 2^34: 2^13 of them fit the 48 bits that add_near_ends() has.
   constexpr unsigned kLastOctave = 40;
@@ -98,8 +182,8 @@ void DetectionHistogram::add_ends(std::span<const std::int64_t> values, std::int
 
 // Sums up in one word per bin, the count above the offsets, and adds each word to its bin at last.
 // Two sets of words take turns: neighbours often share a bin, and would wait for each other.
-void DetectionHistogram::add_near_ends(std::span<const std::int64_t> values, std::int64_t weight,
-                                       unsigned octave) {
+void DetectionHistogram::Bins::add_near_ends(std::span<const std::int64_t> values,
+                                             std::int64_t weight, unsigned octave) {
   constexpr std::size_t kBins = std::size_t{1} << kSubBits;
   constexpr int kCountShift = 48;
   constexpr std::uint64_t kOne = std::uint64_t{1} << kCountShift;

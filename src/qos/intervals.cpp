@@ -1,6 +1,8 @@
 #include "flatline/qos/intervals.hpp"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <boost/math/distributions/beta.hpp>
 #include <boost/math/distributions/chi_squared.hpp>
 #include <boost/math/distributions/normal.hpp>
@@ -34,6 +36,28 @@ void check_reach(const Reach& reach) {
                  "an event strikes a pair at least, and no record has a negative length");
 }
 
+/// compute(a, b), or what it gave the last time. Thousands of rows ask for the same few quantiles.
+template <auto compute>
+auto remembered(double a, double b) {
+  struct Answer {
+    bool is_there = false;
+    double a = 0, b = 0;
+    decltype(compute(a, b)) value{};
+  };
+  constexpr int kBits = 5;
+  constexpr std::uint64_t kGolden = 0x9e3779b97f4a7c15;
+  thread_local std::array<Answer, std::size_t{1} << kBits> answers;
+  const std::uint64_t key =
+      std::bit_cast<std::uint64_t>(a) + (std::bit_cast<std::uint64_t>(b) >> 20);
+  Answer& answer = answers[static_cast<std::size_t>((key * kGolden) >> (64 - kBits))];
+  if (!answer.is_there || answer.a != a || answer.b != b) answer = {true, a, b, compute(a, b)};
+  return answer.value;
+}
+
+double computed_t_quantile(double p, double degrees_of_freedom) {
+  return boost::math::quantile(StudentT(degrees_of_freedom), p);
+}
+
 /// The quantile of a gamma law of this shape and scale 1, whose standard normal counterpart is `z`:
 /// Cornish and Fisher's expansion to the third term. From 10^9 on it is right to 10^-14, and the
 /// incomplete gamma function takes ever longer there.
@@ -43,7 +67,7 @@ double gamma_quantile_of_large(double shape, double z) {
 constexpr double kLargeShape = 1e9;
 
 /// Garwood's bounds for a number of events that need not be whole.
-Bounds garwood_count(double n, double level) {
+Bounds computed_garwood_count(double n, double level) {
   const double tail = (1 - level) / 2;
   // Below this the lower quantile is zero in double precision.
   constexpr double kFewest = 1e-3;
@@ -55,6 +79,10 @@ Bounds garwood_count(double n, double level) {
   if (n > kFewest) bounds.lo = boost::math::quantile(ChiSquared(2 * n), tail) / 2;
   bounds.hi = boost::math::quantile(boost::math::complement(ChiSquared(2 * n + 2), tail)) / 2;
   return bounds;
+}
+
+Bounds garwood_count(double n, double level) {
+  return remembered<computed_garwood_count>(n, level);
 }
 
 /// What the variance of batches tells of that of all of them together.
@@ -148,7 +176,7 @@ Bounds clopper_pearson(double k, double n, double level) {
 double student_t_quantile(double p, double degrees_of_freedom) {
   FLATLINE_CHECK(p > 0 && p < 1, "a quantile is of a probability between 0 and 1");
   FLATLINE_CHECK(degrees_of_freedom > 0, "degrees of freedom are positive");
-  return boost::math::quantile(StudentT(degrees_of_freedom), p);
+  return remembered<computed_t_quantile>(p, degrees_of_freedom);
 }
 
 double unseen_probability(double looks, double level) {

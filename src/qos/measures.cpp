@@ -77,21 +77,17 @@ Estimate never_detected(const Values& never, const Values& spans,
 
 // Returns some detection times that are each as likely as the others.
 Values add_detection(std::vector<Estimate>& out, const RowTally& row,
-                     const std::vector<CommonBatch>& common, RowDetection times, const Reach& reach,
-                     const Unseen& unseen) {
-  Values twice;
-  for (const Wide sum : times.twice) twice.push_back(number(sum));
-  const std::int64_t longest = times.max_ns;
-  const std::vector<Wide> untimed = times.untimed;
-  const DetectionShares detection(row, std::move(times), common);
-  Values spans;
-  for (std::size_t b = 0; b < common.size(); ++b)
-    spans.push_back(number(common[b].span_ns - row.batches[b].unseen_ns));
+                     const std::vector<CommonBatch>& common, const DetectionShares& detection,
+                     const Reach& reach, const Unseen& unseen) {
+  const Values twice = per_batch(detection.times().twice, [](Wide sum) { return sum; });
+  const std::int64_t longest = detection.times().max_ns;
+  const std::vector<Wide>& untimed = detection.times().untimed;
   const auto never = per_batch(row.batches, [](const RowBatch& b) { return b.never_ns; });
-  Values integrals, detected;
-  for (std::size_t b = 0; b < spans.size(); ++b) {
-    integrals.push_back(twice[b] * 0.5 * kNs);
-    detected.push_back(spans[b] - never[b] - number(untimed[b]));
+  Values spans(common.size()), integrals(common.size()), detected(common.size());
+  for (std::size_t b = 0; b < common.size(); ++b) {
+    spans[b] = number(common[b].span_ns - row.batches[b].unseen_ns);
+    integrals[b] = twice[b] * 0.5 * kNs;
+    detected[b] = spans[b] - never[b] - number(untimed[b]);
   }
   Estimate mean = mean_of(integrals, detected, reach);
   if (mean.lo) mean.lo = *mean.lo - std::min(*mean.lo, unseen.share * *mean.mean);
@@ -115,19 +111,22 @@ void add_mistakes(std::vector<Estimate>& out, const RowTally& row, const Tally& 
                   const std::vector<CommonBatch>& common, double seconds, const Reach& of_alarms,
                   const Reach& reach, const Unusual& unusual) {
   constexpr double kHour = 3600, kHoursOfMonth = 720, kHoursOfWeek = 168;
-  std::vector<std::int64_t> mistakes;
-  Values watched, watched_ns, trusted, suspected_ns, heartbeats;
+  const std::size_t batches = row.batches.size();
+  std::vector<std::int64_t> mistakes(batches);
+  Values watched(batches), watched_ns(batches), trusted(batches), suspected_ns(batches),
+      heartbeats(batches), ended_s(batches);
   std::int64_t total = 0;
-  for (std::size_t b = 0; b < row.batches.size(); ++b) {
+  for (std::size_t b = 0; b < batches; ++b) {
     const RowBatch& batch = row.batches[b];
     const Wide known = common[b].both_up_ns - batch.unknown_ns;
-    mistakes.push_back(batch.mistakes);
+    mistakes[b] = batch.mistakes;
     total += batch.mistakes;
-    watched.push_back(number(known) * kNs);
-    watched_ns.push_back(number(known));
-    suspected_ns.push_back(number(batch.suspected_ns));
-    trusted.push_back(number(known - batch.suspected_ns) * kNs);
-    heartbeats.push_back(number(tally.common[b].heartbeats));
+    watched[b] = number(known) * kNs;
+    watched_ns[b] = number(known);
+    suspected_ns[b] = number(batch.suspected_ns);
+    trusted[b] = number(known - batch.suspected_ns) * kNs;
+    heartbeats[b] = number(tally.common[b].heartbeats);
+    ended_s[b] = number(batch.ended_ns) * kNs;
   }
   const Estimate rate = rate_of_events(mistakes, watched, of_alarms);
   out.push_back(count(total));
@@ -138,10 +137,6 @@ void add_mistakes(std::vector<Estimate>& out, const RowTally& row, const Tally& 
   out.push_back(times(hourly, kHoursOfWeek * watched_at_once));
   out.push_back(rate_of_events(mistakes, heartbeats, of_alarms));
   out.push_back(reciprocal(rate));
-  Values ended_s;
-  for (const double ns : per_batch(row.batches, [](const RowBatch& b) { return b.ended_ns; })) {
-    ended_s.push_back(ns * kNs);
-  }
   const double interval_s =
       std::accumulate(watched.begin(), watched.end(), 0.0) /
       std::max(1.0, std::accumulate(heartbeats.begin(), heartbeats.end(), 0.0));
@@ -187,6 +182,8 @@ std::int64_t sum(const RowTally& row, std::int64_t RowBatch::*member) {
 
 Estimate mean_detection(const RowTally& row, const FailureCounts& failures, const Reach& reach) {
   Values seconds, detected;
+  seconds.reserve(row.batches.size());
+  detected.reserve(row.batches.size());
   const bool is_told = &failures == &kCrashCounts;
   for (const RowBatch& batch : row.batches) {
     const std::int64_t count = batch.*failures.detected;
@@ -213,12 +210,10 @@ void add_gray(std::vector<Estimate>& out, const RowTally& row, const Reach& reac
 
 void add_load(std::vector<Estimate>& out, const Tally& tally, double seconds, const Reach& reach) {
   std::int64_t heartbeats = 0;
-  Values delivered, sent;
-  for (const CommonBatch& batch : tally.common) {
-    heartbeats += batch.heartbeats;
-    delivered.push_back(number(batch.delivered));
-    sent.push_back(number(batch.heartbeats));
-  }
+  for (const CommonBatch& batch : tally.common) heartbeats += batch.heartbeats;
+  const Values delivered =
+      per_batch(tally.common, [](const CommonBatch& b) { return b.delivered; });
+  const Values sent = per_batch(tally.common, [](const CommonBatch& b) { return b.heartbeats; });
   const std::int64_t busiest =
       tally.node_messages.empty()
           ? 0
@@ -253,8 +248,25 @@ Measurer::Measurer(const Tally& tally, const Knowledge& knowledge)
 }
 Measurer::~Measurer() = default;
 
-std::vector<Estimate> Measurer::measure(std::size_t row_index, Duration duration,
+DetectionShares Measurer::shares_of(std::size_t row) const {
+  return {tally_->rows[row], times_->of(row),
+          row >= tally_->pair_rows ? tally_->of_nodes : tally_->common};
+}
+
+std::vector<Estimate> Measurer::measure(std::size_t row, Duration duration,
                                         std::uint32_t replications) const {
+  return measure(row, shares_of(row), duration, replications);
+}
+
+MeasuredRow Measurer::measure_with_distribution(std::size_t row, Duration duration,
+                                                std::uint32_t replications,
+                                                std::size_t points) const {
+  const DetectionShares detection = shares_of(row);
+  return {measure(row, detection, duration, replications), detection.thinned(points)};
+}
+
+std::vector<Estimate> Measurer::measure(std::size_t row_index, const DetectionShares& detection,
+                                        Duration duration, std::uint32_t replications) const {
   const Tally& tally = *tally_;
   const RowTally& row = tally.rows[row_index];
   const bool of_nodes = row_index >= tally.pair_rows;
@@ -278,7 +290,7 @@ std::vector<Estimate> Measurer::measure(std::size_t row_index, Duration duration
   const Unseen unseen{unusual.lacking + unusual.beyond, [&](double rest) {
                         return outlook.longer_than_seen(rest, watched_s, window_s);
                       }};
-  const Values noticed = add_detection(out, row, common, times_->of(row_index), reach, unseen);
+  const Values noticed = add_detection(out, row, common, detection, reach, unseen);
   const double seconds = duration.seconds() * replications;
   add_mistakes(
       out, row, tally, common, seconds,
@@ -311,27 +323,7 @@ OverTime Measurer::over_time(std::size_t row_index) const {
 }
 
 std::vector<DetectionPoint> Measurer::distribution(std::size_t row, std::size_t points) const {
-  const DetectionShares detection(tally_->rows[row], times_->of(row),
-                                  row >= tally_->pair_rows ? tally_->of_nodes : tally_->common);
-  std::vector<DetectionPoint> out;
-  if (detection.total() == 0) return out;
-  if (detection.already() > 0) out.push_back({0, detection.already(), detection.total()});
-  // A point wherever the share has moved by one part in `points`, with the point before a step:
-  // thinned by weight, so that a steep curve keeps its shape.
-  const auto& all = detection.points();
-  const Wide part = detection.total() / static_cast<Wide>(std::max<std::size_t>(1, points));
-  std::size_t kept = 0;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const bool end = i == 0 || i + 1 == all.size();
-    if (!end && all[i].below - all[kept].below < part) continue;
-    if (i > kept + 1) {
-      out.push_back({all[i - 1].edge, detection.already() + all[i - 1].below, detection.total()});
-    }
-    kept = i;
-    if (!out.empty() && out.back().detection_time_ns == all[i].edge) continue;
-    out.push_back({all[i].edge, detection.already() + all[i].below, detection.total()});
-  }
-  return out;
+  return shares_of(row).thinned(points);
 }
 
 std::vector<Estimate> measure(const Tally& tally, std::size_t row, Duration duration,

@@ -58,6 +58,13 @@ struct OverTime {
   Reach reach;                      ///< Why it may tell less than its length.
 };
 
+/// All that the tables hold of a row.
+struct MeasuredRow {
+  std::vector<Estimate> measures;
+  std::vector<DetectionPoint> distribution;
+};
+
+class DetectionShares;
 class DetectionTimes;
 
 /// Measures the rows of one tally. What rows of a curve have in common is put together once.
@@ -80,7 +87,16 @@ class Measurer {
   /// experiments were shared, else within a bin (1/64 octave).
   [[nodiscard]] std::vector<DetectionPoint> distribution(std::size_t row, std::size_t points) const;
 
+  /// measure() and distribution() together, for less than both cost.
+  [[nodiscard]] MeasuredRow measure_with_distribution(std::size_t row, Duration duration,
+                                                      std::uint32_t replications,
+                                                      std::size_t points) const;
+
  private:
+  [[nodiscard]] DetectionShares shares_of(std::size_t row) const;
+  [[nodiscard]] std::vector<Estimate> measure(std::size_t row, const DetectionShares& detection,
+                                              Duration duration, std::uint32_t replications) const;
+
   const Tally* tally_;
   Knowledge knowledge_;
   Reach reach_, node_reach_;

@@ -46,6 +46,23 @@ bool same(const DetectionHistogram& a, const DetectionHistogram& b) {
 
 }  // namespace
 
+TEST_CASE("listed intervals fill the same bins as booked ones") {
+  for (int n = 0; n < 140; ++n) {
+    // Many empty intervals add nothing, but end the list.
+    DetectionHistogram listed, booked = histogram_of(Intervals(1000, {5, 5}));
+    std::int64_t weight = 0;
+    for (const auto& [low, high] : some_intervals(47, n)) {
+      listed.add_interval(low, high, 1 + weight % 3);
+      booked.add_interval(low, high, 1 + weight++ % 3);
+    }
+    REQUIRE(listed == booked);
+    REQUIRE(same(listed, booked));
+    listed.merge(listed);
+    booked.merge(booked);
+    REQUIRE(listed == booked);
+  }
+}
+
 TEST_CASE("the cumulative distribution is exact at every edge") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     const Intervals intervals = some_intervals(seed, 50);
