@@ -7,8 +7,22 @@ namespace flatline::results {
 
 void CsvReader::add(std::string_view piece) {
   enough_ -= std::min(enough_, at_);
+  plain_until_ = 0;
   text_.erase(0, std::exchange(at_, 0));
   text_ += piece;
+}
+
+std::optional<std::string_view> CsvReader::plain_row() {
+  if (text_.size() < enough_) return std::nullopt;
+  const std::string_view text = text_;
+  if (plain_until_ <= at_) plain_until_ = std::min(text.find('"', at_), text.size());
+  const std::size_t end = text.substr(0, plain_until_).find('\n', at_);
+  if (end == std::string_view::npos) return std::nullopt;
+  std::string_view row = text.substr(at_, end - at_);
+  if (row.ends_with('\r')) row.remove_suffix(1);
+  at_ = end + 1;
+  line_ = next_line_++;
+  return row;
 }
 
 Result<bool> CsvReader::row(std::vector<Field>& fields) {

@@ -7,7 +7,9 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cerrno>
+#include <cstring>
 #include <optional>
 #include <utility>
 
@@ -66,13 +68,34 @@ std::string digest_of(const std::string& plan, std::uint64_t number, std::string
   return hash.hex();
 }
 
-std::string record_of(const std::string& plan, Kept kept, std::uint64_t number,
-                      std::string_view bytes) {
-  std::string record = std::string(kMarks[static_cast<std::size_t>(kept)]) +
-                       std::to_string(number) + " " + std::to_string(bytes.size()) + " " +
-                       digest_of(plan, number, bytes) + "\n";
-  record += bytes;
-  return record;
+// The line before the bytes of a part.
+std::string line_before(const std::string& plan, Kept kept, std::uint64_t number,
+                        std::string_view bytes) {
+  return std::string(kMarks[static_cast<std::size_t>(kept)]) + std::to_string(number) + " " +
+         std::to_string(bytes.size()) + " " + digest_of(plan, number, bytes) + "\n";
+}
+
+// It tells whether bytes have changed while this process ran, ten times as quickly as SHA-256. Each
+// step can be undone, so one changed word always changes it. It is never stored.
+std::uint64_t checksum_of(std::string_view bytes) {
+  constexpr std::uint64_t kOdd = 0x9e3779b97f4a7c15;
+  const auto step = [](std::uint64_t sum, std::uint64_t word) {
+    return std::rotl((sum ^ word) * kOdd, 29);
+  };
+  const auto word = [&](std::size_t at) {
+    std::uint64_t value = 0;
+    std::memcpy(&value, bytes.data() + at, sizeof value);
+    return value;
+  };
+  std::uint64_t a = bytes.size(), b = 0, c = 0, d = 0;
+  for (; bytes.size() >= 32; bytes.remove_prefix(32)) {
+    a = step(a, word(0));
+    b = step(b, word(8));
+    c = step(c, word(16));
+    d = step(d, word(24));
+  }
+  for (const char byte : bytes) a = step(a, static_cast<unsigned char>(byte));
+  return step(step(step(a, b), c), d);
 }
 
 std::string end_of(const std::string& plan, std::size_t parts) {
@@ -222,24 +245,26 @@ Result<std::monostate> PartLog::find_parts() {
       break;
     const auto bytes = read_at(fd_, end_ + header->size, header->length);
     if (!bytes) return system_problem(path_, "cannot read", errno);
-    const Place place{end_, header->size + header->length};
     if (digest_of(plan_, header->number, *bytes) == header->sha256) {
-      places_[{header->number, header->kept}] = place;
+      places_[{header->number, header->kept}] = {end_ + header->size, header->length,
+                                                 checksum_of(*bytes)};
     } else {
       ++damaged_;
     }
-    end_ += place.size;
+    end_ += header->size + header->length;
   }
   return std::monostate{};
 }
 
 Result<std::monostate> PartLog::add(Kept kept, std::uint64_t number, std::string_view bytes) {
-  const std::string record = record_of(plan_, kept, number, bytes);
+  const std::string line = line_before(plan_, kept, number, bytes);
+  const std::uint64_t checksum = checksum_of(bytes);
   const std::lock_guard lock(mutex_);
-  if (const int error = write_at(fd_, end_, record); error != 0)
-    return system_problem(path_, "cannot write", error);
-  places_[{number, kept}] = {end_, record.size()};
-  end_ += record.size();
+  int error = write_at(fd_, end_, line);
+  if (error == 0) error = write_at(fd_, end_ + line.size(), bytes);
+  if (error != 0) return system_problem(path_, "cannot write", error);
+  places_[{number, kept}] = {end_ + line.size(), bytes.size(), checksum};
+  end_ += line.size() + bytes.size();
   return std::monostate{};
 }
 
@@ -252,10 +277,8 @@ Result<std::string> PartLog::read(Kept kept, std::uint64_t number) const {
   const std::lock_guard lock(mutex_);
   const auto found = places_.find({number, kept});
   if (found != places_.end()) {
-    auto record = read_at(fd_, found->second.offset, found->second.size);
-    const auto header = record ? header_of(*record) : std::nullopt;
-    if (header) record->erase(0, header->size);
-    if (header && digest_of(plan_, number, *record) == header->sha256) return *std::move(record);
+    auto bytes = read_at(fd_, found->second.offset, found->second.size);
+    if (bytes && checksum_of(*bytes) == found->second.checksum) return *std::move(bytes);
   }
   Problem problem;
   problem.file = path_;
@@ -283,7 +306,8 @@ Result<std::monostate> PartLog::write_whole(
   for (const Name& name : names) {
     const Result<std::string> bytes = read(name);
     if (!bytes) return bytes.problems();
-    if (added) added = file.value().add(record_of(plan, name.second, name.first, bytes.value()));
+    if (added) added = file.value().add(line_before(plan, name.second, name.first, bytes.value()));
+    if (added) added = file.value().add(bytes.value());
   }
   if (added) added = file.value().add(end_of(plan, names.size()));
   return added ? file.value().commit() : added;

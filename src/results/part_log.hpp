@@ -65,8 +65,8 @@ class PartLog {
 
  private:
   struct Place {
-    std::uint64_t offset = 0;  // of the line before its bytes
-    std::uint64_t size = 0;    // with that line
+    std::uint64_t offset = 0, size = 0;  // of its bytes
+    std::uint64_t checksum = 0;  // of them, when they were written or their digest was right
   };
   PartLog(std::string path, std::string plan, int fd)
       : path_(std::move(path)), plan_(std::move(plan)), fd_(fd) {}

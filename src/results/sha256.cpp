@@ -8,8 +8,8 @@
 namespace flatline::results {
 
 void Sha256::compress(const unsigned char* blocks, std::size_t count) {
-  static const auto compress_one = has_sha_instructions() ? compress_here : compress_anywhere;
-  for (std::size_t i = 0; i < count; ++i) compress_one(state_, blocks + i * buffer_.size());
+  static const auto best = has_sha_instructions() ? compress_here : compress_anywhere;
+  best(state_, blocks, count);
 }
 
 void Sha256::update(std::string_view bytes) {

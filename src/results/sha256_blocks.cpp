@@ -26,9 +26,7 @@ std::uint32_t read_word(const unsigned char* at) {
          static_cast<std::uint32_t>(at[2]) << 8 | static_cast<std::uint32_t>(at[3]);
 }
 
-}  // namespace
-
-void compress_anywhere(Sha256State& state, const unsigned char* block) {
+void compress_block(Sha256State& state, const unsigned char* block) {
   std::array<std::uint32_t, 64> w{};
   for (std::size_t t = 0; t < 16; ++t) w[t] = read_word(block + 4 * t);
   for (std::size_t t = 16; t < 64; ++t) {
@@ -55,6 +53,12 @@ void compress_anywhere(Sha256State& state, const unsigned char* block) {
   for (std::size_t i = 0; i < 8; ++i) state[i] += add[i];
 }
 
+}  // namespace
+
+void compress_anywhere(Sha256State& state, const unsigned char* blocks, std::size_t count) {
+  for (std::size_t i = 0; i < count; ++i) compress_block(state, blocks + 64 * i);
+}
+
 #if defined(__x86_64__)
 
 // Whether the processor has instructions for SHA-256 (and SSE4.1): with them it is seven times as
@@ -67,31 +71,35 @@ bool has_sha_instructions() {
 
 // They want the state as two vectors, {f, e, b, a} and {h, g, d, c}, and do two rounds at a time.
 __attribute__((target("sha,sse4.1"))) void compress_here(Sha256State& state,
-                                                         const unsigned char* block) {
+                                                         const unsigned char* blocks,
+                                                         std::size_t count) {
   const auto load = [](const void* at) { return _mm_loadu_si128(static_cast<const __m128i*>(at)); };
   const __m128i badc = _mm_shuffle_epi32(load(state.data()), 0xb1);
   const __m128i hgfe = _mm_shuffle_epi32(load(state.data() + 4), 0x1b);
-  const __m128i feba_before = _mm_alignr_epi8(badc, hgfe, 8);
-  const __m128i hgdc_before = _mm_blend_epi16(hgfe, badc, 0xf0);
-  __m128i feba = feba_before, hgdc = hgdc_before;
+  __m128i feba = _mm_alignr_epi8(badc, hgfe, 8), hgdc = _mm_blend_epi16(hgfe, badc, 0xf0);
   const __m128i big_endian = _mm_set_epi64x(0x0c0d0e0f08090a0b, 0x0405060700010203);
-  __m128i w[4];  // the last sixteen words
-  for (std::size_t i = 0; i < 16; ++i) {
-    __m128i& next = w[i % 4];
-    if (i < 4) {
-      next = _mm_shuffle_epi8(load(block + 16 * i), big_endian);
-    } else {
-      const __m128i &last = w[(i + 3) % 4], &before = w[(i + 2) % 4];
-      const __m128i sum = _mm_add_epi32(_mm_sha256msg1_epu32(next, w[(i + 1) % 4]),
-                                        _mm_alignr_epi8(last, before, 4));
-      next = _mm_sha256msg2_epu32(sum, last);
+  for (const unsigned char* block = blocks; block != blocks + 64 * count; block += 64) {
+    const __m128i feba_before = feba, hgdc_before = hgdc;
+    __m128i w[4];  // the last sixteen words, which stay in registers if the loop is unrolled
+#pragma GCC unroll 16
+    for (std::size_t i = 0; i < 16; ++i) {
+      __m128i& next = w[i % 4];
+      if (i < 4) {
+        next = _mm_shuffle_epi8(load(block + 16 * i), big_endian);
+      } else {
+        const __m128i &last = w[(i + 3) % 4], &before = w[(i + 2) % 4];
+        const __m128i sum = _mm_add_epi32(_mm_sha256msg1_epu32(next, w[(i + 1) % 4]),
+                                          _mm_alignr_epi8(last, before, 4));
+        next = _mm_sha256msg2_epu32(sum, last);
+      }
+      const __m128i words = _mm_add_epi32(next, load(kRound.data() + 4 * i));
+      hgdc = _mm_sha256rnds2_epu32(hgdc, feba, words);
+      feba = _mm_sha256rnds2_epu32(feba, hgdc, _mm_shuffle_epi32(words, 0x0e));
     }
-    const __m128i words = _mm_add_epi32(next, load(kRound.data() + 4 * i));
-    hgdc = _mm_sha256rnds2_epu32(hgdc, feba, words);
-    feba = _mm_sha256rnds2_epu32(feba, hgdc, _mm_shuffle_epi32(words, 0x0e));
+    feba = _mm_add_epi32(feba, feba_before);
+    hgdc = _mm_add_epi32(hgdc, hgdc_before);
   }
-  const __m128i abef = _mm_shuffle_epi32(_mm_add_epi32(feba, feba_before), 0x1b);
-  const __m128i ghcd = _mm_shuffle_epi32(_mm_add_epi32(hgdc, hgdc_before), 0xb1);
+  const __m128i abef = _mm_shuffle_epi32(feba, 0x1b), ghcd = _mm_shuffle_epi32(hgdc, 0xb1);
   _mm_storeu_si128(reinterpret_cast<__m128i*>(state.data()), _mm_blend_epi16(abef, ghcd, 0xf0));
   _mm_storeu_si128(reinterpret_cast<__m128i*>(state.data() + 4), _mm_alignr_epi8(ghcd, abef, 8));
 }
@@ -101,8 +109,8 @@ __attribute__((target("sha,sse4.1"))) void compress_here(Sha256State& state,
 bool has_sha_instructions() {
   return false;
 }
-void compress_here(Sha256State& state, const unsigned char* block) {
-  compress_anywhere(state, block);
+void compress_here(Sha256State& state, const unsigned char* blocks, std::size_t count) {
+  compress_anywhere(state, blocks, count);
 }
 
 #endif

@@ -1,6 +1,7 @@
 #include "flatline/results/table.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cmath>
 #include <limits>
@@ -11,6 +12,7 @@
 #include "flatline/base/check.hpp"
 #include "flatline/base/formula_guard.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/results/store.hpp"
 
 namespace flatline::results {
@@ -36,25 +38,35 @@ void append_quoted(std::string& out, const std::string& text) {
   out += '"';
 }
 
-template <typename Fields, typename Text>
-void append_line(std::string& out, const Fields& fields, Text text) {
-  bool first = true;
-  for (const auto& field : fields) {
-    if (!first) out += ',';
-    first = false;
-    const std::string& words = text(field);
-    if (words.empty() && fields.size() == 1) {
-      out += "\"\"";
-    } else if (needs_guard(words)) {
-      append_quoted(out, "'" + words);
-    } else {
-      append_quoted(out, words);
-    }
+void append_field(std::string& out, const std::string& words) {
+  if (needs_guard(words)) {
+    append_quoted(out, "'" + words);
+  } else {
+    append_quoted(out, words);
   }
-  out += '\n';
 }
 
-Cell typed(const std::string& text) {
+// A number needs neither quotes nor a guard.
+void append_field(std::string& out, const Cell& cell) {
+  if (const auto* words = std::get_if<std::string>(&cell)) {
+    append_field(out, *words);
+  } else if (!std::holds_alternative<std::monostate>(cell)) {
+    out += cell_text(cell);
+  }
+}
+
+template <typename Fields>
+void append_line(std::string& out, const Fields& fields) {
+  const std::size_t begin = out.size();
+  for (const auto& field : fields) {
+    append_field(out, field);
+    out += ',';
+  }
+  out.pop_back();
+  out += out.size() == begin ? "\"\"\n" : "\n";
+}
+
+Cell typed(std::string_view text) {
   if (text.empty()) return std::monostate{};
   const char* end = text.data() + text.size();
   std::int64_t whole = 0;
@@ -64,11 +76,53 @@ Cell typed(const std::string& text) {
   }
   if (text == "inf") return std::numeric_limits<double>::infinity();
   if (text == "-inf") return -std::numeric_limits<double>::infinity();
-  if (const Result<double> number = parse_number(text);
-      number && format_number(number.value()) == text) {
-    return number.value();
+  double number = 0;
+  if (const auto [at, error] = std::from_chars(text.data(), end, number);
+      error == std::errc() && at == end && std::isfinite(number) && format_number(number) == text) {
+    return number;
   }
   return std::string(without_guard(text));
+}
+
+// Adds the field that `row` begins with, as typed() reads it, and gives its length. Most fields are
+// a few digits with or without a point. Their form alone shows that we would write them so.
+std::size_t take_cell(std::string_view row, std::vector<Cell>& cells) {
+  static constexpr std::array kTens{1e0, 1e1, 1e2, 1e3,  1e4,  1e5,  1e6,
+                                    1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13};
+  constexpr std::size_t kLongest = 18;  // 63 bits hold so many digits
+  constexpr double kLeastPlain = 1e-4, kTenDigits = 1e10;
+  std::int64_t digits = 0;
+  std::size_t at = 0;
+  const auto take_digits = [&] {
+    const std::size_t first = at;
+    for (; at < std::min(row.size(), kLongest) && is_digit(row[at]); ++at)
+      digits = 10 * digits + (row[at] - '0');
+    return at - first;
+  };
+  const auto is_end = [&] { return at == row.size() || row[at] == ','; };
+  if (is_end()) {
+    cells.emplace_back();
+    return 0;
+  }
+  const std::size_t whole = take_digits();
+  if (whole == 1 || (whole > 1 && row.front() != '0')) {
+    if (is_end()) {
+      cells.emplace_back(digits);
+      return at;
+    }
+    const std::size_t decimals = row[at++] == '.' ? take_digits() : 0;
+    if (decimals > 0 && decimals < kTens.size() && is_end() && row[at - 1] != '0') {
+      // Both are exact, so their quotient is the nearest double.
+      const double number = static_cast<double>(digits) / kTens[decimals];
+      if (static_cast<double>(digits) < kTenDigits && number >= kLeastPlain) {
+        cells.emplace_back(number);
+        return at;
+      }
+    }
+  }
+  const std::string_view field = row.substr(0, row.find(','));
+  cells.push_back(typed(field));
+  return field.size();
 }
 
 Problem bad_row(int line, std::string message, std::string expected) {
@@ -83,7 +137,8 @@ Problem bad_row(int line, std::string message, std::string expected) {
 class TableReader {
  public:
   using Use = std::function<Result<std::monostate>(Table&)>;
-  TableReader(std::size_t most, Use use) : most_(most), use_(std::move(use)) {}
+  TableReader(std::size_t most, Use use, SkipRow skip = {})
+      : most_(most), use_(std::move(use)), skip_(std::move(skip)) {}
 
   void add(std::string_view piece) {
     if (!problems_.empty()) return;
@@ -106,6 +161,10 @@ class TableReader {
  private:
   void take_rows() {
     while (problems_.empty()) {
+      if (const auto plain = lot_.columns.empty() ? std::nullopt : reader_.plain_row()) {
+        if (!skip_ || !skip_(*plain)) take_row(*plain);
+        continue;
+      }
       const Result<bool> row = reader_.row(fields_);
       if (!row) {
         problems_ = row.problems();
@@ -132,18 +191,33 @@ class TableReader {
   }
 
   void take_row() {
-    if (fields_.size() != lot_.columns.size()) {
-      problems_.push_back(bad_row(reader_.line(),
-                                  "the row has " + std::to_string(fields_.size()) + " fields",
-                                  std::to_string(lot_.columns.size()) + " fields"));
-      return;
-    }
-    std::vector<Cell>& cells = lot_.rows.emplace_back();
-    cells.reserve(fields_.size());
+    std::vector<Cell>& cells = new_row();
     for (const Field& field : fields_)
       cells.push_back(field.quoted ? Cell(std::string(without_guard(field.text)))
                                    : typed(field.text));
-    if (lot_.rows.size() == most_) hand_over();
+    end_row();
+  }
+
+  void take_row(std::string_view plain) {
+    std::vector<Cell>& cells = new_row();
+    for (std::size_t at = 0; at <= plain.size(); ++at) at += take_cell(plain.substr(at), cells);
+    end_row();
+  }
+
+  std::vector<Cell>& new_row() {
+    std::vector<Cell>& cells = lot_.rows.emplace_back();
+    cells.reserve(lot_.columns.size());
+    return cells;
+  }
+
+  void end_row() {
+    if (const std::size_t fields = lot_.rows.back().size(); fields != lot_.columns.size()) {
+      problems_.push_back(bad_row(reader_.line(),
+                                  "the row has " + std::to_string(fields) + " fields",
+                                  std::to_string(lot_.columns.size()) + " fields"));
+    } else if (lot_.rows.size() == most_) {
+      hand_over();
+    }
   }
 
   void hand_over() {
@@ -155,6 +229,7 @@ class TableReader {
 
   std::size_t most_;
   Use use_;
+  SkipRow skip_;
   CsvReader reader_;
   std::vector<Field> fields_;  // of the row in hand
   Table lot_;
@@ -205,16 +280,33 @@ std::optional<double> cell_number(const Cell& cell) {
 std::string write_csv(const Table& table) {
   check_shape(table);
   std::string out;
-  append_line(out, table.columns,
-              [](const std::string& name) -> const std::string& { return name; });
-  for (const auto& row : table.rows) append_line(out, row, cell_text);
+  append_line(out, table.columns);
+  for (const auto& row : table.rows) append_line(out, row);
   return out;
 }
 
+void append_csv_row(std::string& csv, const std::vector<Cell>& row) {
+  FLATLINE_CHECK(!row.empty(), "a row has cells");
+  append_line(csv, row);
+}
+
 std::string csv_field(const std::string& text) {
-  const Table table{{"x"}, {{text}}};
-  const std::string csv = write_csv(table);
-  return csv.substr(2, csv.size() - 3);
+  std::string field;
+  append_field(field, text);
+  return field.empty() ? "\"\"" : field;
+}
+
+// No branch depends on a character, so the compiler can look at many at once.
+bool are_counts(std::string_view text, std::size_t fields) {
+  if (text.empty() || text.size() > std::numeric_limits<std::uint8_t>::max()) return false;
+  std::uint8_t commas = 0, faults = 0;
+  for (std::size_t at = 1; at < text.size(); ++at) {
+    const bool is_comma = text[at] == ',', follows_comma = text[at - 1] == ',';
+    const bool is_other = static_cast<std::uint8_t>(text[at] - '0') > 9;
+    commas = static_cast<std::uint8_t>(commas + is_comma);
+    faults |= static_cast<std::uint8_t>(is_other & (!is_comma | follows_comma));
+  }
+  return faults == 0 && commas + 1U == fields && is_digit(text.front()) && is_digit(text.back());
 }
 
 Result<Table> read_csv(std::string_view text) {
@@ -232,7 +324,13 @@ Result<Table> read_csv(std::string_view text) {
 Result<std::monostate> read_csv_lots(
     const std::string& path, std::size_t rows,
     const std::function<Result<std::monostate>(const Table&)>& use) {
-  TableReader reader(std::max<std::size_t>(rows, 1), use);
+  return read_csv_lots(path, rows, use, {});
+}
+
+Result<std::monostate> read_csv_lots(const std::string& path, std::size_t rows,
+                                     const std::function<Result<std::monostate>(const Table&)>& use,
+                                     const SkipRow& skip) {
+  TableReader reader(std::max<std::size_t>(rows, 1), use, skip);
   const auto read = read_pieces(path, [&](std::string_view piece) { reader.add(piece); });
   if (!read) return read.problems();
   const Result<std::monostate> done = reader.end();

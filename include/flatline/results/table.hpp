@@ -47,6 +47,9 @@ std::optional<double> cell_number(const Cell& cell);
 /// off again. REQUIRES: at least one column, every row as long as the header, no NaN.
 std::string write_csv(const Table& table);
 
+/// Appends one row as write_csv() writes it. REQUIRES: at least one cell, no NaN.
+void append_csv_row(std::string& csv, const std::vector<Cell>& row);
+
 /// A text as a field of CSV, in quotes if it needs them.
 std::string csv_field(const std::string& text);
 
@@ -63,6 +66,17 @@ Result<Table> read_csv(std::string_view text);
 Result<std::monostate> read_csv_lots(
     const std::string& path, std::size_t rows,
     const std::function<Result<std::monostate>(const Table&)>& use);
+
+/// Whether `text` is so many fields of digits alone, and at most 255 characters long.
+bool are_counts(std::string_view text, std::size_t fields);
+
+/// Sees the text of a row without its line end, and says whether to leave it out unread.
+using SkipRow = std::function<bool(std::string_view)>;
+/// read_csv_lots() for a reader that needs few rows of a large file. `skip` need not see every row,
+/// and sees none that holds a quote.
+Result<std::monostate> read_csv_lots(const std::string& path, std::size_t rows,
+                                     const std::function<Result<std::monostate>(const Table&)>& use,
+                                     const SkipRow& skip);
 
 /// A JSON array of objects, one row a line, keys in column order; nothing is null, infinity the
 /// string "inf". Columns that are null but for a bound (NAME_lo or NAME_hi) are listed as

@@ -37,13 +37,13 @@ TEST_CASE("SHA-256: every length around the padding, in any pieces, gives one di
 
 TEST_CASE("SHA-256: with and without the processor's instructions it is the same") {
   if (!has_sha_instructions()) return;
-  std::array<unsigned char, 64> block{};
+  std::array<unsigned char, 192> block{};
   Sha256State plain{1, 2, 3, 4, 5, 6, 7, 8}, quick = plain;
   for (unsigned i = 0; i < 1000; ++i) {
     for (std::size_t at = 0; at < block.size(); ++at)
       block[at] = static_cast<unsigned char>(plain[at % 8] >> (at / 8));
-    compress_anywhere(plain, block.data());
-    compress_here(quick, block.data());
+    compress_anywhere(plain, block.data(), 1 + i % 3);
+    compress_here(quick, block.data(), 1 + i % 3);
     REQUIRE(plain == quick);
   }
 }

@@ -1,7 +1,9 @@
 #include "flatline/results/table.hpp"
 
 #include <limits>
+#include <random>
 
+#include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
@@ -224,4 +226,43 @@ TEST_CASE("CSV: a file without rows is one empty lot; a bad row is named by file
   const auto done = read_csv_lots(folder / "t.csv", 1, good);
   REQUIRE_FALSE(done.ok());
   CHECK(text_of(done.problems()).find((folder / "t.csv") + ":5: the row has 3 fields") == 0);
+}
+
+TEST_CASE("a row without quotes is read as one with quotes is") {
+  std::mt19937_64 bits(47);
+  const std::string characters = "0000123456789999..-e";
+  std::string plain = "a,b,c\n", quoted = plain;
+  for (int i = 0; i < 30'000; ++i) {
+    std::string field = i % 3 == 0 ? "0." + std::string(bits() % 6, '0') : "";
+    for (auto left = bits() % 22; left > 0; --left) field += characters[bits() % characters.size()];
+    const std::string number = format_number(
+        static_cast<double>(bits() >> 11) / static_cast<double>(bits() >> bits() % 60 | 1),
+        9 + i % 3);
+    const std::string end = number + "," + field + (i % 4 == 0 ? "\r\n" : "\n");
+    plain += "x," + end;
+    quoted += "\"x\"," + end;
+  }
+  REQUIRE((read_csv(plain).value().rows == read_csv(quoted).value().rows));
+}
+
+TEST_CASE("a reader may skip rows, and problems keep their lines") {
+  const test::TemporaryFolder folder;
+  REQUIRE(write_file(folder / "t.csv", "a,b\n1,2\n3,4\n\"1\",5\n1,6\n7\n").ok());
+  std::string read;
+  const auto use = [&](const Table& lot) -> Result<std::monostate> {
+    append_csv_row(read, lot.rows.front());
+    return std::monostate{};
+  };
+  const auto done = read_csv_lots(folder / "t.csv", 1, use,
+                                  [](std::string_view row) { return row.starts_with("1,"); });
+  CHECK(read == "3,4\n1,5\n");
+  CHECK(done.problems().front().line == 6);
+}
+
+TEST_CASE("counts are fields of digits alone") {
+  CHECK(are_counts("0,12,345678901234567890123", 3));
+  CHECK(are_counts("7", 1));
+  for (const char* text :
+       {"", "1,2", "1,2,3,4", ",1,2", "1,,2", "1,2,", "1,2.5,3", "x,2,3", "1,2,3:"})
+    CHECK_FALSE(are_counts(text, 3));
 }
