@@ -101,6 +101,9 @@ target_compile_options(flatline_rare PRIVATE $<$<CONFIG:Release>:-O2>)
 foreach(room IN ITEMS scenario config systems report live ${question_rooms})
   target_compile_options(flatline_${room} PRIVATE $<$<CONFIG:Release>:-Og>)
 endforeach()
+# But these files write or read every number of a table.
+set_source_files_properties(src/results/csv_reader.cpp src/results/sha256_blocks.cpp src/results/table.cpp
+  src/report/rows.cpp src/sweep/tables.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 
 add_library(flatline_all INTERFACE)
 add_library(flatline::flatline ALIAS flatline_all)

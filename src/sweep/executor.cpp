@@ -202,7 +202,7 @@ class Executor {
     bool portion_done = false;
     {
       const std::lock_guard lock(mutex_);
-      running.sum.add(sum);
+      running.sum.add(std::move(sum));
       portion_done = ++running.finished == running.blocks.size();
       const double part = share(running.portion, strands.last - strands.first);
       done_ += expected_ns(world) * part;

@@ -166,6 +166,15 @@ void Sum::add(const Sum& other) {
   tally.merge(other.tally);
 }
 
+void Sum::add(Sum&& other) {
+  if (tally.common.empty() && strands.size() == 0 &&
+      other.tally.common.size() == other.tally.all_batches) {
+    *this = std::move(other);
+  } else {
+    add(other);
+  }
+}
+
 // The ranges "0-500 700-900", a line end, and the tally.
 std::string to_bytes(const Sum& sum) {
   std::string bytes;

@@ -1,9 +1,12 @@
 #include "sweep/tables.hpp"
 
 #include <algorithm>
+#include <array>
+#include <cstring>
 #include <numeric>
 #include <optional>
 
+#include "flatline/base/digits.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/results/sha256.hpp"
@@ -27,27 +30,18 @@ constexpr const char* kDetectionHeader =
 constexpr const char* kMistakesHeader =
     "cell,label,state,monitored,monitor,start,end,cause,replication";
 
-// A tally's sums of nanoseconds over many pairs may pass 63 bits; as text they stay exact.
-std::string wide_text(qos::Wide value) {
-  if (value == 0) return "0";
-  std::string digits;
-  for (; value > 0; value /= 10)
-    digits.insert(digits.begin(), static_cast<char>('0' + static_cast<int>(value % 10)));
-  return digits;
-}
-
-std::string without_header(const std::string& csv) {
-  return csv.substr(csv.find('\n') + 1);
-}
-
 // The texts of a part in one file: their lengths, a line break, the texts.
 std::string pack(const results::TablePiece& part) {
-  std::string lengths, texts;
+  std::string bytes;
+  std::size_t size = 0;
   for (const std::string& text : part) {
-    lengths += (lengths.empty() ? "" : " ") + std::to_string(text.size());
-    texts += text;
+    bytes += (bytes.empty() ? "" : " ") + std::to_string(text.size());
+    size += text.size();
   }
-  return lengths + "\n" + texts;
+  bytes += '\n';
+  bytes.reserve(bytes.size() + size);
+  for (const std::string& text : part) bytes += text;
+  return bytes;
 }
 
 std::optional<results::TablePiece> unpack(const std::string& bytes) {
@@ -103,34 +97,26 @@ std::string evidence_of(const World& world, const qos::Estimate& rate) {
   return assumed ? "assumed" : "recorded";
 }
 
-// Without an estimate the rates are those that were counted, and its columns stay empty.
-results::Table measured(const Plan& plan, const World& world,
-                        const std::vector<sim::JudgedRow>& judged, const qos::Tally& tally,
-                        const qos::Measurer& measurer, const std::optional<Estimated>& estimated) {
-  results::Table table{cell_columns(plan), parameter_rows(plan, world)};
-  const std::size_t rate = qos::measure_index("mistake_rate_per_hour");
-  for (std::size_t r = 0; r < table.rows.size(); ++r) {
-    std::vector<results::Cell>& row = table.rows[r];
-    const std::size_t tallied = judged[r].tallied;
-    auto estimates =
-        measurer.measure(tallied, world.scenario.duration, world.scenario.replications);
-    if (estimated) estimated->replace_rates(estimates, tallied, tally);
-    for (std::size_t m = 0; m < estimates.size(); ++m) {
-      if (qos::measures()[m].count) {
-        row.emplace_back(static_cast<std::int64_t>(estimates[m].mean.value_or(0)));
-        continue;
-      }
-      row.push_back(results::cell_of(estimates[m].mean));
-      row.push_back(results::cell_of(estimates[m].lo));
-      row.push_back(results::cell_of(estimates[m].hi));
+// Adds the measures to the parameters of a row. Without an estimate the rates are those that were
+// counted.
+void add_measures(std::vector<results::Cell>& row, std::vector<qos::Estimate> estimates,
+                  const World& world, const qos::Tally& tally, std::size_t tallied,
+                  const std::optional<Estimated>& estimated) {
+  static const std::size_t kRate = qos::measure_index("mistake_rate_per_hour");
+  const std::span<const qos::MeasureInfo> measures = qos::measures();
+  if (estimated) estimated->replace_rates(estimates, tallied, tally);
+  row.reserve(row.size() + 3 * estimates.size());
+  for (std::size_t m = 0; m < estimates.size(); ++m) {
+    if (measures[m].count) {
+      row.emplace_back(static_cast<std::int64_t>(estimates[m].mean.value_or(0)));
+      continue;
     }
-    row.emplace_back(evidence_of(world, estimates[rate]));
-    if (estimated) {
-      for (results::Cell& cell : estimated->cells(tallied, tally)) row.push_back(std::move(cell));
-    }
-    row.resize(table.columns.size());
+    for (const auto& value : {estimates[m].mean, estimates[m].lo, estimates[m].hi})
+      value ? row.emplace_back(*value) : row.emplace_back();
   }
-  return table;
+  row.emplace_back(evidence_of(world, estimates[kRate]));
+  if (!estimated) return;
+  for (results::Cell& cell : estimated->cells(tallied, tally)) row.push_back(std::move(cell));
 }
 
 qos::Knowledge knowledge_of(const World& world) {
@@ -145,19 +131,27 @@ std::string row_key(const std::vector<results::Cell>& row) {
          "," + std::get<std::string>(row[3]) + ",";
 }
 
-// detection.csv of these rows, without its header.
-std::string detection_of(const std::vector<sim::JudgedRow>& judged, const results::Table& table,
-                         const qos::Measurer& measurer) {
-  std::string detection;
-  for (std::size_t r = 0; r < table.rows.size(); ++r) {
-    const std::string key = row_key(table.rows[r]);
-    for (const qos::DetectionPoint& point :
-         measurer.distribution(judged[r].tallied, kDetectionPoints)) {
-      detection += key + std::to_string(point.detection_time_ns) + "," +
-                   wide_text(point.cumulative_ns) + "," + wide_text(point.total_ns) + "\n";
-    }
+// Adds the lines of a row to detection.csv. All its points have the same total. A tally's sums of
+// nanoseconds over many pairs may pass 63 bits; as text they stay exact.
+void append_detection(std::string& csv, const std::string& key,
+                      const std::vector<qos::DetectionPoint>& points) {
+  if (points.empty()) return;
+  std::array<char, kRoomForWhole> total{};
+  const auto total_length =
+      static_cast<std::size_t>(write_whole(total.data(), points.front().total_ns) - total.data());
+  const std::size_t begin = csv.size();
+  csv.resize(begin + points.size() * (key.size() + 3 * (kRoomForWhole + 1)));
+  char* out = csv.data() + begin;
+  for (const qos::DetectionPoint& point : points) {
+    out = write_whole(std::copy(key.begin(), key.end(), out), point.detection_time_ns);
+    *out++ = ',';
+    out = write_whole(out, point.cumulative_ns);
+    *out++ = ',';
+    std::memcpy(out, total.data(), total.size());  // a fixed length is quicker
+    out += total_length;
+    *out++ = '\n';
   }
-  return detection;
+  csv.resize(static_cast<std::size_t>(out - csv.data()));
 }
 
 // How many mistakes of each row are listed, so that there are `room` in all if there are so many:
@@ -179,8 +173,8 @@ std::vector<std::size_t> listed(const std::vector<std::vector<qos::Mistake>>& mi
 
 // mistakes.csv of these rows, without its header; times in seconds.
 std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
-                        const std::vector<sim::JudgedRow>& judged, const results::Table& table,
-                        const qos::Tally& tally) {
+                        const std::vector<sim::JudgedRow>& judged,
+                        const std::vector<std::string>& keys, const qos::Tally& tally) {
   std::vector<std::vector<qos::Mistake>> mistakes;
   for (const sim::JudgedRow& row : judged) mistakes.push_back(tally.first_mistakes.of(row.tallied));
   const std::size_t room = std::max<std::size_t>(1, sim::kMistakesListed / plan.worlds.size());
@@ -190,10 +184,9 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
   };
   std::string csv;
   for (std::size_t r = 0; r < mistakes.size(); ++r) {
-    const std::string key = row_key(table.rows[r]);
     for (std::size_t i = 0; i < counts[r]; ++i) {
       const qos::Mistake& m = mistakes[r][i];
-      csv += key + cluster.name(m.monitored) + "," + cluster.name(m.monitor) + "," +
+      csv += keys[r] + cluster.name(m.monitored) + "," + cluster.name(m.monitor) + "," +
              seconds(m.start) + "," + seconds(m.end) + "," + std::string(qos::name_of(m.cause)) +
              "," + std::to_string(m.replication) + "\n";
     }
@@ -206,17 +199,48 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
                              const std::optional<Estimated>& estimated = std::nullopt) {
   const qos::Measurer measurer(tally, knowledge_of(world));
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
-  const results::Table table = measured(plan, world, judged, tally, measurer, estimated);
-  return {without_header(results::write_csv(table)),
-          plan.with_detection ? detection_of(judged, table, measurer) : "",
-          mistakes_of(plan, world.scenario.world.cluster, judged, table, tally)};
+  const scenario::Scenario& scenario = world.scenario;
+  const std::size_t columns = cell_columns(plan).size();
+  std::vector<std::vector<results::Cell>> parameters = parameter_rows(plan, world);
+  std::vector<std::string> keys;
+  std::string cells, detection;
+  // Growing would copy it several times, and leave holes in memory. Room that stays empty is free.
+  constexpr std::size_t kUsualLine = 72;
+  if (plan.with_detection)
+    detection.reserve((judged.size() + 2) * 2 * kDetectionPoints * kUsualLine);
+  for (std::size_t r = 0; r < judged.size(); ++r) {
+    std::vector<results::Cell> row = std::move(parameters[r]);
+    const std::size_t tallied = judged[r].tallied;
+    qos::MeasuredRow measured;
+    if (plan.with_detection) {
+      measured = measurer.measure_with_distribution(tallied, scenario.duration,
+                                                    scenario.replications, kDetectionPoints);
+    } else {
+      measured.measures = measurer.measure(tallied, scenario.duration, scenario.replications);
+    }
+    add_measures(row, std::move(measured.measures), world, tally, tallied, estimated);
+    row.resize(columns);
+    results::append_csv_row(cells, row);
+    append_detection(detection, keys.emplace_back(row_key(row)), measured.distribution);
+  }
+  return {std::move(cells), std::move(detection),
+          mistakes_of(plan, scenario.world.cluster, judged, keys, tally)};
 }
 
 }  // namespace
 
 results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
-  return measured(plan, world, judged_rows(world), tally, qos::Measurer(tally, knowledge_of(world)),
-                  std::nullopt);
+  const qos::Measurer measurer(tally, knowledge_of(world));
+  const std::vector<sim::JudgedRow> judged = judged_rows(world);
+  results::Table table{cell_columns(plan), parameter_rows(plan, world)};
+  for (std::size_t r = 0; r < table.rows.size(); ++r) {
+    const std::size_t tallied = judged[r].tallied;
+    add_measures(table.rows[r],
+                 measurer.measure(tallied, world.scenario.duration, world.scenario.replications),
+                 world, tally, tallied, std::nullopt);
+    table.rows[r].resize(table.columns.size());
+  }
+  return table;
 }
 
 results::FinishedFiles files_of(const Plan& plan, const World& world, const qos::Tally& tally,
@@ -297,7 +321,7 @@ Result<std::monostate> store_part(const results::ResultsFolder& folder, const Pl
 }
 
 void tabulate(const Plan& plan, const Slice& slice) {
-  // Hashing is what a part costs, each time that it is written and read.
+  // Hashing is what a part costs, when it is kept and when it goes into the tables.
   results::Sha256 hash;
   const std::string part = pack(piece_of(plan, slice.world, slice.tally));
   for (int times = 0; times < 2; ++times) hash.update(part);

@@ -61,6 +61,8 @@ struct Sum {
 
   /// REQUIRES: they do not meet.
   void add(const Sum& other);
+  /// The same, but the first one is moved instead of copied where that is possible.
+  void add(Sum&& other);
 };
 
 /// As bytes, the same for the same strands.
