@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "charts.hpp"
+#include "flatline/base/text.hpp"
 #include "scene.hpp"
 #include "thinning.hpp"
 
@@ -175,6 +176,24 @@ Result<std::monostate> CurveReader::add(const results::Table& lot) {
     curves_.back().share.push_back(std::min(1.0, numbers[2] / numbers[3]));
   }
   return std::monostate{};
+}
+
+bool CurveReader::skips(std::string_view line) {
+  if (skipped_.empty() || !line.starts_with(skipped_)) {
+    std::size_t key = 0;
+    for (int field = 0; field < 3; ++field) {
+      key = line.find(',', key) + 1;
+      if (key == 0) return false;
+    }
+    const Result<std::int64_t> cell = parse_count(line.substr(0, line.find(',')));
+    if (!cell) return false;
+    const auto next = wanted_.lower_bound({cell.value(), "", ""});
+    if (next != wanted_.end() && std::get<0>(next->first) == cell.value()) return false;
+    skipped_ = line.substr(0, key);
+  }
+  if (!results::are_counts(line.substr(skipped_.size()), 3)) return false;
+  ++line_;
+  return true;
 }
 
 std::vector<Curve> CurveReader::take() {

@@ -54,6 +54,8 @@ class CurveReader {
   CurveReader(const Rows& rows, const std::vector<std::size_t>& wanted);
   /// Fails on a missing column or a field that is not a number.
   Result<std::monostate> add(const results::Table& lot);
+  /// Whether this line of the file is sound and of no wanted cell. If so, it counts as read.
+  bool skips(std::string_view line);
   /// The curves in the order of the file. REQUIRES: called once, after the last lot.
   std::vector<Curve> take();
 
@@ -62,6 +64,7 @@ class CurveReader {
   const Rows& rows_;
   std::map<Key, const Row*> wanted_;
   std::vector<Curve> curves_;
+  std::string skipped_;  // the cell, label and state of the last line that was skipped
   int line_ = 1;
 };
 /// `in_all`: the distributions that there are.

@@ -1,5 +1,7 @@
 // Tables that come some rows at a time.
 
+#include <iterator>
+
 #include "flatline/report/text.hpp"
 
 namespace flatline::report {
@@ -19,7 +21,9 @@ TableLots whole_settings(const TableLots& rows) {
       while (whole > 0 && waiting.rows[whole - 1].front() == waiting.rows.back().front()) --whole;
       if (whole == 0) return std::monostate{};
       const auto last = waiting.rows.begin() + static_cast<std::ptrdiff_t>(whole);
-      const results::Table ready{lot.columns, {waiting.rows.begin(), last}};
+      const results::Table ready{
+          lot.columns,
+          {std::make_move_iterator(waiting.rows.begin()), std::make_move_iterator(last)}};
       waiting.rows.erase(waiting.rows.begin(), last);
       return use(ready);
     });

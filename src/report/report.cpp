@@ -89,8 +89,10 @@ Result<std::monostate> read_details(const std::string& folder, Report& report) {
   const Source& source = report.conclusion.input.source;
   CurveReader curves(report.rows, rows_with_curves(report.rows, report.featured));
   if (source.has_detection) {
-    const auto done = file_lots(folder + "/detection.csv")(
-        [&](const results::Table& lot) { return curves.add(lot); });
+    // Row by row, so that the reader counts all lines in their order.
+    const auto done = results::read_csv_lots(
+        folder + "/detection.csv", 1, [&](const results::Table& lot) { return curves.add(lot); },
+        [&](std::string_view line) { return curves.skips(line); });
     if (!done) return done;
   }
   const Result<results::Table> events = read_table(folder + "/timeline.csv");

@@ -111,3 +111,18 @@ TEST_CASE("equal results give equal files, and a table that is none gives no pag
     CHECK(files.contains(name));
   CHECK(sample::report("nonsense\n").empty());
 }
+
+TEST_CASE("only sound lines of other cells are skipped in detection.csv, and they count") {
+  const Rows rows = sample::rows(sample::cells_csv());
+  CurveReader reader(rows, {0});
+  CHECK(reader.skips("3,phi_normal,suspected,15,0,1000"));
+  CHECK(reader.skips("3,phi_normal,suspected,25,999,1000"));
+  for (const char* line :
+       {"0,3x,suspected,10,0,1000", "3,phi_normal,suspected,25,x,1000",
+        "3,phi_normal,suspected,25,1000", "x,phi_normal,suspected,1,2,3", "3", ""})
+    CHECK_FALSE(reader.skips(line));
+  const auto added =
+      reader.add(sample::table("cell,label,state,detection_time_ns,cumulative_ns,total_ns\n3,phi_"
+                               "normal,suspected,25,x,9\n"));
+  CHECK(added.problems().front().line == 4);
+}
