@@ -129,10 +129,6 @@ void Sampler::fill(std::span<const std::uint64_t> bits, std::span<std::int64_t> 
 }
 
 void Sampler::fill(const Stream& stream, std::uint64_t first, std::span<std::int64_t> out) const {
-  if (table_->kind == Table::Kind::quantiles) {
-    kernels().drawn_quantiles(quantiles_, stream, first, out.data(), out.size());
-    return;
-  }
   if (table_->kind == Table::Kind::constant) {
     std::fill(out.begin(), out.end(), table_->min);
     return;

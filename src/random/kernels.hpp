@@ -23,6 +23,10 @@ inline constexpr int kExactBits = 11 + Sampler::Table::kSubBits + 32;
 inline constexpr std::uint64_t kFirstKnot =
     std::uint64_t{51 + 1023 - (Sampler::Table::kOctaves - 1)} << Sampler::Table::kSubBits;
 
+// Vector kernels find the knots of so many draws, and then read them. In one pass the steps of a
+// draw would wait for each other longer than the processor looks ahead.
+inline constexpr std::size_t kLookedUp = 128;
+
 inline constexpr std::uint64_t kGroup = 32;
 // The last step of the generator leaves these bits of a draw as they are, so a search can omit it.
 inline constexpr std::uint64_t kSettledBits = ~std::uint64_t{0} << 33;
@@ -36,9 +40,6 @@ struct Kernels {
   /// out[i] = quantile_at(knots, bits[i]).
   void (*quantiles)(const std::int64_t* knots, const std::uint64_t* bits, std::int64_t* out,
                     std::size_t n);
-  /// out[i] = quantile_at(knots, stream.bits(first + i)).
-  void (*drawn_quantiles)(const std::int64_t* knots, const Stream& stream, std::uint64_t first,
-                          std::int64_t* out, std::size_t n);
   /// out[i] = least + uniform_below(bits[i], count). REQUIRES: count < 2^32.
   void (*uniform)(std::int64_t least, std::uint64_t count, const std::uint64_t* bits,
                   std::int64_t* out, std::size_t n);

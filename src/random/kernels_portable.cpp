@@ -50,14 +50,6 @@ void quantiles(const std::int64_t* knots, const std::uint64_t* bits, std::int64_
   for (std::size_t i = 0; i < n; ++i) out[i] = quantile(knots, bits[i]);
 }
 
-void drawn_quantiles(const std::int64_t* knots, const Stream& stream, std::uint64_t first,
-                     std::int64_t* out, std::size_t n) {
-  const Stream own = stream;
-  for (std::size_t i = 0; i < n; ++i) {
-    out[i] = quantile(knots, own.bits(first + i));
-  }
-}
-
 void uniform(std::int64_t least, std::uint64_t count, const std::uint64_t* bits, std::int64_t* out,
              std::size_t n) {
   for (std::size_t i = 0; i < n; ++i) {
@@ -96,8 +88,8 @@ std::uint64_t uniform_sum(const Stream& stream, std::uint64_t first, std::uint64
 }  // namespace
 }  // namespace portable
 
-const Kernels kPortableKernels{
-    portable::draws,   portable::mark,       portable::quantiles,    portable::drawn_quantiles,
-    portable::uniform, portable::bits_below, portable::groups_until, portable::uniform_sum};
+const Kernels kPortableKernels{portable::draws,      portable::mark,       portable::quantiles,
+                               portable::uniform,    portable::bits_below, portable::groups_until,
+                               portable::uniform_sum};
 
 }  // namespace flatline::random

@@ -6,6 +6,7 @@
 
 #include <immintrin.h>
 
+#include <algorithm>
 #include <bit>
 
 #include "flatline/base/draws.hpp"
@@ -79,28 +80,26 @@ FLATLINE_V3_PART __m256i scaled(__m256i word, __m256i count) {
   return _mm256_srli_epi64(_mm256_add_epi64(high, low), 32);
 }
 
-/// Table::quantile_at() of four draws. The knots j and j + 1 come in one load: a gather takes
-/// longer, and twice.
-FLATLINE_V3_PART __m256i quantile(const std::int64_t* knots, __m256i bits) {
+/// Writes the knots and fractions of four draws. Lanes of the result are negative where a draw
+/// lies too far out for that, and its knot must not be read.
+FLATLINE_V3_PART __m256i find_knots(__m256i bits, std::uint64_t* at, std::uint64_t* fractions) {
   const __m256i upper = _mm256_cmpgt_epi64(_mm256_setzero_si256(), bits);
   const __m256i w = _mm256_xor_si256(bits, upper);
-  const __m256i rare = _mm256_cmpgt_epi64(all(std::uint64_t{1} << kExactBits), w);
-  if (_mm256_movemask_epi8(rare) != 0) [[unlikely]] {
-    alignas(32) std::uint64_t draws[kLanes];
-    alignas(32) std::int64_t samples[kLanes];
-    store(draws, bits);
-    for (std::size_t i = 0; i < kLanes; ++i) samples[i] = Table::quantile_at(knots, draws[i]);
-    return load(samples);
-  }
   const __m256i two_to_52 = all(0x4330000000000000u);
   const __m256i number = _mm256_castpd_si256(
       _mm256_sub_pd(_mm256_castsi256_pd(_mm256_or_si256(_mm256_srli_epi64(w, 11), two_to_52)),
                     _mm256_castsi256_pd(two_to_52)));
-  const __m256i index = _mm256_add_epi64(
-      _mm256_sub_epi64(_mm256_srli_epi64(number, 52 - Table::kSubBits), all(kFirstKnot)),
-      _mm256_and_si256(upper, all(Table::kKnots)));
-  alignas(32) std::uint64_t at[kLanes];
-  store(at, index);
+  store(at, _mm256_add_epi64(
+                _mm256_sub_epi64(_mm256_srli_epi64(number, 52 - Table::kSubBits), all(kFirstKnot)),
+                _mm256_and_si256(upper, all(Table::kKnots))));
+  store(fractions, _mm256_srli_epi64(number, 20 - Table::kSubBits));  // and bits above 32
+  return _mm256_sub_epi64(w, all(std::uint64_t{1} << kExactBits));
+}
+
+/// The samples of four draws. The knots j and j + 1 come in one load: a gather takes longer, and
+/// twice.
+FLATLINE_V3_PART __m256i between_knots(const std::int64_t* knots, const std::uint64_t* at,
+                                       __m256i fraction) {
 #define FLATLINE_PAIR(i) _mm_loadu_si128(reinterpret_cast<const __m128i*>(knots + at[i]))
   const __m256i even =
       _mm256_inserti128_si256(_mm256_castsi128_si256(FLATLINE_PAIR(0)), FLATLINE_PAIR(2), 1);
@@ -109,7 +108,6 @@ FLATLINE_V3_PART __m256i quantile(const std::int64_t* knots, __m256i bits) {
 #undef FLATLINE_PAIR
   const __m256i knot = _mm256_unpacklo_epi64(even, odd);
   const __m256i step = _mm256_sub_epi64(_mm256_unpackhi_epi64(even, odd), knot);
-  const __m256i fraction = _mm256_srli_epi64(number, 20 - Table::kSubBits);  // and bits above 32
   // floor(fraction * step / 2^32) with the upper word of the step read as unsigned: 2^32 too many
   // if the step is negative.
   const __m256i low = _mm256_srli_epi64(_mm256_mul_epu32(step, fraction), 32);
@@ -146,17 +144,23 @@ FLATLINE_V3 void mark(const Stream& stream, std::uint64_t first, std::uint64_t t
 
 FLATLINE_V3 void quantiles(const std::int64_t* knots, const std::uint64_t* bits, std::int64_t* out,
                            std::size_t n) {
-  std::size_t i = 0;
-  for (; i + kLanes <= n; i += kLanes) store(out + i, quantile(knots, load(bits + i)));
-  for (; i < n; ++i) out[i] = Table::quantile_at(knots, bits[i]);
-}
-
-FLATLINE_V3 void drawn_quantiles(const std::int64_t* knots, const Stream& stream,
-                                 std::uint64_t first, std::int64_t* out, std::size_t n) {
-  Lanes lanes(stream, first);
-  std::size_t i = 0;
-  for (; i + kLanes <= n; i += kLanes) store(out + i, quantile(knots, lanes.next()));
-  for (; i < n; ++i) out[i] = Table::quantile_at(knots, stream.bits(first + i));
+  alignas(32) std::uint64_t at[kLookedUp], fractions[kLookedUp];
+  while (n >= kLanes) {
+    const std::size_t part = std::min(kLookedUp, n - n % kLanes);
+    __m256i far = _mm256_setzero_si256();
+    for (std::size_t i = 0; i < part; i += kLanes)
+      far = _mm256_or_si256(far, find_knots(load(bits + i), at + i, fractions + i));
+    if (_mm256_movemask_pd(_mm256_castsi256_pd(far)) != 0) [[unlikely]] {
+      for (std::size_t i = 0; i < part; ++i) out[i] = Table::quantile_at(knots, bits[i]);
+    } else {
+      for (std::size_t i = 0; i < part; i += kLanes)
+        store(out + i, between_knots(knots, at + i, load(fractions + i)));
+    }
+    bits += part;
+    out += part;
+    n -= part;
+  }
+  for (std::size_t i = 0; i < n; ++i) out[i] = Table::quantile_at(knots, bits[i]);
 }
 
 FLATLINE_V3 void uniform(std::int64_t least, std::uint64_t count, const std::uint64_t* bits,
@@ -174,8 +178,8 @@ FLATLINE_V3 void uniform(std::int64_t least, std::uint64_t count, const std::uin
 }  // namespace
 }  // namespace v3
 
-const Kernels kV3Kernels{v3::draws,   v3::mark,       v3::quantiles,    v3::drawn_quantiles,
-                         v3::uniform, v3::bits_below, v3::groups_until, v3::uniform_sum};
+const Kernels kV3Kernels{v3::draws,      v3::mark,         v3::quantiles,  v3::uniform,
+                         v3::bits_below, v3::groups_until, v3::uniform_sum};
 
 }  // namespace flatline::random
 

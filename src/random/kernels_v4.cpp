@@ -6,6 +6,8 @@
 
 #include <immintrin.h>
 
+#include <algorithm>
+
 #include "flatline/base/lanes.hpp"
 #include "flatline/random/distribution.hpp"
 
@@ -68,9 +70,8 @@ FLATLINE_V4_PART __m512i scaled(__m512i word, __m512i count) {
   return _mm512_srli_epi64(_mm512_add_epi64(high, low), 32);
 }
 
-/// Table::quantile_at() of eight draws. The knots j and j + 1 come in one load each: a gather takes
-/// longer, and twice.
-FLATLINE_V4_PART __m512i quantile(const std::int64_t* knots, __m512i bits) {
+/// Writes the knots and fractions of eight draws.
+FLATLINE_V4_PART void find_knots(__m512i bits, std::uint64_t* at, std::uint64_t* fractions) {
   const __mmask8 upper = _mm512_movepi64_mask(bits);
   // Draws beyond the last knot give what its own draw gives: fraction 0.
   const __m512i w = _mm512_max_epi64(_mm512_xor_si512(bits, _mm512_srai_epi64(bits, 63)),
@@ -84,8 +85,15 @@ FLATLINE_V4_PART __m512i quantile(const std::int64_t* knots, __m512i bits) {
       all((std::uint64_t{Table::kOctaves - 1} << Table::kSubBits) + Table::kKnots));
   const __m512i index =
       _mm512_sub_epi64(_mm512_add_epi64(base, sub), _mm512_slli_epi64(zeros, Table::kSubBits));
-  alignas(64) std::uint64_t at[kLanes];
   _mm512_store_si512(at, index);
+  _mm512_store_si512(fractions, _mm512_and_si512(_mm512_srli_epi64(aligned, 31 - Table::kSubBits),
+                                                 all(0xffffffffu)));
+}
+
+/// The samples of eight draws. The knots j and j + 1 come in one load each: a gather takes longer,
+/// and twice.
+FLATLINE_V4_PART __m512i between_knots(const std::int64_t* knots, const std::uint64_t* at,
+                                       __m512i fraction) {
 #define FLATLINE_PAIR(i) _mm_loadu_si128(reinterpret_cast<const __m128i*>(knots + at[i]))
   const __m256i even_low =
       _mm256_inserti128_si256(_mm256_castsi128_si256(FLATLINE_PAIR(0)), FLATLINE_PAIR(2), 1);
@@ -100,8 +108,6 @@ FLATLINE_V4_PART __m512i quantile(const std::int64_t* knots, __m512i bits) {
   const __m512i odd = _mm512_inserti64x4(_mm512_castsi256_si512(odd_low), odd_high, 1);
   const __m512i knot = _mm512_unpacklo_epi64(even, odd);
   const __m512i step = _mm512_sub_epi64(_mm512_unpackhi_epi64(even, odd), knot);
-  const __m512i fraction =
-      _mm512_and_si512(_mm512_srli_epi64(aligned, 31 - Table::kSubBits), all(0xffffffffu));
   const __m512i high = _mm512_mullo_epi64(_mm512_srai_epi64(step, 32), fraction);
   const __m512i low = _mm512_srli_epi64(_mm512_mul_epu32(step, fraction), 32);
   return _mm512_add_epi64(knot, _mm512_add_epi64(high, low));
@@ -129,25 +135,24 @@ FLATLINE_V4 void mark(const Stream& stream, std::uint64_t first, std::uint64_t t
 
 FLATLINE_V4 void quantiles(const std::int64_t* knots, const std::uint64_t* bits, std::int64_t* out,
                            std::size_t n) {
-  std::size_t i = 0;
-  for (; i + kLanes <= n; i += kLanes) {
-    _mm512_storeu_si512(out + i, quantile(knots, _mm512_loadu_si512(bits + i)));
-  }
-  if (i == n) return;
-  const __mmask8 there = first_lanes(n - i);
-  const __m512i last = _mm512_maskz_loadu_epi64(there, bits + i);
-  _mm512_mask_storeu_epi64(out + i, there, quantile(knots, last));
-}
-
-FLATLINE_V4 void drawn_quantiles(const std::int64_t* knots, const Stream& stream,
-                                 std::uint64_t first, std::int64_t* out, std::size_t n) {
-  Lanes lanes(stream, first);
-  std::size_t i = 0;
-  for (; i + kLanes <= n; i += kLanes) {
-    _mm512_storeu_si512(out + i, quantile(knots, lanes.next()));
-  }
-  if (i < n) {
-    _mm512_mask_storeu_epi64(out + i, first_lanes(n - i), quantile(knots, lanes.next()));
+  alignas(64) std::uint64_t at[kLookedUp], fractions[kLookedUp];
+  for (std::size_t begin = 0; begin < n; begin += kLookedUp) {
+    const std::size_t part = std::min(kLookedUp, n - begin), whole = part - part % kLanes;
+    const __mmask8 rest = first_lanes(part - whole);
+    for (std::size_t i = 0; i < whole; i += kLanes)
+      find_knots(_mm512_loadu_si512(bits + begin + i), at + i, fractions + i);
+    if (rest != 0)
+      find_knots(_mm512_maskz_loadu_epi64(rest, bits + begin + whole), at + whole,
+                 fractions + whole);
+    for (std::size_t i = 0; i < whole; i += kLanes) {
+      _mm512_storeu_si512(out + begin + i,
+                          between_knots(knots, at + i, _mm512_load_si512(fractions + i)));
+    }
+    if (rest != 0) {
+      _mm512_mask_storeu_epi64(
+          out + begin + whole, rest,
+          between_knots(knots, at + whole, _mm512_load_si512(fractions + whole)));
+    }
   }
 }
 
@@ -211,8 +216,8 @@ FLATLINE_V4 std::uint64_t uniform_sum(const Stream& stream, std::uint64_t first,
 }  // namespace
 }  // namespace v4
 
-const Kernels kV4Kernels{v4::draws,   v4::mark,       v4::quantiles,    v4::drawn_quantiles,
-                         v4::uniform, v4::bits_below, v4::groups_until, v4::uniform_sum};
+const Kernels kV4Kernels{v4::draws,      v4::mark,         v4::quantiles,  v4::uniform,
+                         v4::bits_below, v4::groups_until, v4::uniform_sum};
 
 }  // namespace flatline::random
 
