@@ -1,5 +1,6 @@
 #include "troubles.hpp"
 
+#include <algorithm>
 #include <optional>
 
 namespace flatline::bench {
@@ -54,6 +55,21 @@ void add_record(scenario::Scenario& s) {
   link.stretches = world::Stretches{seconds(10), milliseconds(100)};
 }
 
+// As `flatline fit` writes it for a busy host: a value for each heartbeat, and stalls of both ends.
+// Those that a stall has held arrive in any order.
+void add_fitted_record(scenario::Scenario& s) {
+  add_record(s);
+  world::LinkRule& link = s.world.default_link;
+  random::Distribution stalls = link.delay.value();
+  for (std::size_t i = 0; i < stalls.values.size(); ++i) {
+    const auto since_stall = static_cast<std::int64_t>(i % 600);
+    stalls.values[i] = (s.push.interval * std::max<std::int64_t>(0, 2 - since_stall)).ns;
+  }
+  link.stretches = world::Stretches{s.push.interval * 3000, s.push.interval, stalls};
+  std::rotate(stalls.values.begin(), stalls.values.begin() + 300, stalls.values.end());
+  link.stretches->monitor_stalls = stalls;
+}
+
 void add_long_tail(scenario::Scenario& s) {
   std::optional<random::Distribution>& delay = s.world.default_link.delay;
   random::Distribution mixture;
@@ -73,10 +89,12 @@ std::vector<Trouble> troubles_of_links(Duration every) {
       {"outages of any law", true, [=](S& s) { add_spells(s, every); }},
       {"one delay in 10,000 takes seconds", true, add_long_tail},
       {"duplicates 1 %", false, [](S& s) { s.world.default_link.duplicate = 0.01; }},
+      {"duplicates 10 %", false, [](S& s) { s.world.default_link.duplicate = 0.1; }},
       {"order fifo", true, [](S& s) { s.world.default_link.order = world::Order::fifo; }},
       {"correlated delay", false,
        [](S& s) { s.world.default_link.correlation_time = seconds(10); }},
       {"recorded delays in stretches", false, add_record},
+      {"recorded delays and stalls", false, add_fitted_record},
       {"queue, own traffic only", false, [](S& s) { add_queue(s, 0); }},
       {"queue, 1 Mbit/s half full", false, [](S& s) { add_queue(s, 0.5); }},
       {"tcp", false, [](S& s) { s.world.default_link.transport = world::Transport::tcp; }},

@@ -178,7 +178,10 @@ class Link {
     return {std::max<std::int64_t>(1, delay.ns + extra.ns)};
   }
   [[nodiscard]] bool loses(SimInstant t, std::uint64_t index);
-  [[nodiscard]] SimInstant arrival_after(SimInstant t, std::uint64_t bits, Duration extra);
+  [[nodiscard]] SimInstant arrival_after(SimInstant t, Duration delay, Duration extra);
+  [[nodiscard]] Duration delay_of_copy(std::uint64_t index) const {
+    return {delay_(copies_->delay_draws.bits(index))};
+  }
   // What a message meets at its send instant.
   [[nodiscard]] Fate met(SimInstant t, std::uint64_t index);
   [[nodiscard]] Fate met_by(SimInstant t, std::uint64_t bits);
@@ -230,8 +233,8 @@ inline bool Link::loses(SimInstant t, std::uint64_t index) {
   return now.hits(loss_draws_.bits(index));
 }
 
-inline SimInstant Link::arrival_after(SimInstant t, std::uint64_t bits, Duration extra) {
-  SimInstant arrival = t + on_way({delay_(bits)}, extra);
+inline SimInstant Link::arrival_after(SimInstant t, Duration delay, Duration extra) {
+  SimInstant arrival = t + on_way(delay, extra);
   if (fifo_) {
     arrival = std::max(arrival, last_arrival_);
     last_arrival_ = arrival;
@@ -254,9 +257,9 @@ inline Passage Link::transmit(SimInstant t, std::uint64_t index, std::int64_t by
   }
   passage.fate = met(t, index);
   if (passage.fate != Fate::delivered) return passage;
-  passage.arrival = arrival_after(t, delay_draws_.bits(index), shift_);
+  passage.arrival = arrival_after(t, {delay_(delay_draws_.bits(index))}, shift_);
   if (copies_ && copies_->chance.hits(copies_->draws.bits(index))) {
-    passage.duplicate = arrival_after(t, copies_->delay_draws.bits(index), shift_);
+    passage.duplicate = arrival_after(t, delay_of_copy(index), shift_);
   }
   return passage;
 }
