@@ -68,21 +68,20 @@ inline void Bottleneck::take_together(std::size_t end) {
 
 template <typename Number>
 void Bottleneck::take_each(std::size_t end) {
-  const auto packet = static_cast<Number>(packet_), room = static_cast<Number>(room_);
+  const auto packet = static_cast<Number>(packet_), rate = Number{rate_};
+  const auto room = static_cast<Number>(room_);
   auto work = static_cast<Number>(work_);
   SimInstant last = at_;
-  bool has_lost = has_lost_;
-  for (std::size_t i = next_; i < end; ++i) {
-    const SimInstant at = packets_->at(i);
-    work = std::max<Number>(0, work - Number{rate_} * (at - last).ns);
+  packets_->for_each(next_, end, [&](SimInstant at) {
+    work = std::max<Number>(0, work - rate * (at - last).ns) + packet;
     last = at;
-    const bool fits = room == 0 || work <= room - packet;
-    work = fits ? work + packet : work;
-    has_lost |= !fits;
-  }
+    if (work > room && room > 0) [[unlikely]] {
+      work -= packet;
+      has_lost_ = true;
+    }
+  });
   work_ = work;
   at_ = last;
-  has_lost_ = has_lost;
 }
 
 void Bottleneck::take_packets(SimInstant t) {

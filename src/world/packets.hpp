@@ -28,6 +28,15 @@ class Packets {
   [[nodiscard]] std::size_t size() const { return at_.size(); }
   /// When packet i of the block comes.
   [[nodiscard]] SimInstant at(std::size_t i) const { return {at_[slot(i)]}; }
+  /// Calls use(at(i)) for i from `begin` up to `end`.
+  template <typename Use>
+  void for_each(std::size_t begin, std::size_t end, Use use) const {
+    while (begin < end) {
+      const std::size_t lane_end = std::min(end, ((begin >> depth_bits_) + 1) << depth_bits_);
+      for (std::size_t place = slot(begin); begin < lane_end; ++begin, place += kLanes)
+        use(SimInstant{at_[place]});
+    }
+  }
   /// How many have come by `t`.
   [[nodiscard]] std::size_t count_by(SimInstant t) const {
     const std::int64_t* const last_row = &at_[size() - kLanes];
