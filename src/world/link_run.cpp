@@ -15,6 +15,7 @@ namespace flatline::world {
 class Link::Part {
  public:
   /// The messages of a run from place `begin` on, at most kPart.
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): the first step fills the arrays.
   Part(Link& link, std::span<const SimInstant> sent, std::uint64_t first, std::size_t begin)
       : link_(link),
         sent_(sent.subspan(begin, std::min(kPart, sent.size() - begin))),
@@ -158,7 +159,7 @@ void Link::Part::keep_order(SimInstant* arrival, std::size_t from, std::size_t e
 void Link::Part::copy_and_keep_order(SimInstant* arrival, Incidents& incidents) {
   const Copies& copies = *link_.copies_;
   const std::size_t n = sent_.size();
-  std::array<std::uint64_t, kPart / 64> hits;
+  std::array<std::uint64_t, kPart / 64> hits{};
   hits.fill(~std::uint64_t{0});
   if (!copies.chance.always)
     copies.draws.bits_below(first_, copies.chance.threshold, std::span(hits).first((n + 63) / 64));

@@ -38,10 +38,11 @@ void Packets::draw_next() {
 
 // Into at_: the gap before each packet.
 void Packets::draw_gaps() {
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): the loop fills what is read.
   std::array<std::uint64_t, kMost> bits;
   lanes::run([out = bits.data(), draws = draws_, first = drawn_, depth = size() / kLanes] {
     // Each lane reads a stream of its own, which begins further on.
-    std::array<std::uint64_t, kLanes> keys;
+    std::array<std::uint64_t, kLanes> keys{};
     for (std::size_t lane = 0; lane < kLanes; ++lane)
       keys[lane] = draws.k0() + (first + lane * depth) * random::kWeyl;
     for (std::size_t row = 0; row < depth; ++row) {
