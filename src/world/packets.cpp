@@ -13,6 +13,14 @@ namespace {
 using Four = std::int64_t __attribute__((vector_size(32)));
 using FourWords = std::uint64_t __attribute__((vector_size(32)));
 
+// Shifts numbers that are not negative. AVX2 cannot shift signed lanes.
+void shift_down(Four& numbers, int bits) {
+  numbers = __builtin_convertvector(__builtin_convertvector(numbers, FourWords) >> bits, Four);
+}
+void shift_down(std::int64_t& number, int bits) {
+  number >>= bits;
+}
+
 }  // namespace
 
 Packets::Packets(CrossTraffic cross, const random::Stream& draws, SimInstant begin,
@@ -33,7 +41,12 @@ void Packets::draw_next() {
   draw_gaps();
   if (!is_small_) return add_up_one_by_one();
   idle_.resize(size());
-  bounded_ ? add_up<true>() : add_up<false>();
+  if (lanes::instruction_set() == lanes::InstructionSet::portable) {
+    // Baseline x86-64 can neither multiply nor compare lanes of 64 bits.
+    bounded_ ? add_up<std::int64_t, true>() : add_up<std::int64_t, false>();
+  } else {
+    lanes::run([this] { bounded_ ? add_up<Four, true>() : add_up<Four, false>(); });
+  }
 }
 
 // Into at_: the gap before each packet.
@@ -67,15 +80,18 @@ void Packets::add_up_one_by_one() {
 }
 
 // Where each lane begins, in fractions of a nanosecond since begin_.
-inline Packets::Row Packets::lane_starts() {
-  Four low{}, high{}, gaps{};
-  for (const std::int64_t *row = at_.data(), *end = row + size(); row != end; row += kLanes) {
-    std::memcpy(&gaps, row, sizeof gaps);
-    low += gaps;
-    std::memcpy(&gaps, row + 4, sizeof gaps);
-    high += gaps;
+template <typename Lanes>
+Packets::Row Packets::lane_starts() {
+  Row starts{};
+  constexpr std::size_t kWidth = sizeof(Lanes) / sizeof(std::int64_t);
+  for (std::size_t first = 0; first < kLanes; first += kWidth) {
+    Lanes sums{}, gaps{};
+    for (std::size_t i = first; i < size(); i += kLanes) {
+      std::memcpy(&gaps, &at_[i], sizeof gaps);
+      sums += gaps;
+    }
+    std::memcpy(&starts[first], &sums, sizeof sums);
   }
-  Row starts{low[0], low[1], low[2], low[3], high[0], high[1], high[2], high[3]};
   std::int64_t sum = fraction_;
   for (std::int64_t& start : starts) sum += std::exchange(start, sum);
   fraction_ = sum & ((std::int64_t{1} << cross_.fraction_bits) - 1);
@@ -84,43 +100,47 @@ inline Packets::Row Packets::lane_starts() {
 
 // The service leads by what it could have done when a packet comes, less the packets before. Its
 // longest lead so far is what it has spent idle.
-template <bool kBounded>
+template <typename Lanes, bool kBounded>
 void Packets::add_up() {
-  lanes::run([this] {
-    std::int64_t* const at = at_.data();
-    std::int64_t* const idle = idle_.data();
-    const std::size_t n = size();
-    const std::int64_t rate = rate_, packet = packet_, begin = begin_.ns;
-    const int bits = cross_.fraction_bits;
-    const Row starts = lane_starts();
-    std::int64_t before = 0, most = 0;
-    for (std::size_t first = 0; first < kLanes; first += 4) {
-      Four when{}, gaps{}, waiting{};
-      std::memcpy(&when, &starts[first], sizeof when);
-      Four come = (Four{0, 1, 2, 3} + static_cast<std::int64_t>(first)) * (packet << depth_bits_);
-      Four longest = Four{} + std::numeric_limits<std::int64_t>::min(), least = ~longest;
-      for (std::size_t i = first; i < n; i += kLanes) {
-        std::memcpy(&gaps, at + i, sizeof gaps);
-        when += gaps;
-        const auto ns =
-            __builtin_convertvector(__builtin_convertvector(when, FourWords) >> bits, Four);
-        const Four lead = ns * rate - come, instants = ns + begin;
-        come += packet;
-        longest = longest > lead ? longest : lead;
-        std::memcpy(at + i, &instants, sizeof instants);
-        std::memcpy(idle + i, &longest, sizeof longest);
-        if constexpr (kBounded) {
-          least = least < lead ? least : lead;
-          waiting = waiting > longest - lead ? waiting : longest - lead;
-        }
-      }
-      for (std::size_t lane = 0; lane < 4; ++lane) {
-        if constexpr (kBounded) most = std::max({most, +waiting[lane], before - least[lane]});
-        idle_before_[first + lane] = std::exchange(before, std::max(before, +longest[lane]));
+  constexpr std::size_t kWidth = sizeof(Lanes) / sizeof(std::int64_t);
+  std::int64_t* const at = at_.data();
+  std::int64_t* const idle = idle_.data();
+  const std::size_t n = size();
+  const std::int64_t rate = rate_, packet = packet_, begin = begin_.ns;
+  const int bits = cross_.fraction_bits;
+  const Row starts = lane_starts<Lanes>();
+  Row earlier{}, least_leads{}, most_waiting{};
+  for (std::size_t lane = 0; lane < kLanes; ++lane)
+    earlier[lane] = static_cast<std::int64_t>(lane << depth_bits_) * packet;
+  for (std::size_t first = 0; first < kLanes; first += kWidth) {
+    Lanes when{}, come{}, gaps{}, waiting{};
+    std::memcpy(&when, &starts[first], sizeof when);
+    std::memcpy(&come, &earlier[first], sizeof come);
+    Lanes longest = Lanes{} + std::numeric_limits<std::int64_t>::min(), least = ~longest;
+    for (std::size_t i = first; i < n; i += kLanes) {
+      std::memcpy(&gaps, at + i, sizeof gaps);
+      when += gaps;
+      Lanes ns = when;
+      shift_down(ns, bits);
+      const Lanes lead = ns * rate - come, instants = ns + begin;
+      come += packet;
+      longest = longest > lead ? longest : lead;
+      std::memcpy(at + i, &instants, sizeof instants);
+      std::memcpy(idle + i, &longest, sizeof longest);
+      if constexpr (kBounded) {
+        least = least < lead ? least : lead;
+        waiting = waiting > longest - lead ? waiting : longest - lead;
       }
     }
-    peak_ = most + packet;
-  });
+    std::memcpy(&least_leads[first], &least, sizeof least);
+    std::memcpy(&most_waiting[first], &waiting, sizeof waiting);
+  }
+  std::int64_t before = 0, most = 0;
+  for (std::size_t lane = 0; lane < kLanes; ++lane) {
+    if constexpr (kBounded) most = std::max({most, most_waiting[lane], before - least_leads[lane]});
+    idle_before_[lane] = std::exchange(before, std::max(before, idle[n - kLanes + lane]));
+  }
+  peak_ = most + packet;
 }
 
 }  // namespace flatline::world

@@ -78,8 +78,10 @@ class Packets {
   }
   void draw_gaps();
   void add_up_one_by_one();
+  // Lanes is a number, or a vector of several.
+  template <typename Lanes>
   [[nodiscard]] Row lane_starts();
-  template <bool kBounded>
+  template <typename Lanes, bool kBounded>
   void add_up();
 
   CrossTraffic cross_;
