@@ -2,6 +2,7 @@
 
 #include <cstring>
 #include <limits>
+#include <type_traits>
 #include <utility>
 
 #include "flatline/base/lanes.hpp"
@@ -12,6 +13,9 @@ namespace {
 // Four lanes. As arrays, the compiler would keep sums from row to row in memory.
 using Four = std::int64_t __attribute__((vector_size(32)));
 using FourWords = std::uint64_t __attribute__((vector_size(32)));
+
+template <typename Lanes>
+constexpr std::size_t kWidth = std::is_same_v<Lanes, Four> ? 4 : 1;
 
 // Shifts numbers that are not negative. AVX2 cannot shift signed lanes.
 void shift_down(Four& numbers, int bits) {
@@ -83,8 +87,7 @@ void Packets::add_up_one_by_one() {
 template <typename Lanes>
 Packets::Row Packets::lane_starts() {
   Row starts{};
-  constexpr std::size_t kWidth = sizeof(Lanes) / sizeof(std::int64_t);
-  for (std::size_t first = 0; first < kLanes; first += kWidth) {
+  for (std::size_t first = 0; first < kLanes; first += kWidth<Lanes>) {
     Lanes sums{}, gaps{};
     for (std::size_t i = first; i < size(); i += kLanes) {
       std::memcpy(&gaps, &at_[i], sizeof gaps);
@@ -102,7 +105,6 @@ Packets::Row Packets::lane_starts() {
 // longest lead so far is what it has spent idle.
 template <typename Lanes, bool kBounded>
 void Packets::add_up() {
-  constexpr std::size_t kWidth = sizeof(Lanes) / sizeof(std::int64_t);
   std::int64_t* const at = at_.data();
   std::int64_t* const idle = idle_.data();
   const std::size_t n = size();
@@ -112,7 +114,7 @@ void Packets::add_up() {
   Row earlier{}, least_leads{}, most_waiting{};
   for (std::size_t lane = 0; lane < kLanes; ++lane)
     earlier[lane] = static_cast<std::int64_t>(lane << depth_bits_) * packet;
-  for (std::size_t first = 0; first < kLanes; first += kWidth) {
+  for (std::size_t first = 0; first < kLanes; first += kWidth<Lanes>) {
     Lanes when{}, come{}, gaps{}, waiting{};
     std::memcpy(&when, &starts[first], sizeof when);
     std::memcpy(&come, &earlier[first], sizeof come);
