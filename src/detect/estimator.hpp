@@ -21,6 +21,11 @@
 // Two more spare work or say what the table cannot:
 //   void slide(const Beats&, Emit emit)           beat() and emit(i, view()) for each, once warm
 //   static Duration shift(const SettingReader&)   if it is no plain sum of parameters
+// With these, and lines that rise with all parts of a view, use SlidingFamilyOf (sliding.hpp):
+//   optional<array<View, 2>> slide_noting(const Beats&, RunNotes&)   beat() for each. The least and
+//                                                 the most of the views, with the last arrival at
+//                                                 0; none if it cannot, and then nothing changes
+//   auto views_of(const Sliding::Slid&) const     a function that gives view() after beat i
 // With these a simulation may leave out calm heartbeats (Family::recall):
 //   void corners(const Range& gaps, Use use) const   use(view) for views with the last arrival at
 //                                                 0, between whose deadlines all others lie while

@@ -2,12 +2,13 @@
 // A family of settings that share one estimator, whatever they suspect.
 
 #include "detect/estimator.hpp"
+#include "flatline/detect/sliding.hpp"
 
 namespace flatline::detect {
 
 /// See estimator.hpp for what `Estimator` provides.
 template <typename Estimator>
-class FamilyOf final : public Family {
+class FamilyOf : public Family {
  public:
   static constexpr bool kHasLevel = HasLevel<Estimator>;
   static constexpr bool kEach = false;
@@ -87,7 +88,7 @@ class FamilyOf final : public Family {
     resume_with(estimator_, now, observation, passed);
   }
 
- private:
+ protected:
   using Settings = PlacedSettings<Estimator>;
   using View = typename Settings::View;
 
@@ -123,6 +124,52 @@ class FamilyOf final : public Family {
   std::shared_ptr<const Settings> settings_;
   Watch watch_;
   Estimator estimator_;
+};
+
+/// The same for an estimator that can tell the lines of a run later.
+template <typename Estimator>
+class SlidingFamilyOf final : public FamilyOf<Estimator>, public Sliding {
+  using Base = FamilyOf<Estimator>;
+
+ public:
+  using Base::Base;
+
+  bool slide(const Beats& beats, Incarnation incarnation, RunNotes& notes,
+             std::span<LineBounds> out) override {
+    FLATLINE_CHECK(out.size() == this->lines(), "bounds for each line");
+    Watch watch = this->watch_;
+    watch.admit_run(beats, incarnation);
+    const auto views = this->estimator_.slide_noting(beats, notes);
+    if (!views) return false;
+    this->watch_ = watch;
+    for (std::size_t l = 0; l < out.size(); ++l) {
+      auto& [least, most] = out[l] = {};
+      const auto& rule = this->settings_->rules()[l];
+      Base::write({&least.base, &least.slope}, 0, views->front(), rule);
+      Base::write({&most.base, &most.slope}, 0, views->back(), rule);
+    }
+    return true;
+  }
+  void write_lines(const Slid& run, std::size_t line, std::size_t first, std::size_t last,
+                   const LineRun& out) const override {
+    const auto write = writer(run, line, out);
+    for (std::size_t i = first; i < last; ++i) write(i);
+  }
+  void write_lines(const Slid& run, std::size_t line, std::span<const std::size_t> beats,
+                   const LineRun& out) const override {
+    const auto write = writer(run, line, out);
+    for (const std::size_t i : beats) write(i);
+  }
+
+  [[nodiscard]] std::unique_ptr<Family> clone() const override {
+    return std::make_unique<SlidingFamilyOf>(*this);
+  }
+
+ private:
+  [[nodiscard]] auto writer(const Slid& run, std::size_t line, const LineRun& out) const {
+    return [view = this->estimator_.views_of(run), rule = this->settings_->rules()[line],
+            out](std::size_t i) { Base::write(out, i, view(i), rule); };
+  }
 };
 
 }  // namespace flatline::detect

@@ -18,6 +18,17 @@ class FixedTimeout {
     }
     last_ = now;
   }
+  std::optional<std::array<LocalInstant, 2>> slide_noting(const Beats& beats, RunNotes& /*notes*/) {
+    if (newest_only_) {
+      if (beats.seq.front() <= newest_) return std::nullopt;
+      newest_ = beats.seq.back();
+    }
+    last_ = beats.at.back();
+    return std::array<LocalInstant, 2>{};
+  }
+  [[nodiscard]] static auto views_of(const Sliding::Slid& run) {
+    return [at = run.at.data()](std::size_t i) { return at[i]; };
+  }
   void reset() {
     last_ = LocalInstant::never();
     newest_ = kNoSeq;
@@ -37,7 +48,7 @@ class FixedTimeout {
 }  // namespace
 
 Entry fixed_timeout_entry() {
-  Entry entry = entry_for<FamilyOf<FixedTimeout>>("fixed_timeout");
+  Entry entry = entry_for<SlidingFamilyOf<FixedTimeout>>("fixed_timeout");
   entry.info.summary = "Suspects when no heartbeat has arrived for a fixed time.";
   entry.info.source =
       "The common detector; analysed as the simple algorithm with a cutoff in Chen, Toueg, "

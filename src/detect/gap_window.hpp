@@ -2,6 +2,8 @@
 // The estimators of the phi detectors: exact sums over the last `window` gaps between arrivals, and
 // the mean and the deviation that follow.
 
+#include <algorithm>
+#include <array>
 #include <cmath>
 #include <optional>
 #include <span>
@@ -12,6 +14,7 @@
 #include "detect/reciprocal.hpp"
 #include "detect/sample_ring.hpp"
 #include "flatline/base/time.hpp"
+#include "flatline/detect/sliding.hpp"
 
 namespace flatline::detect {
 
@@ -19,19 +22,19 @@ namespace flatline::detect {
 struct GapSums {
   std::int64_t sum = 0;  ///< Below 2^63: the gaps span the run, plus twice the first estimate.
   Wide squares = 0;      ///< At most sum^2.
-
-  void replace(std::int64_t oldest, std::int64_t gap) {
-    sum += gap - oldest;
-    squares += Wide{gap - oldest} * (gap + oldest);
-  }
 };
+
+/// What the sum of squares gains when `gap` takes the place of `oldest`.
+inline Wide squares_gained(std::int64_t oldest, std::int64_t gap) {
+  return Wide{gap - oldest} * (gap + oldest);
+}
 
 /// The mean of n gaps, rounded down to 2^-16 ns. `by` divides by n.
 struct GapMean {
   template <typename Divider>
-  GapMean(const GapSums& sums, std::int64_t n, const Divider& by)
-      : whole(static_cast<std::int64_t>(by.quotient(static_cast<std::uint64_t>(sums.sum)))),
-        rest(sums.sum - whole * n),
+  GapMean(std::int64_t sum, std::int64_t n, const Divider& by)
+      : whole(static_cast<std::int64_t>(by.quotient(static_cast<std::uint64_t>(sum)))),
+        rest(sum - whole * n),
         fraction(static_cast<std::uint32_t>(
             by.quotient(static_cast<std::uint64_t>(rest) << kTimeBits))) {}
 
@@ -64,7 +67,7 @@ inline double scaled_spread(const GapSums& sums, std::int64_t n, const GapMean& 
 class GapWindow {
  public:
   GapWindow(std::int64_t window, std::optional<Duration> first_estimate)
-      : gaps_(window), by_window_(window), first_estimate_(first_estimate) {}
+      : ends_(window), by_window_(window), first_estimate_(first_estimate) {}
   explicit GapWindow(const SettingReader& setting)
       : GapWindow(setting.count("window"), setting.optional_duration("first_beat_estimate")) {}
 
@@ -78,73 +81,71 @@ class GapWindow {
         .may_be_absent();
   }
 
-  void beat(LocalInstant now) {
+  /// Calls replaced(oldest, gap) for each gap that it adds; `oldest` is 0 while none leaves.
+  template <typename Replaced>
+  void beat(LocalInstant now, Replaced replaced) {
+    const auto add = [&](Duration gap) {
+      total_ += gap.ns;
+      const std::int64_t begin = std::exchange(left_, ends_.push(total_));
+      replaced(left_ - begin, gap.ns);
+    };
     if (last_ != LocalInstant::never()) {
-      add((now - last_).ns);
+      add(now - last_);
     } else if (first_estimate_) {
-      add((*first_estimate_ - *first_estimate_ / 4).ns);
-      add((*first_estimate_ + *first_estimate_ / 4).ns);
+      add(*first_estimate_ - *first_estimate_ / 4);
+      add(*first_estimate_ + *first_estimate_ / 4);
     }
     last_ = now;
   }
+  void beat(LocalInstant now) {
+    beat(now, [](std::int64_t /*oldest*/, std::int64_t /*gap*/) {});
+  }
 
-  /// beat() for each of `at`, and emit(i, sums) after each: what many beats cost when nothing is
-  /// looked up twice. REQUIRES: full().
-  template <typename Emit>
-  void slide(std::span<const LocalInstant> at, Emit emit) {
-    GapSums sums = sums_;
-    LocalInstant last = last_;
-    gaps_.slide(at.size(), [&](std::size_t i, std::int64_t oldest) {
-      const std::int64_t gap = (at[i] - last).ns;
-      last = at[i];
-      sums.replace(oldest, gap);
-      emit(i, sums);
-      return gap;
-    });
-    sums_ = sums;
-    last_ = last;
+  /// beat() for each of `at`. Returns bounds of the means after each. REQUIRES: full().
+  std::array<GapMean, 2> slide(std::span<const LocalInstant> at, RunNotes& notes);
+  /// A function that gives the mean after each beat of that run.
+  [[nodiscard]] auto means_of(const RunNotes& notes) const {
+    return [sums = notes.data() + 1, n = count(), by = by_window_](std::size_t i) {
+      return GapMean(sums[i], n, by);
+    };
   }
 
   void reset() {
-    gaps_.clear();
-    sums_ = {};
+    ends_.clear();
+    total_ = left_ = 0;
     last_ = LocalInstant::never();
   }
 
   void resume(LocalInstant now) { last_ = now; }
-  [[nodiscard]] Recall recall() const { return {gaps_.window()}; }
+  [[nodiscard]] Recall recall() const { return {ends_.window()}; }
   /// The shortest and the longest gap, in ns, of the window and of those to come.
-  [[nodiscard]] std::pair<std::int64_t, std::int64_t> range_with(const Range& coming) const {
-    return gaps_.range_with(coming.least.ns, coming.most.ns);
-  }
+  [[nodiscard]] std::pair<std::int64_t, std::int64_t> range_with(const Range& coming) const;
 
   /// The last arrival; never() before the first.
   [[nodiscard]] LocalInstant last() const { return last_; }
-  [[nodiscard]] std::int64_t count() const { return gaps_.size(); }
-  [[nodiscard]] bool full() const { return gaps_.full(); }
+  [[nodiscard]] std::int64_t count() const { return ends_.size(); }
+  [[nodiscard]] bool full() const { return ends_.full(); }
 
   /// Whether there are samples enough to judge: two, or one if the window holds no more.
   [[nodiscard]] bool ready() const {
-    return gaps_.size() >= std::min<std::int64_t>(2, gaps_.window());
+    return ends_.size() >= std::min<std::int64_t>(2, ends_.window());
   }
 
-  [[nodiscard]] const GapSums& sums() const { return sums_; }
+  [[nodiscard]] std::int64_t sum() const { return total_ - left_; }
 
   /// REQUIRES: ready().
   [[nodiscard]] GapMean mean() const {
-    if (gaps_.full()) return {sums_, gaps_.size(), by_window_};
-    return {sums_, gaps_.size(), Division(gaps_.size())};
+    if (ends_.full()) return {sum(), ends_.size(), by_window_};
+    return {sum(), ends_.size(), Division(ends_.size())};
   }
 
-  /// For slide(): the window's size as a divisor.
-  [[nodiscard]] const Reciprocal& by_window() const { return by_window_; }
-
  private:
-  void add(std::int64_t gap) { sums_.replace(gaps_.push(gap), gap); }
-
-  SampleRing gaps_;
+  // The ring holds the total of all gaps up to the end of each. So the window's sum is one
+  // difference, and no beat of a run waits for the one before it.
+  SampleRing ends_;
   Reciprocal by_window_;
-  GapSums sums_;
+  std::int64_t total_ = 0;
+  std::int64_t left_ = 0;  // the total of the gaps that have left the window
   LocalInstant last_ = LocalInstant::never();
   std::optional<Duration> first_estimate_;
 };
@@ -166,20 +167,31 @@ class GapMoments {
   explicit GapMoments(const SettingReader& setting, bool of_population = true)
       : gaps_(setting), of_population_(of_population) {}
 
-  void beat(LocalInstant now, const Observation& /*observation*/) { gaps_.beat(now); }
-  void reset() { gaps_.reset(); }
+  void beat(LocalInstant now, const Observation& /*observation*/) {
+    gaps_.beat(now, [&](std::int64_t oldest, std::int64_t gap) {
+      squares_ += squares_gained(oldest, gap);
+    });
+  }
+  void reset() {
+    gaps_.reset();
+    squares_ = 0;
+  }
 
   [[nodiscard]] View view() const {
     if (gaps_.last() == LocalInstant::never() || !gaps_.ready()) return {{}, 0, 0, false, 0};
-    return view_of(gaps_.last(), gaps_.sums(), gaps_.count(), gaps_.mean(), divisor());
+    const GapMean mean = gaps_.mean();
+    return view_of(gaps_.last(), mean, scaled_spread({gaps_.sum(), squares_}, gaps_.count(), mean),
+                   divisor());
   }
 
-  template <typename Emit>
-  void slide(const Beats& beats, Emit emit) {
-    gaps_.slide(beats.at, [&, n = gaps_.count(), by = gaps_.by_window(), divisor = divisor()](
-                              std::size_t i, const GapSums& sums) {
-      emit(i, view_of(beats.at[i], sums, n, GapMean(sums, n, by), divisor));
-    });
+  std::optional<std::array<View, 2>> slide_noting(const Beats& beats, RunNotes& notes);
+  [[nodiscard]] auto views_of(const Sliding::Slid& run) const {
+    const std::int64_t* const low = run.notes->data() + run.at.size() + 1;
+    return [at = run.at.data(), mean = gaps_.means_of(*run.notes), low, high = low + run.at.size(),
+            by = divisor()](std::size_t i) {
+      const Wide spread = Wide{high[i]} << 64 | static_cast<std::uint64_t>(low[i]);
+      return view_of(at[i], mean(i), nearest_double(spread), by);
+    };
   }
 
   [[nodiscard]] bool warmed_up() const { return gaps_.full(); }
@@ -197,20 +209,18 @@ class GapMoments {
   }
 
  private:
-  /// What the scaled spread is divided by to give the variance; 0 if there is none.
+  /// What the scaled spread is divided by to give the variance. One gap has no spread.
   [[nodiscard]] double divisor() const {
     const auto n = static_cast<double>(gaps_.count());
-    return of_population_ ? n * n : n * (n - 1);
+    return of_population_ ? n * n : n * std::max(1.0, n - 1);
   }
 
-  static View view_of(LocalInstant last, const GapSums& sums, std::int64_t n, const GapMean& mean,
-                      double divisor) {
-    const double deviation =
-        divisor > 0 ? std::sqrt(scaled_spread(sums, n, mean) / divisor) : 0;  // ns
-    return {last, mean.whole, mean.fraction, true, fixed_time(deviation)};
+  static View view_of(LocalInstant last, const GapMean& mean, double spread, double divisor) {
+    return {last, mean.whole, mean.fraction, true, fixed_time(std::sqrt(spread / divisor))};
   }
 
   GapWindow gaps_;
+  Wide squares_ = 0;
   bool of_population_;  ///< Else of a sample.
 };
 

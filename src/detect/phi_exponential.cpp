@@ -35,12 +35,15 @@ class Exponential {
     return {gaps_.last(), gaps_.mean().fixed(), true};
   }
 
-  template <typename Emit>
-  void slide(const Beats& beats, Emit emit) {
-    gaps_.slide(beats.at,
-                [&, n = gaps_.count(), by = gaps_.by_window()](std::size_t i, const GapSums& sums) {
-                  emit(i, View{beats.at[i], GapMean(sums, n, by).fixed(), true});
-                });
+  std::optional<std::array<View, 2>> slide_noting(const Beats& beats, RunNotes& notes) {
+    if (!gaps_.full()) return std::nullopt;
+    const auto [least, most] = gaps_.slide(beats.at, notes);
+    return std::array{View{{}, least.fixed(), true}, View{{}, most.fixed(), true}};
+  }
+  [[nodiscard]] auto views_of(const Sliding::Slid& run) const {
+    return [at = run.at.data(), mean = gaps_.means_of(*run.notes)](std::size_t i) {
+      return View{at[i], mean(i).fixed(), true};
+    };
   }
 
   /// From the last arrival on, in mean gaps.
@@ -83,7 +86,7 @@ using Ed = Exponential<chance>;
 }  // namespace
 
 Entry phi_exponential_entry() {
-  Entry entry = entry_for<FamilyOf<PhiExponential>>("phi_exponential");
+  Entry entry = entry_for<SlidingFamilyOf<PhiExponential>>("phi_exponential");
   entry.info.summary =
       "Accrual detector: the level is -log10 of the chance that an exponentially distributed gap "
       "is longer than the silence.";
@@ -114,7 +117,7 @@ Entry ed_entry() {
           "(E_d); the same as phi_exponential with threshold -log10(1 - E_d).")
           .to(kLargestProbability)
           .factor(log_of_rest);
-  entry.make = make<FamilyOf<Ed>>;
+  entry.make = make<SlidingFamilyOf<Ed>>;
   return entry;
 }
 

@@ -48,7 +48,7 @@ using PhiLogistic = Phi<logistic_phi>;
 }  // namespace
 
 Entry phi_normal_entry() {
-  Entry entry = entry_for<FamilyOf<PhiNormal>>("phi_normal");
+  Entry entry = entry_for<SlidingFamilyOf<PhiNormal>>("phi_normal");
   entry.info.summary =
       "Accrual detector: the level is -log10 of the chance that a normally distributed gap is "
       "longer than the silence.";
@@ -90,7 +90,7 @@ Entry phi_logistic_entry() {
       "The scheme of Hayashibara, Defago, Yared, Katayama, SRDS 2004, with the approximation of "
       "Bowling, Khasawneh, Kaewkuekool, Cho, JIEM 2(1), 2009, that Akka uses; without Akka's whole "
       "milliseconds and bootstrap, for which see akka";
-  entry.make = make<FamilyOf<PhiLogistic>>;
+  entry.make = make<SlidingFamilyOf<PhiLogistic>>;
   entry.parameters.front().factor_of = logistic_phi_inverse;
   return entry;
 }

@@ -3,10 +3,14 @@
 // need it all.
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <utility>
 #include <vector>
+
+#include "flatline/base/lanes.hpp"
 
 namespace flatline::detect {
 
@@ -44,14 +48,19 @@ class SampleRing {
   /// REQUIRES: full().
   template <typename Replacement>
   void slide(std::size_t count, Replacement replacement) {
-    std::int64_t* const samples = samples_.data();
-    const std::size_t window = window_;
-    std::size_t next = next_;
-    for (std::size_t i = 0; i < count; ++i) {
-      samples[next] = replacement(i, samples[next]);
-      if (++next == window) next = 0;
+    for (std::size_t done = 0; done < count;) {
+      // Up to the ring's end the loop has no branch, so it can run in vector lanes.
+      const std::size_t n = std::min(count - done, window_ - next_);
+      std::int64_t* const samples = samples_.data() + next_;
+      for (std::size_t i = 0; i < n; ++i) samples[i] = replacement(done + i, samples[i]);
+      done += n;
+      next_ = next_ + n == window_ ? 0 : next_ + n;
     }
-    next_ = next;
+  }
+
+  /// The samples in their order of arrival, in two parts.
+  [[nodiscard]] std::array<std::span<const std::int64_t>, 2> parts() const {
+    return {std::span(samples_).subspan(next_), std::span(samples_).first(next_)};
   }
 
   /// Forgets the samples but keeps the storage.
@@ -63,11 +72,14 @@ class SampleRing {
   /// The least and the largest of the samples and of those that may come.
   [[nodiscard]] std::pair<std::int64_t, std::int64_t> range_with(std::int64_t least,
                                                                  std::int64_t largest) const {
-    for (const std::int64_t sample : samples_) {
-      least = std::min(least, sample);
-      largest = std::max(largest, sample);
-    }
-    return {least, largest};
+    return lanes::run([samples = std::span(samples_), least, largest] {
+      std::int64_t low = least, high = largest;
+      for (const std::int64_t sample : samples) {
+        low = sample < low ? sample : low;
+        high = sample > high ? sample : high;
+      }
+      return std::pair(low, high);
+    });
   }
 
   [[nodiscard]] std::int64_t size() const { return static_cast<std::int64_t>(samples_.size()); }

@@ -2,14 +2,34 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/draws.hpp"
+#include "flatline/base/lanes.hpp"
 
 namespace flatline::protocol {
 namespace {
 
 constexpr TimerId kBeat{0};
+
+// out[i] = least + uniform_below(bits[i], count).
+void write_uniform(std::span<const std::uint64_t> bits, std::int64_t least, std::uint64_t count,
+                   std::span<LocalInstant> out) {
+  if (count > UINT32_MAX) {
+    for (std::size_t i = 0; i < out.size(); ++i)
+      out[i].ns = least + static_cast<std::int64_t>(uniform_below(bits[i], count));
+    return;
+  }
+  // Vector lanes have no product of 128 bits, and this count needs none.
+  lanes::run([=] {
+    const std::uint64_t narrow = count & UINT32_MAX;
+    for (std::size_t i = 0; i < out.size(); ++i) {
+      const std::uint64_t high = (bits[i] >> 32) * narrow, low = (bits[i] & UINT32_MAX) * narrow;
+      out[i].ns = least + static_cast<std::int64_t>((high + (low >> 32)) >> 32);
+    }
+  });
+}
 
 class PushNode final : public NodeProgram {
  public:
@@ -210,11 +230,9 @@ void BeatSchedule::advance_all(std::span<const std::uint64_t> bits, std::span<Lo
       break;
     }
     case JitterOf::interval: {
-      const std::int64_t least = interval_ - reach_;
-      for (std::size_t i = 0; i < due.size(); ++i) {
-        due[i].ns = next;
-        next += least + static_cast<std::int64_t>(uniform_below(bits[i], width));
-      }
+      write_uniform(bits, interval_ - reach_, width, due);
+#pragma GCC unroll 8
+      for (LocalInstant& at : due) next += std::exchange(at.ns, next);
       break;
     }
   }

@@ -8,6 +8,7 @@
 
 #include "flatline/base/time.hpp"
 #include "flatline/qos/tally.hpp"
+#include "sim/run_spans.hpp"
 
 namespace flatline::sim {
 
@@ -55,28 +56,7 @@ class Books {
   [[nodiscard]] SimInstant batch_begin() const { return {batch_begin_}; }
   [[nodiscard]] SimInstant batch_end() const { return {batch_end_}; }
 
-  /// Room to book the spans of a run in. Spans [first, last) begin in one batch, and are measured
-  /// or not as a whole.
-  struct Spans {
-    std::size_t first = 1, last = 1;
-    std::vector<std::int64_t> low, high;
-    /// Spans [first, last) that count `weight` times where they are calm.
-    struct Piece {
-      std::size_t first = 0, last = 0;
-      std::int64_t weight = 0;
-    };
-    std::vector<Piece> pieces;  ///< Ascending; only with a sample. Other spans do not count.
-    /// By span: DetectionSample::undisturbed(). Only with a sample, and detectors that keep gaps.
-    std::vector<std::int64_t> undisturbed;
-    /// Moments at which the node might crash, with the span that each lies in, and where to write
-    /// what follows.
-    struct Moment {
-      std::size_t span = 0;
-      SimInstant* suspicions = nullptr;
-    };
-    std::vector<Moment> moments;
-  };
-  [[nodiscard]] Spans& spans() { return spans_; }
+  [[nodiscard]] RunSpans& spans() { return spans_; }
 
   /// Calls add(batch, nanoseconds) for each batch that the measured part of [from, to) lies in.
   template <typename Add>
@@ -104,7 +84,7 @@ class Books {
   bool times_detection_;
   std::int64_t batch_begin_ = 0, batch_end_ = 0;
   std::size_t batch_ = 0;
-  Spans spans_;
+  RunSpans spans_;
   BriefMistakes* brief_mistakes_ = nullptr;
 };
 

@@ -9,6 +9,9 @@ using qos::Wide;
 
 namespace {
 
+// An entry for a row and all rows above it begins at a multiple of this, so few rows have one.
+constexpr std::size_t kStep = 16;
+
 // The verdicts that would follow if some of the heartbeats on their way still came.
 class WhatIf {
  public:
@@ -156,18 +159,15 @@ void CrashExperiments::report_curve(const Verdicts& verdicts, std::size_t c,
 }
 
 void CrashExperiments::book_curve(const Verdicts& verdicts, std::size_t curve, SeqNo newest,
-                                  Duration delay, std::size_t number, SimInstant from,
-                                  SimInstant to) {
+                                  std::size_t number, SimInstant from, SimInstant to) {
   if (!works_) return;
   from = std::max(from, SimInstant{});
   to = std::min(to, books_->end());
   if (from >= to) return;
-  After last = after(newest, delay);
-  if (sample_ && judge_->panel().unsettled() > 0)
-    last.undisturbed = books_->spans().undisturbed[number];
+  const After last{newest, weight_of(number), INT64_MAX};  // the weight knows of disturbances
   book_rows_of(verdicts, curve, last, {books_->batch_of(from), from.ns, to.ns});
   if (view_ == nullptr) return;
-  for (const Books::Spans::Moment& moment : books_->spans().moments) {
+  for (const RunSpans::Moment& moment : books_->spans().moments) {
     if (moment.span == number) report_curve(verdicts, curve, moment.suspicions);
   }
 }
@@ -202,11 +202,9 @@ inline void CrashExperiments::book_row(std::uint32_t index, Span span, SimInstan
 }
 
 // Rows whose suspicion comes after the whole span differ by a constant: they are booked as one
-// entry, which begins at a multiple of kStep so that few rows have such entries. The rows below are
-// booked one by one.
+// entry. The rows below are booked one by one.
 void CrashExperiments::book_rows_of(const Verdicts& verdicts, std::size_t c, After newest,
                                     Span span) {
-  constexpr std::size_t kStep = 16;
   const Curve& curve = judge_->panel().curves()[c];
   const std::size_t first = verdicts.curves[c].from;
   if (!curve.sampled || (curve.unsettled > 0 && newest.undisturbed < curve.unsettled))
@@ -237,7 +235,23 @@ void CrashExperiments::book_rows_of(const Verdicts& verdicts, std::size_t c, Aft
       book_at(k++, suspicion);
     }
   }
-  if (k < curve.rows.size() && newest.weight > 0) book_together(verdicts, c, k, newest, span);
+  if (k < curve.rows.size() && newest.weight > 0)
+    book_together(curve, verdicts.curves[c].line, k, newest, span);
+}
+
+// book_rows_of() for a span of a run, where all rows trusted and are due on their line.
+void CrashExperiments::book_marked(const Curve& curve, SeqNo newest, std::size_t t,
+                                   std::int64_t weight) {
+  const JudgeScratch& room = judge_->room();
+  const SimInstant from{room.sent[t - 1].ns};
+  const Span span{books_->batch_of(from), from.ns, room.sent[t].ns};
+  const detect::Line line = room.line(curve.line, t - 1);
+  for (std::size_t k = 0; k < curve.rows.size(); ++k) {
+    const SimInstant due{detect::deadline_on(line, {0, {curve.shift[k]}, curve.factor[k]}).ns};
+    if (k % kStep == 0 && due.ns >= room.at[t].ns && curve.shared && true_time_)
+      return book_together(curve, line, k, {newest, weight, 0}, span);
+    book_row(curve.rows[k], span, due, weight);
+  }
 }
 
 // The first row after k that is due when the monitor's next stall has begun, or never.
@@ -257,14 +271,13 @@ std::size_t CrashExperiments::first_to_wait(const Verdicts& verdicts, std::size_
 }
 
 // Rows k and above trust, and all are due after the span.
-void CrashExperiments::book_together(const Verdicts& verdicts, std::size_t c, std::size_t k,
+void CrashExperiments::book_together(const Curve& curve, const detect::Line& line, std::size_t k,
                                      After newest, Span span) {
-  const Curve& curve = judge_->panel().curves()[c];
   qos::CurveBatch& batch = for_rows_above(curve.rows[k], span.batch);
   const Wide length = Wide{span.length()} * newest.weight;
   batch.span_ns += length;
   if (!curve.sloped) {
-    const std::int64_t due = judge_->due_of(verdicts, c, k).ns;
+    const std::int64_t due = judge_->due_of(curve, line, k, {}).ns;
     const std::int64_t low = due - span.end, high = due - span.begin;
     batch.detection_twice += length * (high + low);
     batch.detection.add_interval(low, high, newest.weight);
@@ -272,11 +285,11 @@ void CrashExperiments::book_together(const Verdicts& verdicts, std::size_t c, st
     max = std::max(max, high);
     return;
   }
-  const detect::Line& line = verdicts.curves[c].line;
   batch.detection_twice += length * (2 * line.base.ns - span.begin - span.end);
   batch.slope_sum += length * line.slope.per_factor;
   batch.fraction_sum += length * line.slope.fraction;
-  if (books_by_row(curve, newest.seq)) sample_rows(curve, line, k, span, newest.weight);
+  if (books_by_row(newest.seq, by_row_every(curve)))
+    sample_rows(curve, line, k, span, newest.weight);
 }
 
 // Rows k and above book a span by themselves, for all those that they do not.
@@ -286,8 +299,8 @@ void CrashExperiments::sample_rows(const Curve& curve, const detect::Line& line,
   for_rows_above(curve.rows[k], span.batch).sampled_ns += Wide{span.length()} * every;
   for (; k < curve.rows.size(); ++k) {
     qos::RowTally& row = books_->row(curve.rows[k]);
-    // Rows book together only by true time: since when the line lies there does not matter.
-    const std::int64_t due = judge_->due_of(curve, line, k, SimInstant::before_all()).ns;
+    // Rows book together only by true time, and without checks.
+    const std::int64_t due = detect::deadline_on(line, {0, {curve.shift[k]}, curve.factor[k]}).ns;
     row.batches[span.batch].detection.add_interval(due - span.end, due - span.begin, every);
     row.detection_max_ns = std::max(row.detection_max_ns, due - span.begin);
   }

@@ -34,6 +34,8 @@ struct Leeway {
 };
 
 class CrashExperiments {
+  using Piece = RunSpans::Piece;
+
  public:
   /// `true_time`: the clocks of both nodes show it. `sample` and `view` may be null. REQUIRES: all
   /// outlive this.
@@ -55,6 +57,8 @@ class CrashExperiments {
   /// Tells the view of crashes in [from, to), as far as it has not heard of them: what is on its
   /// way has been taken into `verdicts`. REQUIRES: there is a view.
   void report(const Verdicts& verdicts, SimInstant from, SimInstant to);
+  [[nodiscard]] bool works() const { return works_; }
+  [[nodiscard]] bool has_sample() const { return sample_ != nullptr; }
   [[nodiscard]] bool true_time() const { return true_time_; }
   /// As DetectionSample::take_in(); begin_run() does it for a run.
   void take_in(SeqNo newest, Duration gap) {
@@ -64,10 +68,6 @@ class CrashExperiments {
     if (sample_) sample_->restart(incarnation);
   }
 
-  /// Whether the sample leaves out the span after this heartbeat, where it is calm.
-  [[nodiscard]] bool leaves_out(SeqNo seq, Duration delay) {
-    return works_ && after(seq, delay).weight == 0;
-  }
   /// How far no calm span must be booked, from the one after this heartbeat on.
   [[nodiscard]] std::optional<Leeway> leeway(SimInstant sent, SeqNo seq);
   /// Counts the calm spans of [from, to), which lie within the leeway.
@@ -79,13 +79,26 @@ class CrashExperiments {
   /// Counts the spans, and marks those that no curve may book together with others. `before` is the
   /// number of the heartbeat before the run. Crashes from before `from` are not asked about.
   void begin_run(const Run& run, SeqNo before, SimInstant from);
-  void mark_edges(std::size_t n) const;
+  /// Gives a curve its turn: the following functions are about it, and name spans in rising order.
+  void begin_curve(const Curve& curve, const Run& run, SeqNo before);
+  /// How often a span counts where it is calm; 0 if the sample leaves it out.
+  [[nodiscard]] std::int64_t weight_of(std::size_t span) const {
+    const Piece* const piece = books_->spans().counted_from(span);
+    return piece->first <= span ? piece->weight : 0;
+  }
+  [[nodiscard]] bool leaves_out(std::size_t span) const { return works_ && weight_of(span) == 0; }
   void book_run(std::size_t curve, const Run& run, SeqNo before, std::size_t first,
-                std::size_t last);
+                std::size_t last) {
+    if (view_ != nullptr || books_->spans().counted_from(first)->first < last)
+      book_counted(curve, run, before, first, last);
+  }
   /// Crashes in span number `span`, [from, to), for one curve; `newest` is the number of the newest
-  /// heartbeat seen, which took `delay`.
-  void book_curve(const Verdicts& verdicts, std::size_t curve, SeqNo newest, Duration delay,
-                  std::size_t span, SimInstant from, SimInstant to);
+  /// heartbeat seen.
+  void book_curve(const Verdicts& verdicts, std::size_t curve, SeqNo newest, std::size_t span,
+                  SimInstant from, SimInstant to);
+  /// The spans from `first` to the run's end, marked or not. REQUIRES: they lie in one batch, and
+  /// all rows trust after each heartbeat and are due on their line; there is no view.
+  void book_trusted(std::size_t curve, const Run& run, SeqNo before, std::size_t first);
 
  private:
   // A measured span within one batch, in ns. Passed by value: it stays in
@@ -117,14 +130,15 @@ class CrashExperiments {
   [[nodiscard]] std::size_t first_to_wait(const Verdicts& verdicts, std::size_t curve,
                                           std::size_t k) const;
   inline void book_row(std::uint32_t row, Span span, SimInstant suspicion, std::int64_t weight);
-  void book_together(const Verdicts& verdicts, std::size_t curve, std::size_t first, After newest,
+  void book_marked(const Curve& curve, SeqNo newest, std::size_t span, std::int64_t weight);
+  void book_together(const Curve& curve, const detect::Line& line, std::size_t first, After newest,
                      Span span);
   void sample_rows(const Curve& curve, const detect::Line& line, std::size_t first, Span span,
                    std::int64_t weight);
-  using Piece = Books::Spans::Piece;
   void find_pieces(const Run& run, SeqNo before);
-  void find_disturbed(const Run& run, SeqNo before);
-  void book_sampled(const Curve& curve, const Run& run, SeqNo before, std::size_t first,
+  void find_disturbed(const Run& run);
+  void count_unsettled(const Curve& curve, const Run& run, SeqNo before);
+  void book_counted(std::size_t curve, const Run& run, SeqNo before, std::size_t first,
                     std::size_t last);
   void book_piece(const Curve& curve, const Run& run, SeqNo before, Piece piece);
   void book_sloped(const Curve& curve, const Run& run, SeqNo before, Piece piece,
@@ -143,8 +157,8 @@ class CrashExperiments {
     const std::int64_t every = judge_->panel().sample_every();
     return sample_ && curve.sampled ? std::min(every, kOfSample) : every;
   }
-  [[nodiscard]] bool books_by_row(const Curve& curve, SeqNo seq) const {
-    return (seq.value & (by_row_every(curve) - 1)) == 0;
+  [[nodiscard]] static bool books_by_row(SeqNo seq, std::int64_t every) {
+    return (seq.value & (every - 1)) == 0;
   }
 
   const Judge* judge_;

@@ -1,7 +1,9 @@
 // The crash experiments of a run of heartbeats, booked together.
 
 #include <algorithm>
+#include <utility>
 
+#include "flatline/base/lanes.hpp"
 #include "sim/crash_experiments.hpp"
 
 namespace flatline::sim {
@@ -13,7 +15,7 @@ using qos::Wide;
 void CrashExperiments::begin_run(const Run& run, SeqNo before, SimInstant from) {
   const std::size_t n = run.at.size();
   std::vector<LocalInstant>& sent = judge_->room().sent;
-  Books::Spans& spans = books_->spans();
+  RunSpans& spans = books_->spans();
   if (!works_) {
     spans.first = 1;
     spans.last = n + 1;
@@ -23,6 +25,8 @@ void CrashExperiments::begin_run(const Run& run, SeqNo before, SimInstant from) 
     spans.low.resize(n);
     spans.high.resize(n);
   }
+  if (sample_) find_pieces(run, before);
+  if (sample_ && judge_->panel().unsettled() > 0) find_disturbed(run);
   spans.first = 1;
   for (std::size_t t = 0; t <= n && sent[t].ns < from.ns; ++t) {
     sent[t] = {from.ns};
@@ -46,30 +50,32 @@ void CrashExperiments::begin_run(const Run& run, SeqNo before, SimInstant from) 
   for (std::size_t t = 1; t < spans.first; ++t) count(t);
   for (std::size_t t = std::max(spans.first, spans.last); t <= n; ++t) count(t);
   if (view_ != nullptr) report_run(n);
-  if (sample_) find_pieces(run, before);
-  if (sample_ && judge_->panel().unsettled() > 0) find_disturbed(run, before);
 }
 
-void CrashExperiments::find_disturbed(const Run& run, SeqNo before) {
-  const JudgeScratch& room = judge_->room();
-  std::vector<std::int64_t>& undisturbed = books_->spans().undisturbed;
-  undisturbed.resize(run.at.size() + 1);
-  for (std::size_t t = 1; t <= run.at.size(); ++t) {
-    undisturbed[t] = sample_->undisturbed(t == 1 ? before : run.seq[t - 2]);
-    sample_->take_in(run.seq[t - 1], room.at[t] - room.at[t - 1]);
+void CrashExperiments::find_disturbed(const Run& run) {
+  const LocalInstant* const at = judge_->room().at.data();
+  std::vector<RunSpans::Disturbance>& found = books_->spans().disturbances;
+  found.assign(1, {1, sample_->disturbed()});
+  const Duration usual = sample_->usual_gap();
+  const auto to_spare = [=](std::size_t i) { return (usual - (at[i + 1] - at[i])).ns; };
+  if (!lanes::any_negative(run.at.size(), to_spare)) return;
+  for (std::size_t i = 0; i < run.at.size(); ++i) {
+    if (to_spare(i) >= 0) continue;
+    sample_->take_in(run.seq[i], at[i + 1] - at[i]);
+    found.push_back({i + 2, sample_->disturbed()});
   }
 }
 
 void CrashExperiments::find_pieces(const Run& run, SeqNo before) {
   const JudgeScratch& room = judge_->room();
-  std::vector<Piece>& pieces = books_->spans().pieces;
+  std::vector<Piece>& pieces = books_->spans().sampled;
   pieces.clear();
   const std::size_t n = run.at.size();
   // Most runs lie between two blocks of the sample, and have no late heartbeat.
-  std::int64_t signs = 0;
-  const std::int64_t latest = sample_->latest().ns;
-  for (std::size_t t = 0; t < n; ++t) signs |= latest - (room.at[t].ns - room.sent[t].ns);
-  if (signs >= 0 && sample_->block_from(before).first > run.seq.back().value) return;
+  const auto to_spare = [latest = sample_->latest(), at = room.at.data(), sent = room.sent.data()](
+                            std::size_t t) { return (latest - (at[t] - sent[t])).ns; };
+  if (sample_->block_from(before).first > run.seq.back().value && !lanes::any_negative(n, to_spare))
+    return;
   for (std::size_t t = 1; t <= n; ++t) {
     const std::int64_t weight =
         sample_->weight(t == 1 ? before : run.seq[t - 2], room.at[t - 1] - room.sent[t - 1]);
@@ -83,7 +89,7 @@ void CrashExperiments::find_pieces(const Run& run, SeqNo before) {
 // Opens a report for every moment that lies in the run.
 void CrashExperiments::report_run(std::size_t n) {
   const std::vector<LocalInstant>& sent = judge_->room().sent;
-  std::vector<Books::Spans::Moment>& found = books_->spans().moments;
+  std::vector<RunSpans::Moment>& found = books_->spans().moments;
   found.clear();
   const CrashMoments& moments = view_->moments();
   const LocalInstant end{std::min(sent[n].ns, books_->end().ns)};
@@ -103,8 +109,9 @@ void CrashExperiments::report_run(std::size_t n) {
 
 // Of the moments in spans [first, last), after which all rows of the curve trust.
 void CrashExperiments::report_calm(const Curve& curve, std::size_t first, std::size_t last) {
-  for (const Books::Spans::Moment& moment : books_->spans().moments) {
+  for (const RunSpans::Moment& moment : books_->spans().moments) {
     if (moment.span < first || moment.span >= last) continue;
+    judge_->room().write(curve.line, moment.span - 1, moment.span);
     const detect::Line line = judge_->room().line(curve.line, moment.span - 1);
     const SimInstant since{judge_->room().at[moment.span - 1].ns};
     for (std::size_t k = 0; k < curve.rows.size(); ++k) {
@@ -115,10 +122,44 @@ void CrashExperiments::report_calm(const Curve& curve, std::size_t first, std::s
   }
 }
 
-void CrashExperiments::mark_edges(std::size_t n) const {
-  const Books::Spans& spans = books_->spans();
+void CrashExperiments::begin_curve(const Curve& curve, const Run& run, SeqNo before) {
+  const std::size_t n = run.at.size();
+  RunSpans& spans = books_->spans();
   for (std::size_t t = 1; t < spans.first; ++t) judge_->room().step_at(t);
   for (std::size_t t = spans.last; t <= n; ++t) judge_->room().step_at(t);
+  spans.counted.clear();
+  if (works_ && (!sample_ || !curve.sampled)) {
+    spans.counted.push_back({1, n + 1, 1});
+  } else if (works_ && curve.unsettled == 0) {
+    spans.counted = spans.sampled;
+  } else if (works_) {
+    count_unsettled(curve, run, before);
+  }
+  spans.counted.push_back({n + 1, SIZE_MAX, 0});
+  spans.next_counted = spans.counted.data();
+}
+
+// Each span counts once while the curve may remember a long silence; then the sample decides.
+void CrashExperiments::count_unsettled(const Curve& curve, const Run& run, SeqNo before) {
+  RunSpans& spans = books_->spans();
+  const std::size_t n = run.at.size();
+  for (std::size_t d = 0; d < spans.disturbances.size(); ++d) {
+    const std::size_t first = spans.disturbances[d].first;
+    const std::size_t last =
+        d + 1 < spans.disturbances.size() ? spans.disturbances[d + 1].first : n + 1;
+    // The first span that begins with this heartbeat or a later one is settled.
+    const SeqNo enough{spans.disturbances[d].seq + curve.unsettled};
+    std::size_t settled = first;
+    if (before < enough) {
+      const auto from = std::lower_bound(run.seq.begin(), run.seq.end(), enough);
+      settled = std::clamp(static_cast<std::size_t>(from - run.seq.begin()) + 2, first, last);
+    }
+    if (first < settled) spans.counted.push_back({first, settled, 1});
+    for (const Piece& piece : spans.sampled) {
+      const Piece part{std::max(settled, piece.first), std::min(last, piece.last), piece.weight};
+      if (part.first < part.last) spans.counted.push_back(part);
+    }
+  }
 }
 
 // Books the spans of a piece, each up to its heartbeat; due(t) is when it is suspected that nothing
@@ -145,31 +186,30 @@ void CrashExperiments::book_spans(Piece piece, Due&& due, Detected into) {
   into.max = longest;
 }
 
-void CrashExperiments::book_run(std::size_t c, const Run& run, SeqNo before, std::size_t first,
-                                std::size_t last) {
-  if (!works_ || !books_->measured({judge_->room().sent[first - 1].ns})) return;
+void CrashExperiments::book_counted(std::size_t c, const Run& run, SeqNo before, std::size_t first,
+                                    std::size_t last) {
+  if (!books_->measured({judge_->room().sent[first - 1].ns})) return;
   const Curve& curve = judge_->panel().curves()[c];
   if (view_ != nullptr) report_calm(curve, first, last);
-  if (!sample_ || !curve.sampled) return book_piece(curve, run, before, {first, last, 1});
-  if (curve.unsettled == 0) return book_sampled(curve, run, before, first, last);
-  const auto is_unsettled = [&](std::size_t t) {
-    return books_->spans().undisturbed[t] < curve.unsettled;
-  };
-  for (std::size_t end = first; first < last; first = end) {
-    while (end < last && is_unsettled(end) == is_unsettled(first)) ++end;
-    if (is_unsettled(first)) {
-      book_piece(curve, run, before, {first, end, 1});
-    } else {
-      book_sampled(curve, run, before, first, end);
-    }
+  for (const Piece* piece = books_->spans().counted_from(first); piece->first < last; ++piece) {
+    const Piece part{std::max(first, piece->first), std::min(last, piece->last), piece->weight};
+    judge_->room().write(curve.line, part.first - 1, part.last - 1);
+    book_piece(curve, run, before, part);
   }
 }
 
-void CrashExperiments::book_sampled(const Curve& curve, const Run& run, SeqNo before,
-                                    std::size_t first, std::size_t last) {
-  for (const Piece& piece : books_->spans().pieces) {
-    const Piece part{std::max(first, piece.first), std::min(last, piece.last), piece.weight};
-    if (part.first < part.last) book_piece(curve, run, before, part);
+void CrashExperiments::book_trusted(std::size_t c, const Run& run, SeqNo before,
+                                    std::size_t first) {
+  const Curve& curve = judge_->panel().curves()[c];
+  JudgeScratch& room = judge_->room();
+  for (const Piece* piece = books_->spans().counted_from(first); piece->weight > 0; ++piece) {
+    std::size_t t = std::max(first, piece->first);
+    room.write(curve.line, t - 1, piece->last - 1);
+    for (; t < piece->last; ++t) {
+      const std::size_t calm = std::exchange(t, std::min(room.next_step(t), piece->last));
+      if (calm < t) book_piece(curve, run, before, {calm, t, piece->weight});
+      if (t < piece->last) book_marked(curve, run.seq[t - 2], t, piece->weight);
+    }
   }
 }
 
@@ -183,7 +223,7 @@ void CrashExperiments::book_sloped(const Curve& curve, const Run& run, SeqNo bef
   Wide twice = 0, slopes = 0, fractions = 0;
   for (std::size_t t = piece.first; t < piece.last; ++t) {
     const std::int64_t length = sent[t].ns - sent[t - 1].ns;
-    twice += length * Wide{2 * base[t - 1].ns - sent[t - 1].ns - sent[t].ns};
+    twice += Wide{length} * (2 * base[t - 1].ns - sent[t - 1].ns - sent[t].ns);
     slopes += length * slope[t - 1].per_factor;
     fractions += Wide{length} * slope[t - 1].fraction;
   }
@@ -191,8 +231,9 @@ void CrashExperiments::book_sloped(const Curve& curve, const Run& run, SeqNo bef
   batch.detection_twice += twice * piece.weight;
   batch.slope_sum += slopes * piece.weight;
   batch.fraction_sum += fractions * piece.weight;
+  const std::int64_t every = by_row_every(curve);
   for (std::size_t t = piece.first; t < piece.last; ++t) {
-    if (!books_by_row(curve, t == 1 ? before : run.seq[t - 2])) continue;
+    if (!books_by_row(t == 1 ? before : run.seq[t - 2], every)) continue;
     sample_rows(curve, room.line(curve.line, t - 1), 0, {batch_index, sent[t - 1].ns, sent[t].ns},
                 piece.weight);
   }

@@ -114,15 +114,17 @@ class Judge {
   // the caller passes over those where all rows trust and goes on trusting, and asks for the others
   // one by one.
 
-  /// The detectors take in the run; `room` then holds its lines.
+  /// The detectors take in the run; `room` then holds its lines, or their bounds.
   void observe_run(Verdicts& verdicts, const Run& run, SimInstant newest_sent, SimInstant taken_in,
                    Incarnation incarnation) const;
   /// The detectors take in the last of many calm heartbeats (Family::resume()); all rows go on
   /// trusting.
   void resume(Verdicts& verdicts, const Run& last, std::int64_t passed,
               Incarnation incarnation) const;
-  /// Marks in `room` the n heartbeats that the curve must look at by themselves.
-  void mark_steps(const Curve& curve, std::size_t n) const;
+  /// Marks in `room` the n heartbeats that the curve must look at by themselves. True if bounds
+  /// show that all rows trust after each, and are due before the monitor's next stall. Else all of
+  /// the curve's line is written.
+  bool mark_steps(const Curve& curve, std::size_t n) const;
   /// settle() for one curve; earliest_due is then to be found anew.
   template <typename Changed>
   void settle_curve(Verdicts& verdicts, std::size_t curve, SimInstant now,
@@ -247,6 +249,9 @@ class Judge {
   // the families ask in their order.
   [[nodiscard]] std::span<const LocalInstant> shown_in_run(std::size_t f, std::size_t n) const;
   void mark_steps_by_clock(const Curve& curve, std::size_t n) const;
+  // In judge_marks.cpp.
+  bool mark_by_bounds(const Curve& curve, std::size_t n) const;
+  void mark_by_lines(const Curve& curve, std::size_t n) const;
 
   const Panel* panel_;
   const Monitor* monitor_;

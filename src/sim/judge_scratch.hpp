@@ -2,6 +2,7 @@
 // Room to judge in, shared by judges that take turns; above all for runs of heartbeats: what is due
 // after each of them.
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -10,6 +11,7 @@
 #include "flatline/base/ids.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/detect/line.hpp"
+#include "flatline/detect/sliding.hpp"
 #include "sim/panel.hpp"
 
 namespace flatline::sim {
@@ -48,15 +50,59 @@ struct JudgeScratch {
     return {base[l][t], slope[l].empty() ? detect::Slope{} : slope[l][t]};
   }
 
+  // Of a family that slides, a line is at first known only by its bounds, and under index 0.
+  // Whoever reads it elsewhere has it written before.
+
+  struct Source {
+    const detect::Sliding* family = nullptr;  ///< Null once all of the line is written.
+    detect::Sliding::Slid run;
+    std::size_t line = 0;  ///< Among those of the family.
+  };
+  std::vector<Source> sources;             ///< Per line.
+  std::vector<detect::LineBounds> bounds;  ///< Per line.
+  std::vector<detect::RunNotes> notes;     ///< Per family.
+
+  [[nodiscard]] bool has_all(std::size_t l) const { return sources[l].family == nullptr; }
+  void write_all(std::size_t l);
+  /// Under the indices [first, last).
+  void write(std::size_t l, std::size_t first, std::size_t last) {
+    const Source& of = sources[l];
+    if (!has_all(l))
+      of.family->write_lines(of.run, of.line, first - (first > 0), last - 1, lines[l]);
+  }
+  /// Under the index before each of these. REQUIRES: none is below 2.
+  void write_before(std::size_t l, std::span<std::size_t> steps);
+
   // Heartbeats that one curve must look at by themselves.
   void clear_steps(std::size_t n);
-  void step_at(std::size_t t) { steps_[t / 64] |= std::uint64_t{1} << (t % 64); }
-  [[nodiscard]] bool is_step(std::size_t t) const { return (steps_[t / 64] >> (t % 64) & 1) != 0; }
-  /// The first from t on; n + 1 if there is none.
-  [[nodiscard]] std::size_t next_step(std::size_t t, std::size_t n) const;
+  /// Heartbeat t has bit t - 1.
+  [[nodiscard]] std::uint64_t* step_words() { return steps_.data(); }
+  void step_at(std::size_t t) { steps_[(t - 1) / 64] |= std::uint64_t{1} << ((t - 1) % 64); }
+  /// The first from t on; n + 1 if there is none. REQUIRES: t <= n + 1.
+  [[nodiscard]] std::size_t next_step(std::size_t t) const {
+    std::size_t w = (t - 1) / 64;
+    std::uint64_t word = steps_[w] & (~std::uint64_t{0} << ((t - 1) % 64));
+    while (word == 0) word = steps_[++w];
+    return w * 64 + static_cast<std::size_t>(std::countr_zero(word)) + 1;
+  }
+  /// All from `first` to n. The list is the caller's until the next call.
+  [[nodiscard]] std::span<std::size_t> list_steps(std::size_t first, std::size_t n);
+
+  /// A heartbeat that may end a mistake of some rows, and the line before it (pair_brief.cpp).
+  struct Late {
+    __int128 per_factor = 0;
+    LocalInstant base;
+    SimInstant at;
+    SimInstant lost;  ///< The first loss after the heartbeat before it.
+    /// When it was sent, if the sample leaves its span out. Else before_all().
+    SimInstant left_out_until;
+    std::uint32_t fraction = 0, t = 0;
+  };
+  std::vector<Late> late;
 
  private:
-  std::vector<std::uint64_t> steps_;  // bits
+  std::vector<std::uint64_t> steps_;  // bits; that of heartbeat n + 1 is always set
+  std::vector<std::size_t> listed_steps_;
 };
 
 /// What a row's deadline is at each heartbeat of a run, without the wait for a check.

@@ -137,6 +137,17 @@ class PairLog {
     return causes;
   }
 
+  /// Whether nothing but losses can explain a suspicion.
+  [[nodiscard]] bool has_only_losses() const {
+    return !is_late_ && !holds_arrivals() &&
+           (troubles_ == nullptr || (troubles_->notes.empty() && !troubles_->record));
+  }
+  /// When those were sent that causes() takes for lost; ascending.
+  [[nodiscard]] std::span<const SimInstant> lost() const {
+    if (troubles_ == nullptr) return {};
+    return {troubles_->lost.begin(), troubles_->lost.end()};
+  }
+
   /// The monitor takes in what has come.
   void forget_held_arrivals() { arrival_held_.fill(SimInstant::never()); }
   [[nodiscard]] bool holds_arrivals() const {

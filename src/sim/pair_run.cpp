@@ -83,36 +83,49 @@ void PairAccount::pass_over(const Run& last, std::int64_t passed) {
 
 void PairAccount::run_curve(const Run& run, std::size_t c) {
   const std::size_t n = run.at.size();
-  const std::size_t line = judge_.panel().curves()[c].line;
+  const Curve& curve = judge_.panel().curves()[c];
   JudgeScratch& room = judge_.room();
   CurveVerdict& common = verdicts_.curves[c];
   room.clear_steps(n);
-  experiments_.mark_edges(n);
-  judge_.mark_steps(judge_.panel().curves()[c], n);
-  for (std::size_t t = 1; t <= n;) {
-    if (common.from == 0 && !room.is_step(t)) {
+  experiments_.begin_curve(curve, run, newest_seq_);
+  const bool trusts = judge_.mark_steps(curve, n);
+  const std::size_t end = trusts && may_be_brief(curve) ? first_brief(run) : n + 1;
+  std::size_t t = 1;
+  for (; t <= n && (t < end || common.from != 0); ++t) {
+    if (common.from == 0) {
       const std::size_t first = t;
-      t = room.next_step(t, n);
-      experiments_.book_run(c, run, newest_seq_, first, t);
-      common.line = room.line(line, t - 1);
-      continue;
+      t = std::min(room.next_step(t), end);
+      if (first < t) experiments_.book_run(c, run, newest_seq_, first, t);
+      if (t == end) break;
     }
+    room.write(curve.line, t - 1, t + 1);
+    common.line = room.line(curve.line, t - 1);
     if (!note_silence(run, c, t)) step(run, c, t);
-    ++t;
   }
+  if (t <= n) run_briefly(run, c, t);
+  room.write(curve.line, n, n + 1);
+  common.line = room.line(curve.line, n);
+}
+
+// Whether run_briefly() may take the curve. note_silence() is quicker for many rows without a
+// slope.
+bool PairAccount::may_be_brief(const Curve& curve) const {
+  constexpr std::size_t kManyRows = 32;
+  return books_->brief_mistakes() != nullptr && listener_ == nullptr && curve.check_every.ns == 0 &&
+         !curve.slow_to_trust &&
+         (curve.sloped || curve.rows.size() < kManyRows || !experiments_.has_sample());
 }
 
 // What step() would book, for all rows at once; false if they differ by more than their shifts.
 bool PairAccount::note_silence(const Run& run, std::size_t c, std::size_t t) {
   const Curve& curve = judge_.panel().curves()[c];
-  CurveVerdict& common = verdicts_.curves[c];
-  if (books_->brief_mistakes() == nullptr || !curve.shared || curve.sloped || !curve.sampled ||
-      curve.unsettled > 0 || common.from != 0)
+  const CurveVerdict& common = verdicts_.curves[c];
+  if (books_->brief_mistakes() == nullptr || !curve.shared || curve.sloped || common.from != 0)
     return false;
   const SimInstant now = run.at[t - 1];
   const Heard heard = heard_before(run, t);
   if (heard.sent < mistakes_.since() || !books_->measured(heard.sent) ||
-      !experiments_.leaves_out(seq_before(run, t), heard.taken_in - heard.sent))
+      !experiments_.leaves_out(t))
     return false;
   const std::size_t batch = books_->batch_of(heard.sent);
   const detect::Line next = judge_.room().line(curve.line, t);
@@ -129,7 +142,6 @@ bool PairAccount::note_silence(const Run& run, std::size_t c, std::size_t t) {
       [&](SimInstant start) {
         return cause_of(log_, overloads_, judge_, curve.rows[0], heard, heard.sent, start);
       });
-  common.line = next;
   return true;
 }
 
@@ -141,7 +153,7 @@ void PairAccount::step(const Run& run, std::size_t c, std::size_t t) {
   judge_.settle_curve(verdicts_, c, now, [&](std::size_t row, Verdict& verdict) {
     begin_suspicion(row, verdict, heard);
   });
-  experiments_.book_curve(verdicts_, c, seq_before(run, t), heard.taken_in - heard.sent, t,
+  experiments_.book_curve(verdicts_, c, seq_before(run, t), t,
                           std::max(heard.sent, mistakes_.since()), run.sent[t - 1]);
   SimInstant earliest = SimInstant::never();
   judge_.judge_curve(

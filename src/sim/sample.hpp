@@ -80,6 +80,10 @@ class DetectionSample {
   }
   /// A heartbeat is late if it is taken in longer than this after it was sent.
   [[nodiscard]] Duration latest() const { return latest_; }
+  /// A longer gap between arrivals disturbs a detector that keeps gaps.
+  [[nodiscard]] Duration usual_gap() const { return usual_gap_; }
+  /// The number of the heartbeat that ended the last such gap.
+  [[nodiscard]] std::int64_t disturbed() const { return disturbed_; }
   /// A heartbeat was taken in, so long after the one before; `newest` is the highest number since.
   void take_in(SeqNo newest, Duration gap) {
     if (gap > usual_gap_) disturbed_ = newest.value;

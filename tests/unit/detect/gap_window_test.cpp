@@ -30,8 +30,17 @@ Wide naive_mean(const std::deque<std::int64_t>& gaps) {
   return (sum << kTimeBits) / static_cast<std::int64_t>(gaps.size());
 }
 
-double spread_of(const GapWindow& gaps) {
-  return scaled_spread(gaps.sums(), gaps.count(), gaps.mean());
+/// A window and its sum of squares, as GapMoments keeps them.
+struct Window : GapWindow {
+  using GapWindow::GapWindow;
+  void beat(LocalInstant now) {
+    GapWindow::beat(now, [&](auto oldest, auto gap) { squares += squares_gained(oldest, gap); });
+  }
+  Wide squares = 0;
+};
+
+double spread_of(const Window& gaps) {
+  return scaled_spread({gaps.sum(), gaps.squares}, gaps.count(), gaps.mean());
 }
 
 /// Runs `beats` gaps base + [0, spread) through a window and compares every state with the naive
@@ -39,7 +48,7 @@ double spread_of(const GapWindow& gaps) {
 void compare(std::int64_t base, std::int64_t spread, std::int64_t window, int beats) {
   CAPTURE(base, spread, window);
   kit::Random random(static_cast<std::uint64_t>(base + spread + window));
-  GapWindow gaps(window, std::nullopt);
+  Window gaps(window, std::nullopt);
   std::deque<std::int64_t> naive;
   std::int64_t now = -5;
   gaps.beat(LocalInstant{now});
@@ -80,7 +89,7 @@ TEST_CASE("The spread of gaps is exact for quiet, ordinary and huge gaps") {
 TEST_CASE("A year of quiet seconds keeps a deviation of one nanosecond exact") {
   // Squares of 1e9 summed over 1e6 gaps: a sum in doubles would have lost the nanosecond.
   const std::int64_t window = 1'000'000;
-  GapWindow gaps(window, std::nullopt);
+  Window gaps(window, std::nullopt);
   std::int64_t now = 0;
   for (std::int64_t i = 0; i <= window + 10; ++i) {
     gaps.beat(LocalInstant{now});
@@ -92,7 +101,7 @@ TEST_CASE("A year of quiet seconds keeps a deviation of one nanosecond exact") {
 }
 
 TEST_CASE("The first estimate gives two samples that leave the window like others") {
-  GapWindow gaps(3, seconds(4));
+  Window gaps(3, seconds(4));
   gaps.beat(LocalInstant{100});
   REQUIRE(gaps.ready());
   CHECK(gaps.mean().fixed() == fixed_time(seconds(4)));

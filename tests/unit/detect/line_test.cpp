@@ -4,8 +4,11 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "flatline/base/instruction_set.hpp"
+#include "flatline/detect/sliding.hpp"
 #include "kit.hpp"
 #include "support/catch.hpp"
 
@@ -105,10 +108,41 @@ class Sender {
   std::vector<LocalInstant> sent_;
 };
 
+/// Whether the line after an arrival lies within the bounds. Base and fraction count as one number.
+bool is_within(const Line& line, LocalInstant arrival, const LineBounds& bounds) {
+  const auto base_of = [](const Line& of) { return std::pair(of.base.ns, of.slope.fraction); };
+  const auto base = std::pair((line.base - arrival).ns, line.slope.fraction);
+  return base_of(bounds.least) <= base && base <= base_of(bounds.most) &&
+         bounds.least.slope.per_factor <= line.slope.per_factor &&
+         line.slope.per_factor <= bounds.most.slope.per_factor;
+}
+
+/// As observe_run(), if the family can slide over these beats.
+bool slide(Family& family, const Beats& beats, Incarnation incarnation, Lines& lines) {
+  auto* const sliding = dynamic_cast<Sliding*>(&family);
+  RunNotes notes;
+  std::vector<LineBounds> bounds(family.lines());
+  if (sliding == nullptr || !sliding->slide(beats, incarnation, notes, bounds)) return false;
+  const std::size_t n = beats.at.size();
+  std::vector<std::size_t> later;
+  for (std::size_t k = n / 2; k < n; ++k) later.push_back(k);
+  for (std::size_t l = 0; l < bounds.size(); ++l) {
+    sliding->write_lines({beats.at, &notes}, l, later, lines.runs()[l]);
+    sliding->write_lines({beats.at, &notes}, l, 0, n / 2, lines.runs()[l]);
+    std::size_t outside = 0;
+    for (std::size_t k = 0; k < n; ++k)
+      outside += is_within(lines.at(l, k), beats.at[k], bounds[l]) ? 0u : 1u;
+    REQUIRE(outside == 0);
+  }
+  return true;
+}
+
 /// Gives `whole` the beats as one run and `single` one by one, and compares all that is said.
-void require_same_run(Family& whole, Family& single, const Beats& beats, Incarnation incarnation) {
+/// Returns whether `whole` slid; it is asked to in three runs of four.
+bool require_same_run(Family& whole, Family& single, const Beats& beats, Incarnation incarnation) {
   Lines lines(whole, beats.at.size());
-  whole.observe_run(beats, incarnation, lines.runs());
+  const bool slid = beats.at.size() % 4 != 0 && slide(whole, beats, incarnation, lines);
+  if (!slid) whole.observe_run(beats, incarnation, lines.runs());
   std::vector<Line> now(single.lines());
   for (std::size_t k = 0; k < beats.at.size(); ++k) {
     single.observe(beats.at[k],
@@ -122,6 +156,7 @@ void require_same_run(Family& whole, Family& single, const Beats& beats, Incarna
     require_lines_agree(single);
   }
   REQUIRE(kit::deadlines_of(whole) == kit::deadlines_of(single));
+  return slid;
 }
 
 /// Runs of random lengths, with a late beat, a duplicate or a restart between them.
@@ -361,6 +396,37 @@ TEST_CASE("Lines of phi hold for gaps of a nanosecond and of years, up to the en
       }
     }
   }
+}
+
+TEST_CASE("Lines of phi have the same bits in the lanes of every instruction set") {
+  const lanes::InstructionSet picked = lanes::instruction_set();
+  for (const lanes::InstructionSet set : lanes::available_instruction_sets()) {
+    lanes::use_instruction_set(set);
+    for (int bits = 0; bits <= 46; bits += 2) {
+      for (const std::int64_t window : {1, 3, 49, 1000}) {
+        for (const char* name : {"phi_normal", "phi_exponential"}) {
+          CAPTURE(lanes::name_of(set), bits, window, name);
+          kit::Named setting{{"threshold", 2.0}, {"window", window}};
+          if (std::string(name) == "phi_normal" && bits % 4 == 0)
+            setting.push_back({"deviation", std::string("sample")});
+          const auto whole = kit::family_of(name, {setting});
+          const auto single = kit::family_of(name, {setting});
+          const std::int64_t size = std::int64_t{1} << bits;
+          Sender sender(static_cast<std::uint64_t>(bits + window), size / 2,
+                        bits % 6 == 0 ? 3 : size);
+          const auto slides = [&](std::int64_t beats) {
+            return require_same_run(*whole, *single, sender.next(static_cast<std::size_t>(beats)),
+                                    {});
+          };
+          CHECK(!slides(window + 1));  // The window is not full yet.
+          // Gaps of up to five minutes fit into the lanes.
+          CHECK((slides(601) || bits > 38));
+          CHECK((slides(7) || bits > 38));
+        }
+      }
+    }
+  }
+  lanes::use_instruction_set(picked);
 }
 
 TEST_CASE("A deadline on a line is cut to what an instant can hold") {

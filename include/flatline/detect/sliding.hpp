@@ -1,0 +1,47 @@
+#pragma once
+// Runs of heartbeats whose lines are worked out only where somebody asks. Bounds of the lines show
+// that most heartbeats come in time, and few of the others need an exact deadline.
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "flatline/detect/detector.hpp"
+
+namespace flatline::detect {
+
+/// No line of a run has a lower base or slope than `least`, or a higher one than `most`. Their
+/// bases count from the arrival after which the line lies there.
+struct LineBounds {
+  Line least, most;
+};
+
+/// What a family notes of a run, to tell its lines later. It is room, and only grows.
+using RunNotes = std::vector<std::int64_t>;
+
+/// What some families offer besides Family::observe_run().
+class Sliding {
+ public:
+  /// Takes in the beats as observe_run() does, but writes only the bounds of each line. If it
+  /// cannot, it changes nothing and returns false. REQUIRES: as observe_run(); there is a beat.
+  virtual bool slide(const Beats& beats, Incarnation incarnation, RunNotes& notes,
+                     std::span<LineBounds> out) = 0;
+
+  /// The run that slide() has last taken in.
+  struct Slid {
+    std::span<const LocalInstant> at;
+    const RunNotes* notes = nullptr;
+  };
+  /// Writes what observe_run() would have written for one line, for the beats in [first, last).
+  virtual void write_lines(const Slid& run, std::size_t line, std::size_t first, std::size_t last,
+                           const LineRun& out) const = 0;
+  /// The same for these beats.
+  virtual void write_lines(const Slid& run, std::size_t line, std::span<const std::size_t> beats,
+                           const LineRun& out) const = 0;
+
+ protected:
+  ~Sliding() = default;
+};
+
+}  // namespace flatline::detect

@@ -1,0 +1,126 @@
+// Nearly all heartbeats of a run come while every row trusts, and change no verdict. This file
+// finds the others. It may mark a heartbeat too many, but never misses one.
+
+#include <algorithm>
+
+#include "flatline/base/lanes.hpp"
+#include "sim/judge.hpp"
+
+namespace flatline::sim {
+namespace {
+
+// How soon and how late after its heartbeat row k may be due.
+detect::Range waits_of(const detect::LineBounds& bounds, const Curve& curve, std::size_t k) {
+  const auto wait = [&](const detect::Line& line, const detect::Line& steep) {
+    return Duration{detect::deadline_on(line.base, {steep.slope.per_factor, line.slope.fraction},
+                                        {curve.shift[k]}, curve.factor[k])
+                        .ns};
+  };
+  const bool rises = curve.factor[k] >= 0;
+  return {wait(bounds.least, rises ? bounds.least : bounds.most),
+          wait(bounds.most, rises ? bounds.most : bounds.least)};
+}
+
+// Marks the heartbeats that come more than `wait` after the one before.
+void mark_gaps(JudgeScratch& room, std::size_t n, Duration wait) {
+  lanes::run([=, at = room.at.data(), steps = room.step_words()] {
+    const auto to_spare = [=](std::size_t i) { return wait.ns - (at[i + 1].ns - at[i].ns); };
+    for (std::size_t first = 0; first < n; first += 64) {
+      steps[first / 64] |= n - first >= 64 ? lanes::signs_of(first, 64, to_spare)
+                                           : lanes::signs_of(first, n - first, to_spare);
+    }
+  });
+}
+
+// Whether no heartbeat of the run need be looked at by itself for this curve: a quick test that may
+// say no where mark_each finds none.
+bool all_calm(const JudgeScratch& room, const Curve& curve, std::size_t n) {
+  const auto shift = static_cast<std::uint64_t>(curve.shift[0]);
+  const LocalInstant* const base = room.base[curve.line].data();
+  const LocalInstant* const at = room.at.data();
+  return base[0].ns >= 0 && base[0] != LocalInstant::never() &&
+         !lanes::any_negative(n, [=](std::size_t t) {
+           // Unsigned, because never() + 1 wraps to a sign, too.
+           const auto now = static_cast<std::uint64_t>(at[t + 1].ns);
+           const auto before = static_cast<std::uint64_t>(base[t].ns);
+           const auto after = static_cast<std::uint64_t>(base[t + 1].ns);
+           return static_cast<std::int64_t>((before + shift - now) | (after + shift - 1 - now) |
+                                            (after + 1));
+         });
+}
+
+// A heartbeat must be looked at by itself if a row was due before it came, or does not trust after
+// it, or has no deadline before or after it.
+template <bool kSloped>
+void mark_each(JudgeScratch& room, const Curve& curve, std::size_t n) {
+  const Deadlines<kSloped> first(room, curve, 0);
+  const LocalInstant* const at = room.at.data();
+  std::int64_t due = first[0];
+  for (std::size_t t = 1; t <= n; ++t) {
+    const std::int64_t now = at[t].ns, next = first[t];
+    if (due < now || next <= now || std::max(due, next) == SimInstant::never().ns) room.step_at(t);
+    due = next;
+  }
+}
+
+}  // namespace
+
+// The marks of a line that is known by its bounds. False unless these show that all rows trust
+// after each heartbeat, and are due before the monitor's next stall.
+bool Judge::mark_by_bounds(const Curve& curve, std::size_t n) const {
+  JudgeScratch& room = *room_;
+  const detect::LineBounds& bounds = room.bounds[curve.line];
+  const std::size_t last = curve.rows.size() - 1;
+  const Duration least = waits_of(bounds, curve, 0).least,
+                 most = waits_of(bounds, curve, last).most;
+  if (least.ns <= 0 || most > kLongestTime ||
+      SimInstant{room.at[n].ns} + most + curve.check_every >= room.next_stall)
+    return false;
+  mark_gaps(room, n, least);
+  // The bounds do not cover the line from before the run.
+  const detect::Line before = room.line(curve.line, 0);
+  if (unchecked_due(curve, before, 0, {}).ns < room.at[1].ns ||
+      due_of(curve, before, last, {}) >= room.next_stall)
+    room.step_at(1);
+  return true;
+}
+
+bool Judge::mark_steps(const Curve& curve, std::size_t n) const {
+  JudgeScratch& room = *room_;
+  if (!room.has_all(curve.line) && !curve.guarded && mark_by_bounds(curve, n)) return true;
+  room.write_all(curve.line);
+  if (curve.guarded) {
+    // Holds lie beyond the stalls.
+    for (std::size_t t = 1; t <= n; ++t) room.step_at(t);
+  } else if (plain_clock_) {
+    mark_by_lines(curve, n);
+  } else {
+    mark_steps_by_clock(curve, n);
+  }
+  return false;
+}
+
+void Judge::mark_by_lines(const Curve& curve, std::size_t n) const {
+  JudgeScratch& room = *room_;
+  if (curve.sloped) {
+    mark_each<true>(room, curve, n);
+  } else if (!all_calm(room, curve, n)) {
+    mark_each<false>(room, curve, n);
+  }
+  // What never comes, or is due when the monitor may be stalled, lies on no line.
+  const SimInstant next_stall = room.next_stall;
+  if (next_stall == SimInstant::never() && !curve.sloped) return;
+  const std::size_t last = curve.rows.size() - 1;
+  if (!curve.sloped && curve.check_every.ns == 0) {
+    const Deadlines<false> due(room, curve, last);
+    for (std::size_t t = 1; t <= n; ++t) {
+      if (due[t - 1] >= next_stall.ns) room.step_at(t);
+    }
+    return;
+  }
+  for (std::size_t t = 1; t <= n; ++t) {
+    if (due_of(curve, room.line(curve.line, t - 1), last, {}) >= next_stall) room.step_at(t);
+  }
+}
+
+}  // namespace flatline::sim
