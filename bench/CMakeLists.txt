@@ -1,6 +1,10 @@
 # Plain programs that print tables; each says what it compares. None of them is a test.
-add_executable(bench_h1 h1.cpp baseline.cpp troubles.cpp)
+add_executable(bench_h1 h1.cpp baseline.cpp troubles.cpp cells.cpp grid_baseline.cpp grid_sweep.cpp process.cpp
+               sweeps.cpp)
 target_link_libraries(bench_h1 PRIVATE flatline_sim flatline_build_flags)
+target_compile_definitions(bench_h1 PRIVATE FLATLINE_PROGRAM="$<TARGET_FILE:flatline>"
+                                            FLATLINE_GRID="${CMAKE_CURRENT_SOURCE_DIR}/grid.json")
+add_dependencies(bench_h1 flatline)
 add_executable(bench_hold hold.cpp)
 target_link_libraries(bench_hold PRIVATE flatline_engine flatline_random flatline_build_flags)
 add_executable(bench_draws draws.cpp)

@@ -4,12 +4,9 @@
 
 #include <string>
 
-namespace flatline::bench {
+#include "process.hpp"
 
-struct ProcessCost {
-  double cpu_seconds = 0;  ///< In the program and in the kernel.
-  double peak_megabytes = 0;
-};
+namespace flatline::bench {
 
 /// `flatline sweep -j1` of so many loss rates: 10,000 cells by default. `program` is the path of
 /// flatline. The files lie in a temporary folder. Throws std::runtime_error if the program fails.

@@ -1,12 +1,14 @@
-// H1: 100 workers push to one monitor, interval 1 s +-10 %, delay 5 ms + lognormal(20 ms, 0.6),
-// loss 1 %, timeout 3 s. The obvious C++ and every line of the table run in turns in one process;
+// The benchmark of simulations: the grid, the world H1 with each trouble, and many cells. H1 has
+// 100 workers that push to one monitor, interval 1 s +-10 %, delay 5 ms + lognormal(20 ms, 0.6),
+// loss 1 %, timeout 3 s. Its obvious C++ is the measure of all lines, and runs in turns with them;
 // medians of CPU time count. Usage: bench_h1 [simulated seconds] [rounds] [part of a line's name]
-// The default is 10^9 heartbeats. Lines that simulate every heartbeat take 2 million.
+// The default for H1 is 10^9 heartbeats. Lines that simulate every heartbeat take 2 million.
 
 #include <algorithm>
 #include <atomic>
 #include <cstdio>
 #include <cstdlib>
+#include <exception>
 #include <functional>
 #include <string>
 #include <vector>
@@ -16,6 +18,7 @@
 #include "flatline/random/instruction_set.hpp"
 #include "flatline/sim/run.hpp"
 #include "h1_world.hpp"
+#include "sweeps.hpp"
 #include "troubles.hpp"
 
 namespace {
@@ -119,9 +122,11 @@ std::vector<Work> all_works() {
         {"stream engine, instructions: " + std::string(name_of(set)), stream, timeouts(1), true});
     works.back().instructions = set;
   }
-  for (const Trouble& trouble : troubles(days(1)))
+  for (const Trouble& trouble : troubles(days(1))) {
     works.push_back(
         {std::string("with ") + trouble.name, stream, timeouts(1), trouble.has_calm, trouble.add});
+    works.back().settings[0].wall_clock = trouble.wall_clock;
+  }
   return works;
 }
 
@@ -138,18 +143,41 @@ constexpr long kShortRun = 20'000;
 
 void print(const std::vector<Work>& works, const std::vector<double>& baseline, const Timed& slow) {
   const auto line = [](const std::string& name, double ns, double ratio, const Timed& timed) {
-    std::printf("%-52s %12.2f %8.2f %18.3g %10.0e\n", name.c_str(), ns, ratio,
+    std::printf("%-48s %7.2f %7.2f %8.3g %6.0e\n", name.c_str(), ns, ratio,
                 timed.mistakes_per_heartbeat, timed.heartbeats);
   };
-  std::printf("%-52s %12s %8s %18s %10s\n", "", "ns/heartbeat", "ratio", "mistakes/heartbeat",
-              "heartbeats");
+  std::printf("%-48s %7s %7s %8s %6s\n", "H1", "ns", "ratio", "mistakes", "beats");
   line("obvious C++ (std::priority_queue, mt19937_64)", median(baseline), 1, slow);
   for (const Work& work : works) line(work.name, median(work.ns), median(work.ratio), work.last);
   std::printf(
-      "ratio: the obvious C++ of the same round / this; exact: 5.00e-05 mistakes with one "
-      "timeout of 3 s\nwith ...: stream engine, 1 timeout; trouble that comes and goes does so "
-      "once a "
+      "ratio: the obvious C++ with one timeout, of the same round, over this\n"
+      "mistakes: for each heartbeat; with one timeout of 3 s, 5.00e-05 is exact\n"
+      "with ...: stream engine, 1 timeout; trouble that comes and goes does so once a\n"
       "day on each node or link\n");
+}
+
+void run_all(long simulated, int rounds, const std::string& filter) {
+  std::vector<Work> works = all_works();
+  std::erase_if(works,
+                [&](const Work& work) { return work.name.find(filter) == std::string::npos; });
+  Sweeps sweeps(filter);
+  const long short_run = std::min(simulated, kShortRun);
+  std::vector<double> baseline;
+  Timed slow;
+  for (int round = 0; round < rounds; ++round) {
+    slow = baseline_run(static_cast<double>(short_run), static_cast<std::uint64_t>(round) + 1);
+    baseline.push_back(slow.ns_per_heartbeat);
+    sweeps.run_round(slow.ns_per_heartbeat);
+    for (Work& work : works) {
+      work.last = run_for(work, work.is_long ? simulated : short_run);
+      work.ns.push_back(work.last.ns_per_heartbeat);
+      work.ratio.push_back(slow.ns_per_heartbeat / work.last.ns_per_heartbeat);
+    }
+  }
+  std::printf("%d rounds in turns, medians of CPU time; H1 over %ld s\n\n", rounds, simulated);
+  sweeps.print_grids();
+  print(works, baseline, slow);
+  sweeps.print_cells();
 }
 
 }  // namespace
@@ -161,24 +189,11 @@ int main(int argc, char** argv) {
     std::fprintf(stderr, "usage: bench_h1 [simulated seconds, at least 1000] [rounds] [name]\n");
     return 2;
   }
-  std::vector<Work> works = all_works();
-  if (argc > 3)
-    std::erase_if(works,
-                  [&](const Work& work) { return work.name.find(argv[3]) == std::string::npos; });
-  const long short_run = std::min(simulated, kShortRun);
-  std::vector<double> baseline;
-  Timed slow;
-  for (int round = 0; round < rounds; ++round) {
-    slow = baseline_run(static_cast<double>(short_run), static_cast<std::uint64_t>(round) + 1);
-    baseline.push_back(slow.ns_per_heartbeat);
-    for (Work& work : works) {
-      work.last = run_for(work, work.is_long ? simulated : short_run);
-      work.ns.push_back(work.last.ns_per_heartbeat);
-      work.ratio.push_back(slow.ns_per_heartbeat / work.last.ns_per_heartbeat);
-    }
+  try {
+    run_all(simulated, rounds, argc > 3 ? argv[3] : "");
+  } catch (const std::exception& error) {
+    std::fprintf(stderr, "bench_h1: %s\n", error.what());
+    return 1;
   }
-  std::printf("H1, %ld s of 100 workers, %d rounds in turns, medians of CPU time\n", simulated,
-              rounds);
-  print(works, baseline, slow);
   return 0;
 }

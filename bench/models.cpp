@@ -22,8 +22,9 @@ struct Model {
 using Engine = qos::Tally (*)(const sim::PreparedWorld&, const std::vector<sim::JudgedSetting>&,
                               const sim::Block&, const std::atomic<bool>*);
 
-double ns_per_heartbeat(Engine engine, const sim::PreparedWorld& world) {
-  const std::vector<sim::JudgedSetting> settings{judged("fixed_timeout", "timeout", "3s")};
+double ns_per_heartbeat(Engine engine, const sim::PreparedWorld& world, bool wall_clock) {
+  std::vector<sim::JudgedSetting> settings{judged("fixed_timeout", "timeout", "3s")};
+  settings[0].wall_clock = wall_clock;
   const double begin = cpu_seconds();
   const qos::Tally tally = engine(world, settings, {0, 0, kWorkers}, nullptr);
   const double elapsed = cpu_seconds() - begin;
@@ -48,8 +49,8 @@ int main(int argc, char** argv) {
       scenario::Scenario scenario = h1(seconds(simulated));
       model.trouble.add(scenario);
       const sim::PreparedWorld world(scenario, seconds(5));
-      model.event.push_back(ns_per_heartbeat(sim::run_events, world));
-      model.stream.push_back(ns_per_heartbeat(sim::run_stream, world));
+      model.event.push_back(ns_per_heartbeat(sim::run_events, world, model.trouble.wall_clock));
+      model.stream.push_back(ns_per_heartbeat(sim::run_stream, world, model.trouble.wall_clock));
     }
   }
   std::printf("H1 with one model at a time, %ld s, %d rounds in turns, medians of CPU time\n",

@@ -151,11 +151,34 @@ std::vector<Trouble> troubles_of_nodes(Duration every) {
          s.world.faults.gray_failures.push_back(
              {{workers(s), "gray_failure/worker#0"}, strikes(every, seconds(1))});
        }},
-      {"clocks that drift", false,
+  };
+}
+
+void add_drift(S& s) {
+  s.world.clocks.push_back({workers(s), 20.0, {}, {}, {}});
+  s.world.clocks.push_back({monitor(s), -20.0, {}, {}, {}});
+}
+
+std::vector<Trouble> troubles_of_clocks(Duration every) {
+  return {
+      {"clocks that drift", false, add_drift},
+      {"clocks that drift and wander", false,
        [](S& s) {
-         s.world.clocks.push_back({workers(s), 20.0, {}, {}, {}});
-         s.world.clocks.push_back({monitor(s), -20.0, {}, {}, {}});
+         add_drift(s);
+         for (world::ClockRule& clock : s.world.clocks) clock.wander_ppm = 1;
        }},
+      {"timers in steps of 4 ms", false,
+       [](S& s) {
+         add_drift(s);
+         for (world::ClockRule& clock : s.world.clocks) clock.granularity = milliseconds(4);
+       }},
+      {"clocks that are set", false,
+       [=](S& s) {
+         add_drift(s);
+         s.world.faults.clock_steps.push_back(
+             {{monitor(s), "clock_step/monitor#0"}, strikes(every, seconds(1)), seconds(1)});
+       },
+       true},
   };
 }
 
@@ -163,8 +186,8 @@ std::vector<Trouble> troubles_of_nodes(Duration every) {
 
 std::vector<Trouble> troubles(Duration every) {
   std::vector<Trouble> out = troubles_of_links(every);
-  const std::vector<Trouble> of_nodes = troubles_of_nodes(every);
-  out.insert(out.end(), of_nodes.begin(), of_nodes.end());
+  for (const auto& more : {troubles_of_nodes(every), troubles_of_clocks(every)})
+    out.insert(out.end(), more.begin(), more.end());
   return out;
 }
 

@@ -13,6 +13,7 @@ struct Trouble {
   const char* name;
   bool has_calm;  ///< The stream engine can pass over the time between its strikes.
   std::function<void(scenario::Scenario&)> add;
+  bool wall_clock = false;  ///< Only a detector that reads the wall clock feels it.
 };
 
 /// Those that come and go do so on each node or link once in `every`, on average.
