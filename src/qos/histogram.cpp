@@ -5,6 +5,12 @@
 #include "qos/cumulative.hpp"
 
 namespace flatline::qos {
+namespace {
+
+// Fewer ends are added one by one.
+constexpr std::size_t kWorthwhile = 32;
+
+}  // namespace
 
 DetectionHistogram& DetectionHistogram::operator=(const DetectionHistogram& other) {
   if (this == &other) return *this;
@@ -155,29 +161,35 @@ void DetectionHistogram::add_intervals(std::span<const std::int64_t> low,
     for (std::size_t i = 0; i < low.size(); ++i) list({low[i], high[i], weight});
     return;
   }
+  if (low.size() < kWorthwhile && weight == 1) {
+    // One loop without products: runs are short where many heartbeats come twice.
+    bins();
+    for (std::size_t i = 0; i < low.size(); ++i) add_interval(low[i], high[i]);
+    return;
+  }
   bins().add_ends(low, weight);
   bins().add_ends(high, -weight);
 }
 
 // Many ends mostly lie in one octave, that of a typical one: add_near_ends() is faster there.
 void DetectionHistogram::Bins::add_ends(std::span<const std::int64_t> values, std::int64_t weight) {
-  constexpr std::size_t kWorthwhile = 32;
   // Offsets in octave 40 are below 2^34: 2^13 of them fit the 48 bits that add_near_ends() has.
   constexpr unsigned kLastOctave = 40;
   constexpr std::size_t kAtOnce = 1 << 13;
-  while (!values.empty()) {
+  while (values.size() >= kWorthwhile) {
     const std::span<const std::int64_t> part = values.first(std::min(values.size(), kAtOnce));
     values = values.subspan(part.size());
     std::array<std::int64_t, 3> samples{part.front(), part[part.size() / 2], part.back()};
     std::sort(samples.begin(), samples.end());
     const auto typical = static_cast<std::uint64_t>(samples[1]);
     const unsigned octave = 63u ^ static_cast<unsigned>(__builtin_clzll(typical | 1));
-    if (part.size() >= kWorthwhile && octave >= kFirstOctave && octave <= kLastOctave) {
+    if (octave >= kFirstOctave && octave <= kLastOctave) {
       add_near_ends(part, weight, octave);
     } else {
       for (const std::int64_t value : part) add_end(value, weight);
     }
   }
+  for (const std::int64_t value : values) add_end(value, weight);
 }
 
 // Sums up in one word per bin, the count above the offsets, and adds each word to its bin at last.
