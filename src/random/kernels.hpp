@@ -9,8 +9,10 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "flatline/base/lanes.hpp"
 #include "flatline/random/distribution.hpp"
 #include "flatline/random/instruction_set.hpp"
+#include "flatline/random/lane_samples.hpp"
 #include "flatline/random/stream.hpp"
 
 namespace flatline::random {
@@ -59,6 +61,12 @@ extern const Kernels kPortableKernels;
 #if defined(__x86_64__)
 extern const Kernels kV3Kernels;
 extern const Kernels kV4Kernels;
+
+namespace v4 {
+/// fill_lanes() for a table of quantiles. Only AVX-512 holds a whole row in one register.
+FLATLINE_V4 LaneSums lane_quantiles(const std::int64_t* knots, const Stream& stream,
+                                    std::uint64_t first, std::int64_t* out, std::size_t rows);
+}  // namespace v4
 #endif
 
 /// Those of the instruction set in use.

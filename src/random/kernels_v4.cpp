@@ -14,6 +14,7 @@
 // g++ 12 takes the undefined operands of its own intrinsics for a mistake of ours (GCC bug 105593).
 #if defined(__GNUC__) && !defined(__clang__)
 #pragma GCC diagnostic ignored "-Wmaybe-uninitialized"
+#pragma GCC diagnostic ignored "-Wuninitialized"
 #endif
 
 #define FLATLINE_V4_PART FLATLINE_V4 __attribute__((always_inline)) inline
@@ -35,18 +36,23 @@ FLATLINE_V4_PART __mmask8 first_lanes(std::size_t n) {
   return static_cast<__mmask8>((1u << n) - 1);
 }
 
-/// Eight draws of a stream, in order, as Stream::bits() gives them.
+/// Eight draws of a stream at a time, as Stream::bits() gives them.
 struct Lanes {
   __m512i counter, step, key, first_factor, second_factor;
 
+  /// In order.
   FLATLINE_V4_PART Lanes(const Stream& stream, std::uint64_t first)
-      : step(all(kLanes * kWeyl)),
+      : Lanes(stream, first, 1, kLanes) {}
+  /// The lanes lie `apart` draws from each other, and each call moves them on by `stride`.
+  FLATLINE_V4_PART Lanes(const Stream& stream, std::uint64_t first, std::uint64_t apart,
+                         std::uint64_t stride)
+      : step(all(stride * kWeyl)),
         key(all(stream.k1())),
         first_factor(all(kFirstFactor)),
         second_factor(all(kSecondFactor)) {
-    const __m512i lane = _mm512_set_epi64(8, 7, 6, 5, 4, 3, 2, 1);
-    counter =
-        _mm512_add_epi64(all(stream.k0() + first * kWeyl), _mm512_mullo_epi64(lane, all(kWeyl)));
+    const __m512i lane = _mm512_set_epi64(7, 6, 5, 4, 3, 2, 1, 0);
+    counter = _mm512_add_epi64(all(stream.k0() + (first + 1) * kWeyl),
+                               _mm512_mullo_epi64(lane, all(apart * kWeyl)));
   }
 
   FLATLINE_V4_PART __m512i next() {
@@ -70,31 +76,32 @@ FLATLINE_V4_PART __m512i scaled(__m512i word, __m512i count) {
   return _mm512_srli_epi64(_mm512_add_epi64(high, low), 32);
 }
 
-/// Writes the knots and fractions of eight draws.
-FLATLINE_V4_PART void find_knots(__m512i bits, std::uint64_t* at, std::uint64_t* fractions) {
+/// Where a draw lies in the table.
+struct Place {
+  std::uint32_t fraction;
+  std::uint32_t knot;
+};
+
+/// Writes the places of eight draws. As a double, w shows its octave, sub-bin and fraction in a
+/// row.
+FLATLINE_V4_PART void find_knots(__m512i bits, Place* places) {
   const __mmask8 upper = _mm512_movepi64_mask(bits);
   // Draws beyond the last knot give what its own draw gives: fraction 0.
-  const __m512i w = _mm512_max_epi64(_mm512_xor_si512(bits, _mm512_srai_epi64(bits, 63)),
+  const __m512i w = _mm512_max_epi64(_mm512_mask_xor_epi64(bits, upper, bits, all(~0ull)),
                                      all(std::uint64_t{1} << (63 - Table::kOctaves)));
-  const __m512i zeros = _mm512_lzcnt_epi64(w);
-  const __m512i aligned = _mm512_sllv_epi64(w, zeros);
-  // The leading one, just above the sub-bin, adds one octave.
-  const __m512i sub = _mm512_srli_epi64(aligned, 63 - Table::kSubBits);
-  const __m512i base = _mm512_mask_blend_epi64(
-      upper, all(std::uint64_t{Table::kOctaves - 1} << Table::kSubBits),
-      all((std::uint64_t{Table::kOctaves - 1} << Table::kSubBits) + Table::kKnots));
-  const __m512i index =
-      _mm512_sub_epi64(_mm512_add_epi64(base, sub), _mm512_slli_epi64(zeros, Table::kSubBits));
-  _mm512_store_si512(at, index);
-  _mm512_store_si512(fractions, _mm512_and_si512(_mm512_srli_epi64(aligned, 31 - Table::kSubBits),
-                                                 all(0xffffffffu)));
+  const __m512i number =
+      _mm512_castpd_si512(_mm512_cvt_roundepi64_pd(w, _MM_FROUND_TO_ZERO | _MM_FROUND_NO_EXC));
+  // kFirstKnot is that of w >> 11.
+  constexpr std::uint64_t kFirst = kFirstKnot + (11u << Table::kSubBits);
+  const __m512i lower =
+      _mm512_sub_epi64(_mm512_srli_epi64(number, 20 - Table::kSubBits), all(kFirst << 32));
+  _mm512_store_si512(places, _mm512_mask_add_epi64(lower, upper, lower, all(Table::kKnots << 32)));
 }
 
 /// The samples of eight draws. The knots j and j + 1 come in one load each: a gather takes longer,
 /// and twice.
-FLATLINE_V4_PART __m512i between_knots(const std::int64_t* knots, const std::uint64_t* at,
-                                       __m512i fraction) {
-#define FLATLINE_PAIR(i) _mm_loadu_si128(reinterpret_cast<const __m128i*>(knots + at[i]))
+FLATLINE_V4_PART __m512i between_knots(const std::int64_t* knots, const Place* places) {
+#define FLATLINE_PAIR(i) _mm_loadu_si128(reinterpret_cast<const __m128i*>(knots + places[i].knot))
   const __m256i even_low =
       _mm256_inserti128_si256(_mm256_castsi128_si256(FLATLINE_PAIR(0)), FLATLINE_PAIR(2), 1);
   const __m256i even_high =
@@ -108,6 +115,7 @@ FLATLINE_V4_PART __m512i between_knots(const std::int64_t* knots, const std::uin
   const __m512i odd = _mm512_inserti64x4(_mm512_castsi256_si512(odd_low), odd_high, 1);
   const __m512i knot = _mm512_unpacklo_epi64(even, odd);
   const __m512i step = _mm512_sub_epi64(_mm512_unpackhi_epi64(even, odd), knot);
+  const __m512i fraction = _mm512_and_si512(_mm512_load_si512(places), all(0xffffffffu));
   const __m512i high = _mm512_mullo_epi64(_mm512_srai_epi64(step, 32), fraction);
   const __m512i low = _mm512_srli_epi64(_mm512_mul_epu32(step, fraction), 32);
   return _mm512_add_epi64(knot, _mm512_add_epi64(high, low));
@@ -135,24 +143,17 @@ FLATLINE_V4 void mark(const Stream& stream, std::uint64_t first, std::uint64_t t
 
 FLATLINE_V4 void quantiles(const std::int64_t* knots, const std::uint64_t* bits, std::int64_t* out,
                            std::size_t n) {
-  alignas(64) std::uint64_t at[kLookedUp], fractions[kLookedUp];
+  alignas(64) Place places[kLookedUp];
   for (std::size_t begin = 0; begin < n; begin += kLookedUp) {
     const std::size_t part = std::min(kLookedUp, n - begin), whole = part - part % kLanes;
     const __mmask8 rest = first_lanes(part - whole);
     for (std::size_t i = 0; i < whole; i += kLanes)
-      find_knots(_mm512_loadu_si512(bits + begin + i), at + i, fractions + i);
+      find_knots(_mm512_loadu_si512(bits + begin + i), places + i);
+    if (rest != 0) find_knots(_mm512_maskz_loadu_epi64(rest, bits + begin + whole), places + whole);
+    for (std::size_t i = 0; i < whole; i += kLanes)
+      _mm512_storeu_si512(out + begin + i, between_knots(knots, places + i));
     if (rest != 0)
-      find_knots(_mm512_maskz_loadu_epi64(rest, bits + begin + whole), at + whole,
-                 fractions + whole);
-    for (std::size_t i = 0; i < whole; i += kLanes) {
-      _mm512_storeu_si512(out + begin + i,
-                          between_knots(knots, at + i, _mm512_load_si512(fractions + i)));
-    }
-    if (rest != 0) {
-      _mm512_mask_storeu_epi64(
-          out + begin + whole, rest,
-          between_knots(knots, at + whole, _mm512_load_si512(fractions + whole)));
-    }
+      _mm512_mask_storeu_epi64(out + begin + whole, rest, between_knots(knots, places + whole));
   }
 }
 
@@ -214,6 +215,31 @@ FLATLINE_V4 std::uint64_t uniform_sum(const Stream& stream, std::uint64_t first,
 }
 
 }  // namespace
+
+FLATLINE_V4 LaneSums lane_quantiles(const std::int64_t* knots, const Stream& stream,
+                                    std::uint64_t first, std::int64_t* out, std::size_t rows) {
+  alignas(64) Place places[kMostRows * kLanes];
+  Lanes lanes(stream, first, rows, 1);
+  const std::size_t n = rows * kLanes;
+  __m512i sums = _mm512_setzero_si512();
+  // It draws two rows ahead, so the products are ready when their turn comes.
+  __m512i row = lanes.next();
+  __m512i next_row = lanes.next();
+  for (std::size_t i = 0; i < n; i += kLanes) {
+    find_knots(row, places + i);
+    row = next_row;
+    next_row = lanes.next();
+  }
+  for (std::size_t i = 0; i < n; i += kLanes) {
+    const __m512i samples = between_knots(knots, places + i);
+    _mm512_storeu_si512(out + i, samples);
+    sums = _mm512_add_epi64(sums, samples);
+  }
+  LaneSums each{};
+  _mm512_storeu_si512(each.data(), sums);
+  return each;
+}
+
 }  // namespace v4
 
 const Kernels kV4Kernels{v4::draws,      v4::mark,         v4::quantiles,  v4::uniform,

@@ -16,6 +16,14 @@ constexpr std::int64_t kNsPerSecond = 1'000'000'000;
 constexpr int kFractionBits = 10;
 // Below this mean, fractions of a nanosecond leave room for the tail of the law.
 constexpr double kLongestInFractions = 0x1p44;
+// Less work than this fits 64 bits together with that of a small block, and so does a message.
+constexpr std::int64_t kLittleWork = std::int64_t{1} << 61;
+
+// Whether the rest of a small block surely fits. The queue never holds more than it does now and
+// what the packets alone would leave.
+bool loses_none(const Packets& packets, __int128 work, __int128 room, bool has_lost) {
+  return packets.is_small() && (room == 0 || (!has_lost && work + packets.peak() <= room));
+}
 
 }  // namespace
 
@@ -56,13 +64,13 @@ void Bottleneck::draw_ahead() {
 }
 
 // Either the queue has been busy ever since at_, or it was empty once and holds only packets now.
-// REQUIRES: no packet of the block is lost up to `end`.
-inline void Bottleneck::take_together(std::size_t end) {
-  const SimInstant last = packets_->at(end - 1);
+// REQUIRES: no packet of the block is lost up to its `end`.
+void Bottleneck::take_together(std::size_t end) {
+  const SimInstant last = packets_->last();
   const std::int64_t change =
       static_cast<std::int64_t>(end - next_) * static_cast<std::int64_t>(packet_) -
       rate_ * (last - at_).ns;
-  work_ = std::max<Work>(work_ + change, packets_->work_after(end - 1));
+  work_ = std::max<Work>(work_ + change, packets_->work_left());
   at_ = last;
 }
 
@@ -86,9 +94,9 @@ void Bottleneck::take_each(std::size_t end) {
 
 void Bottleneck::take_packets(SimInstant t) {
   Packets& packets = *packets_;
-  const std::size_t end = packets.count_by(t);
-  // The queue never holds more than it does now and what the packets alone would leave.
-  if (packets.is_small() && (room_ == 0 || (!has_lost_ && work_ + packets.peak() <= room_))) {
+  const std::size_t end =
+      t < packets.last() ? packets.number(packets.next_after(t)) : packets.size();
+  if (end == packets.size() && loses_none(packets, work_, room_, has_lost_)) {
     take_together(end);
   } else if (packets.is_small() && room_ < Work{1} << 62) {
     take_each<std::int64_t>(end);
@@ -105,8 +113,21 @@ void Bottleneck::take_packets(SimInstant t) {
 }
 
 Duration Bottleneck::offer(SimInstant t, std::int64_t bytes) {
-  while (next_at_ <= t) take_packets(t);
-  work_ = std::max<Work>(0, work_ - static_cast<Work>(rate_) * (t - at_).ns);
+  while (next_at_ <= t && packets_->last() <= t) take_packets(t);
+  if (next_at_ <= t && work_ < kLittleWork && loses_none(*packets_, work_, room_, has_lost_)) {
+    // As take_together(), up to `t`. The steps wait for each other, so they are few and narrow.
+    const Packets::Next next = packets_->next_after(t);
+    const std::size_t end = packets_->number(next);
+    const std::int64_t if_busy =
+        static_cast<std::int64_t>(work_) - rate_ * (t - at_).ns +
+        static_cast<std::int64_t>(end - next_) * static_cast<std::int64_t>(packet_);
+    work_ = std::max({if_busy, packets_->work_at(t, next), std::int64_t{0}});
+    next_ = end;
+    next_at_ = packets_->at(next);
+  } else {
+    if (next_at_ <= t) take_packets(t);
+    work_ = std::max<Work>(0, work_ - static_cast<Work>(rate_) * (t - at_).ns);
+  }
   at_ = t;
   const Work with_it = work_ + static_cast<Work>(bytes) * kNsPerSecond;
   if (room_ > 0 && with_it > room_) return kNoRoom;

@@ -2,6 +2,7 @@
 
 #include <cstring>
 #include <limits>
+#include <memory>
 #include <type_traits>
 #include <utility>
 
@@ -10,19 +11,23 @@
 namespace flatline::world {
 namespace {
 
-// Four lanes. As arrays, the compiler would keep sums from row to row in memory.
+// Lanes side by side. As arrays, the compiler would keep sums from row to row in memory.
 using Four = std::int64_t __attribute__((vector_size(32)));
 using FourWords = std::uint64_t __attribute__((vector_size(32)));
+using Eight = std::int64_t __attribute__((vector_size(64)));
 
 template <typename Lanes>
-constexpr std::size_t kWidth = std::is_same_v<Lanes, Four> ? 4 : 1;
+constexpr std::size_t kWidth = std::is_same_v<Lanes, Eight>  ? 8
+                               : std::is_same_v<Lanes, Four> ? 4
+                                                             : 1;
 
 // Shifts numbers that are not negative. AVX2 cannot shift signed lanes.
 void shift_down(Four& numbers, int bits) {
   numbers = __builtin_convertvector(__builtin_convertvector(numbers, FourWords) >> bits, Four);
 }
-void shift_down(std::int64_t& number, int bits) {
-  number >>= bits;
+template <typename Lanes>
+void shift_down(Lanes& numbers, int bits) {
+  numbers >>= bits;
 }
 
 }  // namespace
@@ -38,65 +43,53 @@ Packets::Packets(CrossTraffic cross, const random::Stream& draws, SimInstant beg
   draw_next();
 }
 
-void Packets::draw_next() {
-  if (!at_.empty()) begin_ = {at_.back()};
+void Packets::make_room() {
   depth_bits_ = next_depth_bits_;
-  at_.resize(kLanes << depth_bits_);
-  draw_gaps();
-  if (!is_small_) return add_up_one_by_one();
-  idle_.resize(size());
-  if (lanes::instruction_set() == lanes::InstructionSet::portable) {
-    // Baseline x86-64 can neither multiply nor compare lanes of 64 bits.
-    bounded_ ? add_up<std::int64_t, true>() : add_up<std::int64_t, false>();
-  } else {
-    lanes::run([this] { bounded_ ? add_up<Four, true>() : add_up<Four, false>(); });
-  }
+  const std::size_t n = kLanes << depth_bits_;
+  room_ = std::vector<std::int64_t>(2 * n + kLanes - 1);
+  void* first = room_.data();
+  std::size_t bytes = std::span(room_).size_bytes();
+  at_ = {static_cast<std::int64_t*>(std::align(sizeof(Row), sizeof(Row), first, bytes)), n};
+  idle_ = {at_.data() + n, n};
 }
 
-// Into at_: the gap before each packet.
-void Packets::draw_gaps() {
-  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): the loop fills what is read.
-  std::array<std::uint64_t, kMost> bits;
-  lanes::run([out = bits.data(), draws = draws_, first = drawn_, depth = size() / kLanes] {
-    // Each lane reads a stream of its own, which begins further on.
-    std::array<std::uint64_t, kLanes> keys{};
-    for (std::size_t lane = 0; lane < kLanes; ++lane)
-      keys[lane] = draws.k0() + (first + lane * depth) * random::kWeyl;
-    for (std::size_t row = 0; row < depth; ++row) {
-#pragma GCC unroll 1
-      for (std::size_t lane = 0; lane < kLanes; ++lane)
-        out[row * kLanes + lane] = random::Stream(keys[lane], draws.k1()).bits(row);
-    }
-  });
-  cross_.gap.fill(std::span(bits).first(size()), at_);
+void Packets::draw_next() {
+  if (!at_.empty()) begin_ = last();
+  if (depth_bits_ != next_depth_bits_) make_room();
+  // At first at_ holds the gap before each packet.
+  const random::LaneSums gaps = random::fill_lanes(cross_.gap, draws_, drawn_, at_);
   drawn_ += size();
+  if (!is_small_) return add_up_one_by_one();
+  const Row starts = lane_starts(gaps);
+  const lanes::InstructionSet set = lanes::instruction_set();
+  if (set == lanes::InstructionSet::x86_64_v4) {
+    lanes::run([&] { bounded_ ? add_up<Eight, true>(starts) : add_up<Eight, false>(starts); });
+  } else if (set == lanes::InstructionSet::x86_64_v3) {
+    lanes::run([&] { bounded_ ? add_up<Four, true>(starts) : add_up<Four, false>(starts); });
+  } else {
+    // Baseline x86-64 can neither multiply nor compare lanes of 64 bits.
+    bounded_ ? add_up<std::int64_t, true>(starts) : add_up<std::int64_t, false>(starts);
+  }
 }
 
 void Packets::add_up_one_by_one() {
   // Later than anything happens, and a gap more does not overflow.
   constexpr std::int64_t kBeyond = 4 * kLongestTime.ns;
-  std::int64_t last = begin_.ns;
+  std::int64_t at = begin_.ns;
   for (std::size_t i = 0; i < size(); ++i) {
     const std::int64_t gap = fraction_ + at_[slot(i)];
-    at_[slot(i)] = last = std::min(last + (gap >> cross_.fraction_bits), kBeyond);
+    at = std::min(at + (gap >> cross_.fraction_bits), kBeyond);
+    at_[slot(i)] = at - begin_.ns;
     fraction_ = gap & ((std::int64_t{1} << cross_.fraction_bits) - 1);
   }
 }
 
 // Where each lane begins, in fractions of a nanosecond since begin_.
-template <typename Lanes>
-Packets::Row Packets::lane_starts() {
+Packets::Row Packets::lane_starts(const random::LaneSums& gaps) {
   Row starts{};
-  for (std::size_t first = 0; first < kLanes; first += kWidth<Lanes>) {
-    Lanes sums{}, gaps{};
-    for (std::size_t i = first; i < size(); i += kLanes) {
-      std::memcpy(&gaps, &at_[i], sizeof gaps);
-      sums += gaps;
-    }
-    std::memcpy(&starts[first], &sums, sizeof sums);
-  }
   std::int64_t sum = fraction_;
-  for (std::int64_t& start : starts) sum += std::exchange(start, sum);
+  for (std::size_t lane = 0; lane < kLanes; ++lane)
+    starts[lane] = std::exchange(sum, sum + static_cast<std::int64_t>(gaps[lane]));
   fraction_ = sum & ((std::int64_t{1} << cross_.fraction_bits) - 1);
   return starts;
 }
@@ -104,14 +97,13 @@ Packets::Row Packets::lane_starts() {
 // The service leads by what it could have done when a packet comes, less the packets before. Its
 // longest lead so far is what it has spent idle.
 template <typename Lanes, bool kBounded>
-void Packets::add_up() {
+void Packets::add_up(const Row& starts) {
   std::int64_t* const at = at_.data();
   std::int64_t* const idle = idle_.data();
   const std::size_t n = size();
-  const std::int64_t rate = rate_, packet = packet_, begin = begin_.ns;
+  const std::int64_t rate = rate_, packet = packet_;
   const int bits = cross_.fraction_bits;
-  const Row starts = lane_starts<Lanes>();
-  Row earlier{}, least_leads{}, most_waiting{};
+  Row earlier{}, longest_leads{}, least_leads{}, most_waiting{};
   for (std::size_t lane = 0; lane < kLanes; ++lane)
     earlier[lane] = static_cast<std::int64_t>(lane << depth_bits_) * packet;
   for (std::size_t first = 0; first < kLanes; first += kWidth<Lanes>) {
@@ -124,24 +116,26 @@ void Packets::add_up() {
       when += gaps;
       Lanes ns = when;
       shift_down(ns, bits);
-      const Lanes lead = ns * rate - come, instants = ns + begin;
+      const Lanes lead = ns * rate - come;
       come += packet;
-      longest = longest > lead ? longest : lead;
-      std::memcpy(at + i, &instants, sizeof instants);
+      std::memcpy(at + i, &ns, sizeof ns);
       std::memcpy(idle + i, &longest, sizeof longest);
+      longest = longest > lead ? longest : lead;
       if constexpr (kBounded) {
         least = least < lead ? least : lead;
         waiting = waiting > longest - lead ? waiting : longest - lead;
       }
     }
+    std::memcpy(&longest_leads[first], &longest, sizeof longest);
     std::memcpy(&least_leads[first], &least, sizeof least);
     std::memcpy(&most_waiting[first], &waiting, sizeof waiting);
   }
   std::int64_t before = 0, most = 0;
   for (std::size_t lane = 0; lane < kLanes; ++lane) {
     if constexpr (kBounded) most = std::max({most, most_waiting[lane], before - least_leads[lane]});
-    idle_before_[lane] = std::exchange(before, std::max(before, idle[n - kLanes + lane]));
+    idle_before_[lane] = std::exchange(before, std::max(before, longest_leads[lane]));
   }
+  left_ = static_cast<std::int64_t>(n) * packet - rate * at[n - 1] + before;
   peak_ = most + packet;
 }
 

@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "flatline/random/distribution.hpp"
+#include "flatline/random/exponential_times.hpp"
+#include "flatline/random/lane_samples.hpp"
 #include "flatline/random/stream.hpp"
 #include "reference.hpp"
 
@@ -125,6 +127,31 @@ TEST_CASE("an instruction set is found by its name and by no other") {
   CHECK(name_of(InstructionSet::x86_64_v3) == "x86-64-v3");
   CHECK(!instruction_set_named("x86-64-v2"));
   CHECK(!instruction_set_named(""));
+}
+
+TEST_CASE("samples in lanes are the samples one by one, with every instruction set") {
+  const Restore restore;
+  const Stream stream = StreamFactory(11, 0).stream("lanes");
+  constexpr std::uint64_t kFirst = 12345;
+  for (const Sampler& law : {exponential_times(Duration{1000}), exponential_times(kLongestTime),
+                             compile(Distribution::constant(Duration{7})).value()}) {
+    for (const std::size_t rows : {std::size_t{1}, std::size_t{9}, kMostRows}) {
+      std::vector<std::int64_t> expected(rows * kSampleLanes);
+      LaneSums sums{};
+      for (std::size_t i = 0; i < expected.size(); ++i) {
+        const std::int64_t sample = law(stream.bits(kFirst + i));
+        expected[i % rows * kSampleLanes + i / rows] = sample;
+        sums[i / rows] += static_cast<std::uint64_t>(sample);
+      }
+      for (const InstructionSet set : available_instruction_sets()) {
+        use_instruction_set(set);
+        INFO(name_of(set) << ", rows: " << rows);
+        std::vector<std::int64_t> samples(expected.size());
+        CHECK(fill_lanes(law, stream, kFirst, samples) == sums);
+        CHECK(samples == expected);
+      }
+    }
+  }
 }
 
 TEST_CASE("a block of draws is the draws one by one, with every instruction set") {

@@ -1,0 +1,25 @@
+#pragma once
+// Samples of a stream, laid out for vector lanes. Each lane holds samples that follow each other,
+// and a row holds one of each lane. So sums from sample to sample run in all lanes at once.
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
+#include "flatline/random/distribution.hpp"
+#include "flatline/random/stream.hpp"
+
+namespace flatline::random {
+
+inline constexpr std::size_t kSampleLanes = 8;
+inline constexpr std::size_t kMostRows = 64;
+
+using LaneSums = std::array<std::uint64_t, kSampleLanes>;
+
+/// Writes the sample of draw `first` + lane * rows + row into out[row * kSampleLanes + lane].
+/// Returns the sum of each lane, modulo 2^64. REQUIRES: `out` has whole rows, at most kMostRows.
+LaneSums fill_lanes(const Sampler& law, const Stream& stream, std::uint64_t first,
+                    std::span<std::int64_t> out);
+
+}  // namespace flatline::random
