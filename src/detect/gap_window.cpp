@@ -1,6 +1,6 @@
 // The windows of the phi detectors over runs of heartbeats, in vector lanes. The notes of a run of
-// n beats hold the sum before it and the n sums after its beats. GapMoments adds the low words of
-// the n scaled spreads, and then their high words.
+// n beats hold the sum before it and the n sums after its beats. GapMoments adds the n scaled
+// spreads, each as its low and its high word.
 
 #include "detect/gap_window.hpp"
 
@@ -30,12 +30,11 @@ Wide write_spreads(std::span<const LocalInstant> at, LocalInstant last, std::int
                    std::int64_t* notes) {
   return lanes::run([=]() mutable {
     const std::int64_t* const sum = notes;
-    std::int64_t* const low = notes + at.size() + 1;
-    std::int64_t* const high = low + at.size();
+    std::int64_t* const words = notes + at.size() + 1;
     const auto factors = [&](std::size_t i, std::int64_t gap) {
       const std::int64_t before = sum[i], after = sum[i + 1];
-      low[i] = after - before;
-      high[i] = n * (2 * gap - (after - before)) - before - after;
+      words[2 * i] = after - before;
+      words[2 * i + 1] = n * (2 * gap - (after - before)) - before - after;
     };
     factors(0, (at[0] - last).ns);
     for (std::size_t i = 1; i < at.size(); ++i) factors(i, at[i].ns - at[i - 1].ns);
@@ -44,12 +43,12 @@ Wide write_spreads(std::span<const LocalInstant> at, LocalInstant last, std::int
     auto sum_high = static_cast<std::int64_t>(spread >> 64);
 #pragma GCC unroll 4
     for (std::size_t i = 0; i < at.size(); ++i) {
-      const Wide gain = Wide{low[i]} * high[i];
+      const Wide gain = Wide{words[2 * i]} * words[2 * i + 1];
       const bool carry =
           __builtin_add_overflow(sum_low, static_cast<std::uint64_t>(gain), &sum_low);
       sum_high += static_cast<std::int64_t>(gain >> 64) + (carry ? 1 : 0);
-      low[i] = static_cast<std::int64_t>(sum_low);
-      high[i] = sum_high;
+      words[2 * i] = static_cast<std::int64_t>(sum_low);
+      words[2 * i + 1] = sum_high;
     }
     return Wide{sum_high} << 64 | sum_low;
   });
@@ -59,11 +58,12 @@ Wide write_spreads(std::span<const LocalInstant> at, LocalInstant last, std::int
 std::array<Wide, 2> spread_bounds(const std::int64_t* notes, std::size_t beats, Wide limit) {
   const auto cut =
       static_cast<std::uint64_t>(std::bit_width(static_cast<std::uint64_t>(limit >> 62) | 1));
-  const Extremes heads = lanes::run([=, low = notes + beats + 1, high = notes + 2 * beats + 1] {
+  const Extremes heads = lanes::run([=, words = notes + beats + 1] {
     Extremes all;
     for (std::size_t i = 0; i < beats; ++i) {
-      all.take(static_cast<std::int64_t>(static_cast<std::uint64_t>(high[i]) << (64 - cut) |
-                                         static_cast<std::uint64_t>(low[i]) >> cut));
+      all.take(
+          static_cast<std::int64_t>(static_cast<std::uint64_t>(words[2 * i + 1]) << (64 - cut) |
+                                    static_cast<std::uint64_t>(words[2 * i]) >> cut));
     }
     return all;
   });

@@ -186,10 +186,9 @@ class GapMoments {
 
   std::optional<std::array<View, 2>> slide_noting(const Beats& beats, RunNotes& notes);
   [[nodiscard]] auto views_of(const Sliding::Slid& run) const {
-    const std::int64_t* const low = run.notes->data() + run.at.size() + 1;
-    return [at = run.at.data(), mean = gaps_.means_of(*run.notes), low, high = low + run.at.size(),
-            by = divisor()](std::size_t i) {
-      const Wide spread = Wide{high[i]} << 64 | static_cast<std::uint64_t>(low[i]);
+    return [at = run.at.data(), mean = gaps_.means_of(*run.notes),
+            words = run.notes->data() + run.at.size() + 1, by = divisor()](std::size_t i) {
+      const Wide spread = Wide{words[2 * i + 1]} << 64 | static_cast<std::uint64_t>(words[2 * i]);
       return view_of(at[i], mean(i), nearest_double(spread), by);
     };
   }

@@ -13,18 +13,18 @@ namespace {
 
 constexpr TimerId kBeat{0};
 
-// out[i] = least + uniform_below(bits[i], count).
-void write_uniform(std::span<const std::uint64_t> bits, std::int64_t least, std::uint64_t count,
-                   std::span<LocalInstant> out) {
+// out[i] = least + i * step + uniform_below(bits[i], count).
+void write_uniform(std::span<const std::uint64_t> bits, std::int64_t least, std::int64_t step,
+                   std::uint64_t count, std::span<LocalInstant> out) {
   if (count > UINT32_MAX) {
-    for (std::size_t i = 0; i < out.size(); ++i)
+    for (std::size_t i = 0; i < out.size(); ++i, least += step)
       out[i].ns = least + static_cast<std::int64_t>(uniform_below(bits[i], count));
     return;
   }
   // Vector lanes have no product of 128 bits, and this count needs none.
-  lanes::run([=] {
+  lanes::run([=]() mutable {
     const std::uint64_t narrow = count & UINT32_MAX;
-    for (std::size_t i = 0; i < out.size(); ++i) {
+    for (std::size_t i = 0; i < out.size(); ++i, least += step) {
       const std::uint64_t high = (bits[i] >> 32) * narrow, low = (bits[i] & UINT32_MAX) * narrow;
       out[i].ns = least + static_cast<std::int64_t>((high + (low >> 32)) >> 32);
     }
@@ -209,7 +209,7 @@ std::int64_t BeatSchedule::gaps_within(Duration time) const {
                                       : time.ns / (interval_ + reach_);
 }
 
-// REQUIRES: no instant on the way passes the range.
+// REQUIRES: `due` is not empty, and no instant on the way passes the range.
 void BeatSchedule::advance_all(std::span<const std::uint64_t> bits, std::span<LocalInstant> due) {
   const std::uint64_t width = 2 * static_cast<std::uint64_t>(reach_) + 1;
   std::int64_t next = due_.ns;
@@ -221,16 +221,16 @@ void BeatSchedule::advance_all(std::span<const std::uint64_t> bits, std::span<Lo
       }
       break;
     case JitterOf::grid: {
-      std::int64_t earliest = origin_.ns + index_ * interval_ - reach_;
-      for (std::size_t i = 0; i < due.size(); ++i) {
-        due[i].ns = next;
-        earliest += interval_;
-        next = earliest + static_cast<std::int64_t>(uniform_below(bits[i], width));
-      }
+      const std::int64_t earliest = origin_.ns + (index_ + 1) * interval_ - reach_;
+      const std::size_t last = due.size() - 1;
+      due[0].ns = next;
+      write_uniform(bits, earliest, interval_, width, due.subspan(1));
+      next = earliest + static_cast<std::int64_t>(last) * interval_ +
+             static_cast<std::int64_t>(uniform_below(bits[last], width));
       break;
     }
     case JitterOf::interval: {
-      write_uniform(bits, interval_ - reach_, width, due);
+      write_uniform(bits, interval_ - reach_, 0, width, due);
 #pragma GCC unroll 8
       for (LocalInstant& at : due) next += std::exchange(at.ns, next);
       break;

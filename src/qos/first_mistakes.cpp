@@ -5,13 +5,15 @@
 namespace flatline::qos {
 
 void FirstMistakes::keep(std::vector<Mistake>& kept, const Mistake& mistake) const {
-  if (kept.size() == limit_) {
-    if (mistake >= kept.front()) return;
+  if (kept.size() < limit_) {
+    // Only a full list needs to know its last.
+    kept.push_back(mistake);
+    if (kept.size() == limit_) std::make_heap(kept.begin(), kept.end());
+  } else if (mistake < kept.front()) {
     std::pop_heap(kept.begin(), kept.end());
-    kept.pop_back();
+    kept.back() = mistake;
+    std::push_heap(kept.begin(), kept.end());
   }
-  kept.push_back(mistake);
-  std::push_heap(kept.begin(), kept.end());
 }
 
 void FirstMistakes::merge(const FirstMistakes& other) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "flatline/base/lanes.hpp"
 #include "sim/crash_experiments.hpp"
 
 namespace flatline::sim {
@@ -53,15 +52,15 @@ void CrashExperiments::begin_run(const Run& run, SeqNo before, SimInstant from) 
 }
 
 void CrashExperiments::find_disturbed(const Run& run) {
-  const LocalInstant* const at = judge_->room().at.data();
+  const JudgeScratch& room = judge_->room();
   std::vector<RunSpans::Disturbance>& found = books_->spans().disturbances;
   found.assign(1, {1, sample_->disturbed()});
   const Duration usual = sample_->usual_gap();
-  const auto to_spare = [=](std::size_t i) { return (usual - (at[i + 1] - at[i])).ns; };
-  if (!lanes::any_negative(run.at.size(), to_spare)) return;
+  if (room.longest_gap <= usual) return;
   for (std::size_t i = 0; i < run.at.size(); ++i) {
-    if (to_spare(i) >= 0) continue;
-    sample_->take_in(run.seq[i], at[i + 1] - at[i]);
+    const Duration gap = room.at[i + 1] - room.at[i];
+    if (gap <= usual) continue;
+    sample_->take_in(run.seq[i], gap);
     found.push_back({i + 2, sample_->disturbed()});
   }
 }
@@ -70,19 +69,36 @@ void CrashExperiments::find_pieces(const Run& run, SeqNo before) {
   const JudgeScratch& room = judge_->room();
   std::vector<Piece>& pieces = books_->spans().sampled;
   pieces.clear();
+  const auto add = [&](Piece piece) {
+    if (!pieces.empty() && pieces.back().last == piece.first &&
+        pieces.back().weight == piece.weight) {
+      pieces.back().last = piece.last;
+    } else {
+      pieces.push_back(piece);
+    }
+  };
   const std::size_t n = run.at.size();
-  // Most runs lie between two blocks of the sample, and have no late heartbeat.
-  const auto to_spare = [latest = sample_->latest(), at = room.at.data(), sent = room.sent.data()](
-                            std::size_t t) { return (latest - (at[t] - sent[t])).ns; };
-  if (sample_->block_from(before).first > run.seq.back().value && !lanes::any_negative(n, to_spare))
-    return;
-  for (std::size_t t = 1; t <= n; ++t) {
-    const std::int64_t weight =
-        sample_->weight(t == 1 ? before : run.seq[t - 2], room.at[t - 1] - room.sent[t - 1]);
-    if (weight == 0) continue;
-    if (pieces.empty() || pieces.back().last != t || pieces.back().weight != weight)
-      pieces.push_back({t, t, weight});
-    ++pieces.back().last;
+  const auto delay_before = [&](std::size_t t) { return room.at[t - 1] - room.sent[t - 1]; };
+  const Duration latest = sample_->latest();
+  for (std::size_t t = 1; t <= n;) {
+    const SeqNo seq = t == 1 ? before : run.seq[t - 2];
+    // The spans up to the next edge of a block count alike, unless they follow a late heartbeat.
+    const DetectionSample::Block block = sample_->block_from(seq);
+    const SeqNo edge{seq.value < block.first ? block.first : block.end};
+    const auto beyond = run.seq.back() < edge
+                            ? run.seq.end()
+                            : std::lower_bound(run.seq.begin(), run.seq.end(), edge);
+    std::size_t last = std::min(n + 1, static_cast<std::size_t>(beyond - run.seq.begin()) + 2);
+    if (delay_before(t) > latest) {
+      last = t + 1;
+    } else if (room.longest_delay > latest) {
+      std::size_t late = t + 1;
+      while (late < last && delay_before(late) <= latest) ++late;
+      last = late;
+    }
+    if (const std::int64_t weight = sample_->weight(seq, delay_before(t)); weight > 0)
+      add({t, last, weight});
+    t = last;
   }
 }
 

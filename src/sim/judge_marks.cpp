@@ -76,7 +76,7 @@ bool Judge::mark_by_bounds(const Curve& curve, std::size_t n) const {
   if (least.ns <= 0 || most > kLongestTime ||
       SimInstant{room.at[n].ns} + most + curve.check_every >= room.next_stall)
     return false;
-  mark_gaps(room, n, least);
+  if (room.longest_gap > least) mark_gaps(room, n, least);
   // The bounds do not cover the line from before the run.
   const detect::Line before = room.line(curve.line, 0);
   if (unchecked_due(curve, before, 0, {}).ns < room.at[1].ns ||

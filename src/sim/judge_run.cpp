@@ -31,6 +31,7 @@ void JudgeScratch::make_room(std::size_t n) {
   if (sent.size() >= n + 1) return;
   sent.resize(n + 1);
   at.resize(n + 1);
+  late.resize(n + 1);
   steps_.resize(n / 64 + 2);
   listed_steps_.resize(n + 1 + kListedAtOnce);
   for (std::size_t l = 0; l < base.size(); ++l) {
@@ -38,6 +39,30 @@ void JudgeScratch::make_room(std::size_t n) {
     if (sloped[l]) slope[l].resize(n + 1);
     lines[l] = {base[l].data() + 1, sloped[l] ? slope[l].data() + 1 : nullptr};
   }
+}
+
+void JudgeScratch::begin(const Run& run, SimInstant newest_sent, SimInstant taken_in) {
+  const std::size_t n = run.at.size();
+  make_room(n);
+  sent[0] = {newest_sent.ns};
+  at[0] = {taken_in.ns};
+  sent[1] = {run.sent[0].ns};
+  at[1] = {run.at[0].ns};
+  const auto longest = lanes::run([from_sent = run.sent.data(), from_at = run.at.data(), n,
+                                   to_sent = sent.data(), to_at = at.data()] {
+    std::int64_t gap = to_at[1].ns - to_at[0].ns;
+    std::int64_t delay = std::max(to_at[0].ns - to_sent[0].ns, to_at[1].ns - to_sent[1].ns);
+    for (std::size_t i = 1; i < n; ++i) {
+      const std::int64_t left = from_sent[i].ns, came = from_at[i].ns;
+      gap = std::max(gap, came - from_at[i - 1].ns);
+      delay = std::max(delay, came - left);
+      to_sent[i + 1].ns = left;
+      to_at[i + 1].ns = came;
+    }
+    return std::pair(gap, delay);
+  });
+  longest_gap = {longest.first};
+  longest_delay = {longest.second};
 }
 
 void JudgeScratch::write_all(std::size_t l) {
@@ -82,12 +107,8 @@ void Judge::observe_run(Verdicts& verdicts, const Run& run, SimInstant newest_se
                         SimInstant taken_in, Incarnation incarnation) const {
   const std::size_t n = run.at.size();
   JudgeScratch& room = *room_;
-  room.make_room(n);
+  room.begin(run, newest_sent, taken_in);
   room.next_stall = stalls_->start_after(run.at.front());
-  room.sent[0] = {newest_sent.ns};
-  room.at[0] = {taken_in.ns};
-  lanes::copy_instants(run.sent.data(), n, room.sent.data() + 1);
-  lanes::copy_instants(run.at.data(), n, room.at.data() + 1);
   for (std::size_t c = 0; c < panel_->curves().size(); ++c) {
     const std::size_t line = panel_->curves()[c].line;
     room.base[line][0] = verdicts.curves[c].line.base;

@@ -30,8 +30,8 @@ struct JudgeScratch {
   std::vector<std::size_t> changed;     ///< Rows that have just changed their verdict.
   std::vector<detect::Line> lines_now;  ///< After one heartbeat.
 
-  /// For a run of n heartbeats.
-  void make_room(std::size_t n);
+  /// Begins a run. The heartbeat before it was sent and taken in at these instants.
+  void begin(const Run& run, SimInstant newest_sent, SimInstant taken_in);
 
   // What stands under index t belongs to heartbeat t of the run, counted from 1; under 0 stands
   // what came before.
@@ -41,6 +41,8 @@ struct JudgeScratch {
   std::vector<bool> sloped;                       ///< Per line.
   std::vector<detect::LineRun> lines;             ///< Both, from index 1 on.
   SimInstant next_stall{};                        ///< The monitor's.
+  /// Between two of `at`; and from `sent` to `at`. With them most runs need no second look.
+  Duration longest_gap{}, longest_delay{};
   // Only if the monitor's clock is wrong.
   std::vector<LocalInstant> shown;    ///< What it shows at the arrivals, counted from 0.
   std::vector<SimInstant> first_due;  ///< Judge::unchecked_due() of the first row of one curve.
@@ -88,19 +90,17 @@ struct JudgeScratch {
   /// All from `first` to n. The list is the caller's until the next call.
   [[nodiscard]] std::span<std::size_t> list_steps(std::size_t first, std::size_t n);
 
-  /// A heartbeat that may end a mistake of some rows, and the line before it (pair_brief.cpp).
+  /// What the rows need of a heartbeat that may end a mistake (pair_brief.cpp).
   struct Late {
-    __int128 per_factor = 0;
-    LocalInstant base;
-    SimInstant at;
     SimInstant lost;  ///< The first loss after the heartbeat before it.
     /// When it was sent, if the sample leaves its span out. Else before_all().
     SimInstant left_out_until;
-    std::uint32_t fraction = 0, t = 0;
   };
   std::vector<Late> late;
 
  private:
+  void make_room(std::size_t n);
+
   std::vector<std::uint64_t> steps_;  // bits; that of heartbeat n + 1 is always set
   std::vector<std::size_t> listed_steps_;
 };
@@ -115,7 +115,7 @@ class Deadlines {
         shift_(curve.shift[k]),
         factor_(curve.factor[k]) {}
 
-  [[nodiscard]] std::int64_t operator[](std::size_t t) const {
+  [[nodiscard, gnu::always_inline]] std::int64_t operator[](std::size_t t) const {
     if constexpr (kSloped) return detect::deadline_on(base_[t], slope_[t], {shift_}, factor_).ns;
     return detect::deadline_on(base_[t], {shift_}).ns;
   }

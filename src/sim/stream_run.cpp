@@ -12,7 +12,7 @@
 namespace flatline::sim {
 namespace {
 
-constexpr std::int64_t kBlock = 512;
+constexpr std::int64_t kBlock = 1024;
 // A run shorter than this was hardly worth the try.
 constexpr std::size_t kWorthIt = 16;
 constexpr int kLongestPause = 512;

@@ -42,6 +42,8 @@ class Link::Part {
   void add_detours();
   void lose();
   void pass_queue(Bottleneck& queue, std::int64_t bytes);
+  template <typename Extra>
+  void arrive_with(Extra extra, SimInstant* arrival) const;
   void arrive(SimInstant* arrival) const;
   void keep_order(SimInstant* arrival, std::size_t from, std::size_t end);
   void copy_and_keep_order(SimInstant* arrival, Incidents& incidents);
@@ -53,6 +55,7 @@ class Link::Part {
   std::size_t begin_;
   ForPart<std::int64_t> delay_ns_;  // by the law of the delay
   ForPart<std::int64_t> extra_ns_;  // on top of it; a copy has the same
+  bool is_plain_ = true;            // extra_ns_ is unused: all get the shift of the link
 };
 
 std::size_t Link::Part::first_from(SimInstant until, std::size_t i) const {
@@ -70,7 +73,8 @@ void Link::Part::draw_plain_delays() {
 
 void Link::Part::draw_delays() {
   Extras* const extras = link_.extras_.get();
-  std::fill_n(extra_ns_.begin(), sent_.size(), link_.shift_.ns);
+  is_plain_ = extras == nullptr && !link_.copies_;
+  if (!is_plain_) std::fill_n(extra_ns_.begin(), sent_.size(), link_.shift_.ns);
   if (extras == nullptr) return draw_plain_delays();
   if (extras->detours) add_detours();
   if (extras->recorded && read_record(*extras->recorded)) return;
@@ -134,14 +138,20 @@ void Link::Part::pass_queue(Bottleneck& queue, std::int64_t bytes) {
   }
 }
 
-void Link::Part::arrive(SimInstant* arrival) const {
-  lanes::run([this, arrival, sent = sent_] {
+template <typename Extra>
+void Link::Part::arrive_with(Extra extra, SimInstant* arrival) const {
+  lanes::run([=, delay = delay_ns_.data(), sent = sent_] {
     for (std::size_t i = 0; i < sent.size(); ++i) {
-      const std::int64_t lost = delay_ns_[i] == kLost ? kLost : 0;
-      const SimInstant at = sent[i] + on_way({delay_ns_[i] & ~lost}, {extra_ns_[i]});
+      const std::int64_t lost = delay[i] == kLost ? kLost : 0;
+      const SimInstant at = sent[i] + on_way({delay[i] & ~lost}, {extra(i)});
       arrival[i].ns = lost != 0 ? SimInstant::never().ns : at.ns;
     }
   });
+}
+
+void Link::Part::arrive(SimInstant* arrival) const {
+  if (is_plain_) return arrive_with([ns = link_.shift_.ns](std::size_t) { return ns; }, arrival);
+  arrive_with([ns = extra_ns_.data()](std::size_t i) { return ns[i]; }, arrival);
 }
 
 // A lost message is never overtaken, and holds nobody up.
@@ -217,7 +227,6 @@ void Link::Part::send_reliably(std::int64_t bytes, SimInstant* arrival, Incident
 }
 
 void Link::Part::preview(SimInstant* arrival) {
-  std::fill_n(extra_ns_.begin(), sent_.size(), link_.shift_.ns);
   draw_plain_delays();
   lose();
   arrive(arrival);

@@ -37,29 +37,45 @@ struct LineRun {
   Slope* slope = nullptr;  ///< Null if no line of the family has a slope.
 };
 
-/// The first whole nanosecond at or after the point of `place` on the line, cut to what an instant
-/// can hold: beyond it lies never().
-constexpr LocalInstant deadline_on(LocalInstant base, const Slope& slope, Duration shift,
-                                   std::int64_t factor) {
+namespace detail {
+
+inline constexpr int kProductBits = 48;  // 2^-16 ns times a factor in 2^-32
+
+[[gnu::noinline]] constexpr LocalInstant far_deadline_on(LocalInstant base, __int128 per_factor,
+                                                         std::uint64_t fraction, Duration shift,
+                                                         std::int64_t factor) {
   if (base == LocalInstant::never() || base == LocalInstant::before_all()) return base;
-  constexpr int kBits = 48;
-  constexpr std::int64_t kUsual = std::int64_t{1} << 60;
-  constexpr std::int64_t kUsualFactor = std::int64_t{1} << 46;
-  if (slope.per_factor >= 0 && slope.per_factor < kUsual && factor < kUsualFactor &&
-      factor > -kUsualFactor && base.ns < kUsual && base.ns > -kUsual && shift.ns < kUsual)
-      [[likely]] {
-    // The same, where one multiplication of 64 bits does and nothing is cut: below 2^62 in all.
-    const __int128 product = (std::int64_t{slope.fraction} << 32) +
-                             __int128{static_cast<std::int64_t>(slope.per_factor)} * factor;
-    return {base.ns + shift.ns +
-            static_cast<std::int64_t>((product + ((__int128{1} << kBits) - 1)) >> kBits)};
-  }
-  const __int128 product = (__int128{slope.fraction} << 32) + slope.per_factor * factor;
-  const __int128 up = (product + ((__int128{1} << kBits) - 1)) >> kBits;
+  const __int128 product = (__int128{fraction} << 32) + per_factor * factor;
+  const __int128 up = (product + ((__int128{1} << kProductBits) - 1)) >> kProductBits;
   const __int128 sum = __int128{base.ns} + shift.ns + up;
   if (sum >= LocalInstant::never().ns) return LocalInstant::never();
   if (sum <= LocalInstant::before_all().ns) return LocalInstant::before_all();
   return {static_cast<std::int64_t>(sum)};
+}
+
+}  // namespace detail
+
+/// The first whole nanosecond at or after the point of `place` on the line, cut to what an instant
+/// can hold: beyond it lies never().
+[[gnu::always_inline]] constexpr LocalInstant deadline_on(LocalInstant base, const Slope& slope,
+                                                          Duration shift, std::int64_t factor) {
+  constexpr int kBits = detail::kProductBits;
+  constexpr std::uint64_t kUsual = std::uint64_t{1} << 60, kUsualFactor = std::uint64_t{1} << 46;
+  const auto steepness = static_cast<std::uint64_t>(slope.per_factor);
+  const std::uint64_t beyond = static_cast<std::uint64_t>(slope.per_factor >> 64) |
+                               (steepness | static_cast<std::uint64_t>(shift.ns)) >> 60 |
+                               (static_cast<std::uint64_t>(base.ns) + kUsual) >> 61 |
+                               (static_cast<std::uint64_t>(factor) + kUsualFactor) >> 47;
+  if (beyond != 0) [[unlikely]]
+    return detail::far_deadline_on(base, slope.per_factor, slope.fraction, shift, factor);
+  // One multiplication of 64 bits does, and nothing is cut: below 2^62 in all. The sum has two
+  // words, because g++ passes one of 128 bits through memory.
+  const __int128 product = __int128{static_cast<std::int64_t>(steepness)} * factor;
+  const std::uint64_t added =
+      (std::uint64_t{slope.fraction} << 32) + (std::uint64_t{1} << kBits) - 1;
+  const std::uint64_t low = static_cast<std::uint64_t>(product) + added;
+  const std::uint64_t high = static_cast<std::uint64_t>(product >> 64) + (low < added ? 1 : 0);
+  return {base.ns + shift.ns + static_cast<std::int64_t>(high << (64 - kBits) | low >> kBits)};
 }
 
 /// The same without a slope.

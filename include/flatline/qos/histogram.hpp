@@ -123,10 +123,10 @@ class DetectionHistogram {
       offset_low -= offset;
     }
     void add_sum(std::int64_t ends, Wide offsets) {
-      const Wide sum = offset_sum() + offsets;
+      const auto low = static_cast<std::uint64_t>(offsets);
       count += ends;
-      offset_low = static_cast<std::uint64_t>(sum);
-      offset_high = static_cast<std::int64_t>(sum >> 64);
+      offset_low += low;
+      offset_high += static_cast<std::int64_t>(offsets >> 64) + (offset_low < low ? 1 : 0);
     }
     [[nodiscard]] Wide offset_sum() const { return (Wide{offset_high} << 64) + offset_low; }
     bool operator==(const Bin&) const = default;
@@ -172,7 +172,7 @@ class DetectionHistogram {
     // The weight is positive where an interval begins, negative where it ends.
     void add_end(std::int64_t value, std::int64_t weight) {
       const Place place = place_of(static_cast<std::uint64_t>(value));
-      place.bin->add_sum(weight, weight * Wide{place.offset});
+      place.bin->add_sum(weight, Wide{weight} * static_cast<std::int64_t>(place.offset));
     }
     void add_ends(std::span<const std::int64_t> values, std::int64_t weight);
     void add_near_ends(std::span<const std::int64_t> values, std::int64_t weight, unsigned octave);
