@@ -5,6 +5,8 @@
 #include <boost/math/special_functions/gamma.hpp>
 #include <boost/multiprecision/cpp_bin_float.hpp>
 #include <cmath>
+#include <concepts>
+#include <limits>
 #include <map>
 #include <utility>
 
@@ -27,7 +29,8 @@ constexpr int kKeptBits = 36;
 constexpr double kFormulaError = 2e-13;
 constexpr double kNormalError = 1e-14;
 
-double inverse_erfc(double q) {
+template <std::floating_point Real>
+Real inverse_erfc(Real q) {
   return bm::erfc_inv(q, Policy());
 }
 
@@ -100,8 +103,23 @@ Real quantile(const Distribution& law, const Real& p, bool upper) {
   }
 }
 
-// Whether the quantile lies at `value` or above it, decided in 50 digits.
-bool reaches(const Distribution& law, const Exact& value, double p, bool upper) {
+// Whether a lognormal quantile lies at `value` or above it, if the 11 further bits of x86's long
+// double tell. They nearly always do, and spare an error function in 50 digits.
+std::optional<bool> clearly_reaches(const Distribution& law, double value, double p, bool upper) {
+  if constexpr (std::numeric_limits<long double>::digits == 64) {
+    const long double z = normal_quantile<long double>(p, upper);
+    const long double quantile = static_cast<long double>(law.value.ns) * std::exp(law.shape * z);
+    if (std::abs(quantile - value) > kFormulaError / 256 * value) return quantile > value;
+  }
+  return std::nullopt;
+}
+
+// Whether the quantile lies at `tie` or above it, as 50 digits decide.
+bool reaches(const Distribution& law, double tie, double p, bool upper) {
+  if (law.family == Family::lognormal) {
+    if (const std::optional<bool> clear = clearly_reaches(law, tie, p, upper)) return *clear;
+  }
+  const Exact value = tie;
   if (law.family != Family::gamma) return quantile<Exact>(law, Exact(p), upper) >= value;
   // One incomplete gamma function costs a sixth of inverting it.
   const Exact x = value / law.value.ns;
@@ -134,7 +152,7 @@ std::optional<std::int64_t> rounded_quantile(const Distribution& law, double p, 
   }
   bool up = from_tie >= 0;
   if (std::abs(from_tie) <= error) {
-    up = reaches(law, Exact(ldexp(Exact(below + 0.5), drop)), p, upper);
+    up = reaches(law, std::ldexp(below + 0.5, drop), p, upper);
   }
   return (static_cast<std::int64_t>(below) + (up ? 1 : 0)) << drop;
 }
