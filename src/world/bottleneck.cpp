@@ -112,24 +112,64 @@ void Bottleneck::take_packets(SimInstant t) {
   next_at_ = packets.at(next_);
 }
 
-Duration Bottleneck::offer(SimInstant t, std::int64_t bytes) {
-  while (next_at_ <= t && packets_->last() <= t) take_packets(t);
-  if (next_at_ <= t && work_ < kLittleWork && loses_none(*packets_, work_, room_, has_lost_)) {
-    // As take_together(), up to `t`. The steps wait for each other, so they are few and narrow.
-    const Packets::Next next = packets_->next_after(t);
-    const std::size_t end = packets_->number(next);
+// Offers messages while they come within the block of packets, and surely nothing is lost. Returns
+// how many. As in take_together(), the queue has been busy ever since at_ or holds only packets.
+std::size_t Bottleneck::offer_quickly(std::span<const SimInstant> times, Work message,
+                                      Duration* passing) {
+  if (!packets_ || !packets_->is_small() || has_lost_) return 0;
+  const Packets& packets = *packets_;
+  const Work most =
+      (room_ > 0 ? std::min<Work>(room_, kLittleWork) : kLittleWork) - packets.peak() - message;
+  if (work_ > most) return 0;
+  const auto limit = static_cast<std::int64_t>(most), packet = static_cast<std::int64_t>(packet_);
+  const auto own = static_cast<std::int64_t>(message);
+  const std::int64_t rate = rate_;
+  const Divisor by_rate = by_rate_;
+  const SimInstant last = packets.last();
+  auto work = static_cast<std::int64_t>(work_);
+  SimInstant at = at_;
+  std::size_t come = next_, n = 0;
+  for (; n < times.size() && times[n] < last && work <= limit; ++n) {
+    const SimInstant t = times[n];
+    const Packets::Next next = packets.next_after(t);
+    const std::size_t more = packets.number(next) - come;
     const std::int64_t if_busy =
-        static_cast<std::int64_t>(work_) - rate_ * (t - at_).ns +
-        static_cast<std::int64_t>(end - next_) * static_cast<std::int64_t>(packet_);
-    work_ = std::max({if_busy, packets_->work_at(t, next), std::int64_t{0}});
-    next_ = end;
-    next_at_ = packets_->at(next);
-  } else {
-    if (next_at_ <= t) take_packets(t);
-    work_ = std::max<Work>(0, work_ - static_cast<Work>(rate_) * (t - at_).ns);
+        work - rate * (t - at).ns + static_cast<std::int64_t>(more) * packet;
+    work = std::max({if_busy, packets.work_at(t, next), std::int64_t{0}}) + own;
+    passing[n] = {std::min(by_rate.into(work + rate - 1), kLongestTime.ns)};
+    come += more;
+    at = t;
   }
+  work_ = work;
+  at_ = at;
+  next_ = come;
+  next_at_ = packets.at(come);
+  return n;
+}
+
+void Bottleneck::offer_all(std::span<const SimInstant> times, std::int64_t bytes,
+                           Duration* passing) {
+  const Work message = static_cast<Work>(bytes) * kNsPerSecond;
+  for (std::size_t i = 0; i < times.size();) {
+    while (next_at_ <= times[i] && packets_->last() <= times[i]) take_packets(times[i]);
+    const std::size_t quick = offer_quickly(times.subspan(i), message, passing + i);
+    if (quick == 0) passing[i] = offer_slowly(times[i], message);
+    i += std::max<std::size_t>(1, quick);
+  }
+}
+
+Duration Bottleneck::offer(SimInstant t, std::int64_t bytes) {
+  Duration passing{};
+  offer_all({&t, 1}, bytes, &passing);
+  return passing;
+}
+
+// REQUIRES: `t` lies within the block of packets, if there are any.
+Duration Bottleneck::offer_slowly(SimInstant t, Work message) {
+  if (next_at_ <= t) take_packets(t);
+  work_ = std::max<Work>(0, work_ - static_cast<Work>(rate_) * (t - at_).ns);
   at_ = t;
-  const Work with_it = work_ + static_cast<Work>(bytes) * kNsPerSecond;
+  const Work with_it = work_ + message;
   if (room_ > 0 && with_it > room_) return kNoRoom;
   work_ = with_it;
   const Work rounded_up = work_ + rate_ - 1;

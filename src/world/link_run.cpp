@@ -128,9 +128,17 @@ void Link::Part::lose() {
 
 // What is lost on the link does not wait for it.
 void Link::Part::pass_queue(Bottleneck& queue, std::int64_t bytes) {
+  ForPart<SimInstant> times;
+  ForPart<Duration> passings;
+  std::size_t n = 0;
   for (std::size_t i = 0; i < sent_.size(); ++i) {
+    times[n] = sent_[i];
+    n += static_cast<std::size_t>(delay_ns_[i] != kLost);
+  }
+  queue.offer_all(std::span(times).first(n), bytes, passings.data());
+  for (std::size_t i = 0, next = 0; i < sent_.size(); ++i) {
     if (delay_ns_[i] == kLost) continue;
-    if (const Duration passing = queue.offer(sent_[i], bytes); passing != Bottleneck::kNoRoom) {
+    if (const Duration passing = passings[next++]; passing != Bottleneck::kNoRoom) {
       extra_ns_[i] += passing.ns;
     } else {
       delay_ns_[i] = kLost;

@@ -51,24 +51,24 @@ class Packets {
   /// REQUIRES: `t` lies before last(), and not before the last packet of the block before.
   [[nodiscard]] Next next_after(SimInstant t) const {
     const std::int64_t since = (t - begin_).ns;
-    const std::size_t lane = count_of_seven(&at_[size() - kLanes], 1, since);
+    const std::size_t lane = count_of_seven<1>(&at_[size() - kLanes], since);
     const std::int64_t* const of_lane = &at_[lane];
     std::size_t row = 0;
     if (depth_bits_ == kMostDepthBits)
-      row = 8 * count_of_seven(of_lane + 7 * kLanes, 8 * kLanes, since);
-    return {lane, row + count_of_seven(of_lane + row * kLanes, kLanes, since)};
+      row = 8 * count_of_seven<8 * kLanes>(of_lane + 7 * kLanes, since);
+    return {lane, row + count_of_seven<kLanes>(of_lane + row * kLanes, since)};
   }
   [[nodiscard]] std::size_t number(Next next) const {
     return (next.lane << depth_bits_) + next.row;
   }
-  [[nodiscard]] SimInstant at(Next next) const { return {begin_.ns + at_[slot(next)]}; }
 
   /// Whether the work and the service of a whole block stay below 2^61. The rest REQUIRES that.
   [[nodiscard]] bool is_small() const { return is_small_; }
   /// The work that the packets before `next` leave at `t` in an empty queue that holds everything.
   /// It is negative if they leave none. REQUIRES: `next` is next_after(t).
   [[nodiscard]] std::int64_t work_at(SimInstant t, Next next) const {
-    const std::int64_t idle = std::max(idle_[slot(next)], idle_before_[next.lane]);
+    const std::int64_t of_lane = idle_[slot(next)], before = idle_before_[next.lane];
+    const std::int64_t idle = of_lane > before ? of_lane : before;
     return static_cast<std::int64_t>(number(next)) * packet_ - rate_ * (t - begin_).ns + idle;
   }
   /// The same for all packets, just after the last.
@@ -90,12 +90,12 @@ class Packets {
   [[nodiscard]] static std::size_t slot(Next next) { return next.row * kLanes + next.lane; }
   // One step of a search: the comparisons need no branch, and none waits for another. Without a
   // sign each is one addition with carry.
-  [[nodiscard]] static std::size_t count_of_seven(const std::int64_t* first, std::size_t apart,
-                                                  std::int64_t since) {
+  template <std::size_t kApart>
+  [[nodiscard]] static std::size_t count_of_seven(const std::int64_t* first, std::int64_t since) {
     const auto beyond = static_cast<std::uint64_t>(since) + 1;
     std::size_t count = 0;
     for (std::size_t i = 0; i < 7; ++i)
-      count += static_cast<std::uint64_t>(first[i * apart]) < beyond ? 1 : 0;
+      count += static_cast<std::uint64_t>(first[i * kApart]) < beyond ? 1 : 0;
     return count;
   }
   void make_room();

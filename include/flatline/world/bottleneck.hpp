@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 
 #include "flatline/base/time.hpp"
@@ -49,6 +50,8 @@ class Bottleneck {
   /// pass() for tight loops, where an optional would go through memory: kNoRoom for nothing.
   [[nodiscard]] Duration offer(SimInstant t, std::int64_t bytes);
   static constexpr Duration kNoRoom = Duration::max();
+  /// offer() for each of `times` in turn.
+  void offer_all(std::span<const SimInstant> times, std::int64_t bytes, Duration* passing);
   /// Draws the cross traffic in larger blocks from now on: quicker, for 8 kB of memory.
   void draw_ahead();
 
@@ -57,6 +60,8 @@ class Bottleneck {
   // is ever rounded.
   using Work = __int128;
 
+  std::size_t offer_quickly(std::span<const SimInstant> times, Work message, Duration* passing);
+  [[nodiscard]] Duration offer_slowly(SimInstant t, Work message);
   void take_packets(SimInstant t);
   void take_together(std::size_t end);
   template <typename Number>
