@@ -51,6 +51,7 @@ flatline_room(engine   USES base)
 flatline_room(world    USES base random)
 # Nobody reads errno or the flags of the processor. Without them sqrt and floor work in vector lanes, with the same bits.
 target_compile_options(flatline_world PRIVATE -fno-math-errno -fno-trapping-math)
+target_compile_options(flatline_detect PRIVATE -fno-math-errno)
 flatline_room(protocol USES base detect                             PRIVATE Boost::headers)
 flatline_room(qos      USES base                                    PRIVATE Boost::headers)
 flatline_room(oracle   USES base                                    PRIVATE Boost::headers Eigen3::Eigen)

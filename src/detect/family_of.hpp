@@ -134,6 +134,7 @@ class SlidingFamilyOf final : public FamilyOf<Estimator>, public Sliding {
  public:
   using Base::Base;
 
+  [[nodiscard]] Sliding* sliding() override { return this; }
   bool slide(const Beats& beats, Incarnation incarnation, RunNotes& notes,
              std::span<LineBounds> out) override {
     FLATLINE_CHECK(out.size() == this->lines(), "bounds for each line");

@@ -1,10 +1,12 @@
 // The windows of the phi detectors over runs of heartbeats, in vector lanes. The notes of a run of
-// n beats hold the sum before it and the n sums after its beats. GapMoments adds the n scaled
-// spreads, each as its low and its high word.
+// n beats hold the sum before it and the n sums after its beats. GapMoments adds the bits of the n
+// scaled spreads, as doubles.
 
 #include "detect/gap_window.hpp"
 
+#include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "flatline/base/lanes.hpp"
 
@@ -24,50 +26,71 @@ void make_room(RunNotes& notes, std::size_t words) {
   if (notes.size() < words) notes.resize(words);
 }
 
-// A gap g replaces a gap o. So the scaled spread, n * squares - sum^2, grows by
-// (g - o) * (n * (g + o) - the sum before - the sum after). Returns the last spread.
-Wide write_spreads(std::span<const LocalInstant> at, LocalInstant last, std::int64_t n, Wide spread,
-                   std::int64_t* notes) {
-  return lanes::run([=]() mutable {
-    const std::int64_t* const sum = notes;
-    std::int64_t* const words = notes + at.size() + 1;
-    const auto factors = [&](std::size_t i, std::int64_t gap) {
-      const std::int64_t before = sum[i], after = sum[i + 1];
-      words[2 * i] = after - before;
-      words[2 * i + 1] = n * (2 * gap - (after - before)) - before - after;
-    };
-    factors(0, (at[0] - last).ns);
-    for (std::size_t i = 1; i < at.size(); ++i) factors(i, at[i].ns - at[i - 1].ns);
-    // Two words, because g++ keeps a sum of 128 bits in memory.
-    auto sum_low = static_cast<std::uint64_t>(spread);
-    auto sum_high = static_cast<std::int64_t>(spread >> 64);
-#pragma GCC unroll 4
-    for (std::size_t i = 0; i < at.size(); ++i) {
-      const Wide gain = Wide{words[2 * i]} * words[2 * i + 1];
-      const bool carry =
-          __builtin_add_overflow(sum_low, static_cast<std::uint64_t>(gain), &sum_low);
-      sum_high += static_cast<std::int64_t>(gain >> 64) + (carry ? 1 : 0);
-      words[2 * i] = static_cast<std::int64_t>(sum_low);
-      words[2 * i + 1] = sum_high;
-    }
-    return Wide{sum_high} << 64 | sum_low;
-  });
+// Beats whose steps stay in the nearest cache.
+constexpr std::size_t kTile = 128;
+// A spread below this is the sum of two doubles.
+constexpr Wide kSplitsBelow = Wide{1} << 104;
+
+// nearest_double() in steps that all vector lanes have. REQUIRES: the number is below kSplitsBelow.
+double from_words(std::uint64_t low, std::uint64_t high) {
+  const auto exactly = [](std::uint64_t bits) {
+    return std::bit_cast<double>(bits | std::bit_cast<std::uint64_t>(0x1p52)) - 0x1p52;
+  };
+  return exactly(high << 12 | low >> 52) * 0x1p52 + exactly(low << 12 >> 12);
 }
 
-// Bounds of the spreads that write_spreads() wrote. REQUIRES: none is above `limit` < 2^124.
-std::array<Wide, 2> spread_bounds(const std::int64_t* notes, std::size_t beats, Wide limit) {
-  const auto cut =
-      static_cast<std::uint64_t>(std::bit_width(static_cast<std::uint64_t>(limit >> 62) | 1));
-  const Extremes heads = lanes::run([=, words = notes + beats + 1] {
-    Extremes all;
-    for (std::size_t i = 0; i < beats; ++i) {
-      all.take(
-          static_cast<std::int64_t>(static_cast<std::uint64_t>(words[2 * i + 1]) << (64 - cut) |
-                                    static_cast<std::uint64_t>(words[2 * i]) >> cut));
+std::int64_t longest_gap(std::span<const LocalInstant> at, LocalInstant last) {
+  std::int64_t longest = 0;
+  for (const LocalInstant now : at)
+    longest = std::max(longest, (now - std::exchange(last, now)).ns);
+  return longest;
+}
+
+struct Spreads {
+  Wide last = 0;
+  double least = 0, most = 0;
+};
+
+// A gap g replaces a gap o. So the scaled spread, n * squares - sum^2, grows by
+// (g - o) * (n * (g + o) - the sum before - the sum after).
+Spreads write_spreads(std::span<const LocalInstant> at, LocalInstant last, std::int64_t n,
+                      Wide spread, std::int64_t* notes) {
+  return lanes::run([=] {
+    // Two words, because g++ keeps a sum of 128 bits in memory.
+    auto low = static_cast<std::uint64_t>(spread);
+    auto high = static_cast<std::uint64_t>(spread >> 64);
+    std::int64_t least = INT64_MAX, most = 0;  // bits, which have the order of their doubles
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): each tile fills what it reads.
+    alignas(64) std::array<std::int64_t, kTile> first, second;
+    for (std::size_t begin = 0; begin < at.size(); begin += kTile) {
+      const std::size_t size = std::min(kTile, at.size() - begin);
+      const std::int64_t* const sum = notes + begin;
+      const auto factors = [&](std::size_t i, std::int64_t gap) {
+        first[i] = sum[i + 1] - sum[i];
+        second[i] = n * (2 * gap - first[i]) - sum[i] - sum[i + 1];
+      };
+      if (begin == 0) factors(0, (at[0] - last).ns);
+      for (std::size_t i = begin == 0 ? 1 : 0; i < size; ++i)
+        factors(i, at[begin + i].ns - at[begin + i - 1].ns);
+#pragma GCC unroll 8
+      for (std::size_t i = 0; i < size; ++i) {
+        const Wide gain = Wide{first[i]} * second[i];
+        const bool carry = __builtin_add_overflow(low, static_cast<std::uint64_t>(gain), &low);
+        high += static_cast<std::uint64_t>(gain >> 64) + (carry ? 1 : 0);
+        first[i] = static_cast<std::int64_t>(low);
+        second[i] = static_cast<std::int64_t>(high);
+      }
+      std::int64_t* const out = notes + at.size() + 1 + begin;
+      for (std::size_t i = 0; i < size; ++i) {
+        out[i] = std::bit_cast<std::int64_t>(from_words(static_cast<std::uint64_t>(first[i]),
+                                                        static_cast<std::uint64_t>(second[i])));
+        least = std::min(least, out[i]);
+        most = std::max(most, out[i]);
+      }
     }
-    return all;
+    return Spreads{Wide{high} << 64 | low, std::bit_cast<double>(least),
+                   std::bit_cast<double>(most)};
   });
-  return {Wide{heads.least} << cut, (Wide{heads.most} + 1) << cut};
 }
 
 }  // namespace
@@ -113,19 +136,21 @@ std::optional<std::array<GapMoments::View, 2>> GapMoments::slide_noting(const Be
   if (!gaps_.full()) return std::nullopt;
   const LocalInstant last = gaps_.last();
   const std::int64_t n = gaps_.count(), span = (beats.at.back() - last).ns;
-  // No window of the run has more. Within these limits a spread is rounded only once
+  // No window of the run has more squares. Within these limits a spread is rounded only once
   // (scaled_spread()), and the factors of what it gains fit 63 bits.
-  const Wide squares = squares_ + Wide{span} * span;
-  if (squares >= Wide{1} << 100 || (Wide{gaps_.sum()} + span) * n >= Wide{1} << 60)
+  const auto fits = [&](std::int64_t gap) {
+    return squares_ + Wide{span} * gap < kSplitsBelow / n;
+  };
+  if ((!fits(span) && !fits(longest_gap(beats.at, last))) ||
+      (Wide{gaps_.sum()} + span) * n >= Wide{1} << 60)
     return std::nullopt;
-  make_room(notes, 3 * (beats.at.size() + 1));
+  make_room(notes, 2 * beats.at.size() + 1);
   const Wide before = squares_ * n - Wide{gaps_.sum()} * gaps_.sum();
   const auto [least_mean, most_mean] = gaps_.slide(beats.at, notes);
-  const Wide after = write_spreads(beats.at, last, n, before, notes.data());
-  squares_ = (after + Wide{gaps_.sum()} * gaps_.sum()) / n;
-  const auto [least, most] = spread_bounds(notes.data(), beats.at.size(), squares * n);
-  return std::array{view_of({}, least_mean, nearest_double(least), divisor()),
-                    view_of({}, most_mean, nearest_double(most), divisor())};
+  const Spreads spreads = write_spreads(beats.at, last, n, before, notes.data());
+  squares_ = (spreads.last + Wide{gaps_.sum()} * gaps_.sum()) / n;
+  return std::array{view_of({}, least_mean, spreads.least, divisor()),
+                    view_of({}, most_mean, spreads.most, divisor())};
 }
 
 }  // namespace flatline::detect

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cmath>
 #include <optional>
 #include <span>
@@ -187,9 +188,8 @@ class GapMoments {
   std::optional<std::array<View, 2>> slide_noting(const Beats& beats, RunNotes& notes);
   [[nodiscard]] auto views_of(const Sliding::Slid& run) const {
     return [at = run.at.data(), mean = gaps_.means_of(*run.notes),
-            words = run.notes->data() + run.at.size() + 1, by = divisor()](std::size_t i) {
-      const Wide spread = Wide{words[2 * i + 1]} << 64 | static_cast<std::uint64_t>(words[2 * i]);
-      return view_of(at[i], mean(i), nearest_double(spread), by);
+            spreads = run.notes->data() + run.at.size() + 1, by = divisor()](std::size_t i) {
+      return view_of(at[i], mean(i), std::bit_cast<double>(spreads[i]), by);
     };
   }
 

@@ -8,7 +8,10 @@ void FirstMistakes::keep(std::vector<Mistake>& kept, const Mistake& mistake) con
   if (kept.size() < limit_) {
     // Only a full list needs to know its last.
     kept.push_back(mistake);
-    if (kept.size() == limit_) std::make_heap(kept.begin(), kept.end());
+    if (kept.size() < limit_) return;
+    // One pair's mistakes come in order, so backwards they are a heap already.
+    std::reverse(kept.begin(), kept.end());
+    if (!std::is_heap(kept.begin(), kept.end())) std::make_heap(kept.begin(), kept.end());
   } else if (mistake < kept.front()) {
     std::pop_heap(kept.begin(), kept.end());
     kept.back() = mistake;
@@ -18,7 +21,9 @@ void FirstMistakes::keep(std::vector<Mistake>& kept, const Mistake& mistake) con
 
 void FirstMistakes::merge(const FirstMistakes& other) {
   for (std::size_t row = 0; row < other.rows_.size(); ++row) {
-    for (const Mistake& mistake : other.rows_[row]) add(row, mistake);
+    // A heap has its earliest last, and these keep the others out.
+    const std::vector<Mistake>& theirs = other.rows_[row];
+    for (auto mistake = theirs.rbegin(); mistake != theirs.rend(); ++mistake) add(row, *mistake);
   }
 }
 

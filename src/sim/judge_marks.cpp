@@ -21,6 +21,17 @@ detect::Range waits_of(const detect::LineBounds& bounds, const Curve& curve, std
           wait(bounds.most, rises ? bounds.most : bounds.least)};
 }
 
+// Whether detect::is_near() holds for all rows after each heartbeat of a run that ends at `last`.
+bool are_near(const detect::LineBounds& bounds, const Curve& curve, LocalInstant last) {
+  const auto is_near = [&](std::size_t k) {
+    return detect::is_near({curve.shift[k]}, curve.factor[k]);
+  };
+  // Shifts and factors rise from row to row.
+  return is_near(0) && is_near(curve.rows.size() - 1) && bounds.least.base.ns >= 0 &&
+         detect::is_near(bounds.most.base, bounds.most.slope) &&
+         detect::is_near({last.ns + bounds.most.base.ns}, {});
+}
+
 // Marks the heartbeats that come more than `wait` after the one before.
 void mark_gaps(JudgeScratch& room, std::size_t n, Duration wait) {
   lanes::run([=, at = room.at.data(), steps = room.step_words()] {
@@ -66,10 +77,11 @@ void mark_each(JudgeScratch& room, const Curve& curve, std::size_t n) {
 }  // namespace
 
 // The marks of a line that is known by its bounds. False unless these show that all rows trust
-// after each heartbeat, and are due before the monitor's next stall.
+// after each heartbeat, and are due soon and before the monitor's next stall.
 bool Judge::mark_by_bounds(const Curve& curve, std::size_t n) const {
   JudgeScratch& room = *room_;
   const detect::LineBounds& bounds = room.bounds[curve.line];
+  if (!are_near(bounds, curve, room.at[n])) return false;
   const std::size_t last = curve.rows.size() - 1;
   const Duration least = waits_of(bounds, curve, 0).least,
                  most = waits_of(bounds, curve, last).most;

@@ -31,7 +31,6 @@ void JudgeScratch::make_room(std::size_t n) {
   if (sent.size() >= n + 1) return;
   sent.resize(n + 1);
   at.resize(n + 1);
-  late.resize(n + 1);
   steps_.resize(n / 64 + 2);
   listed_steps_.resize(n + 1 + kListedAtOnce);
   for (std::size_t l = 0; l < base.size(); ++l) {
@@ -121,7 +120,7 @@ void Judge::observe_run(Verdicts& verdicts, const Run& run, SimInstant newest_se
     const detect::Beats beats{shown_in_run(f, n), run.seq, stamps};
     const std::size_t first = first_line[f], lines = first_line[f + 1] - first;
     detect::Family& family = *verdicts.families[f];
-    detect::Sliding* sliding = plain_clock_ ? dynamic_cast<detect::Sliding*>(&family) : nullptr;
+    detect::Sliding* sliding = plain_clock_ ? family.sliding() : nullptr;
     if (sliding == nullptr ||
         !sliding->slide(beats, incarnation, room.notes[f], {room.bounds.data() + first, lines})) {
       sliding = nullptr;

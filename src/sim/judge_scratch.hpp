@@ -90,11 +90,15 @@ struct JudgeScratch {
   /// All from `first` to n. The list is the caller's until the next call.
   [[nodiscard]] std::span<std::size_t> list_steps(std::size_t first, std::size_t n);
 
-  /// What the rows need of a heartbeat that may end a mistake (pair_brief.cpp).
+  /// A heartbeat that may end a mistake of some rows (pair_brief.cpp). Its times count from the
+  /// base of the line before it.
   struct Late {
-    SimInstant lost;  ///< The first loss after the heartbeat before it.
-    /// When it was sent, if the sample leaves its span out. Else before_all().
-    SimInstant left_out_until;
+    detect::NearSlope slope;
+    Duration at{};
+    Duration lost{};  ///< The first loss after the heartbeat before it, or `at` if that is sooner.
+    /// When it was sent, if the sample leaves its span out. Else earlier than any deadline.
+    Duration left_out_until{};
+    std::size_t t = 0;
   };
   std::vector<Late> late;
 
@@ -115,7 +119,7 @@ class Deadlines {
         shift_(curve.shift[k]),
         factor_(curve.factor[k]) {}
 
-  [[nodiscard, gnu::always_inline]] std::int64_t operator[](std::size_t t) const {
+  [[nodiscard]] std::int64_t operator[](std::size_t t) const {
     if constexpr (kSloped) return detect::deadline_on(base_[t], slope_[t], {shift_}, factor_).ns;
     return detect::deadline_on(base_[t], {shift_}).ns;
   }

@@ -174,9 +174,9 @@ class PairAccount {
   // In pair_brief.cpp.
   std::size_t first_brief(const Run& run);
   void run_briefly(const Run& run, std::size_t curve, std::size_t first);
-  void note_late(const Run& run, std::span<const std::size_t> steps);
+  void note_late(const Run& run, const Curve& curve, std::span<std::size_t> steps);
   std::size_t book_brief(const Run& run, const Curve& curve, std::size_t k,
-                         std::span<std::size_t> steps, bool only_losses);
+                         std::span<std::size_t> places, bool only_losses);
 
   Books* books_;
   Listener* listener_;

@@ -11,29 +11,29 @@
 namespace flatline::sim {
 namespace {
 
+using Late = JudgeScratch::Late;
+
 // What one row makes of some late heartbeats.
 struct Sifted {
   std::size_t mistakes = 0;
   std::int64_t after_loss = 0, suspected_ns = 0, already_ns = 0;
 };
 
-// Keeps those of `steps` at which the row errs. No branch depends on whether it does.
-template <bool kSloped>
-Sifted sift(const JudgeScratch& room, const Deadlines<kSloped> dues, std::span<std::size_t> steps) {
-  const JudgeScratch::Late* const late = room.late.data();
-  const LocalInstant* const at = room.at.data();
-  std::size_t mistakes = 0;
+// Keeps those of `places` at which the row errs. No branch depends on whether it does.
+[[gnu::noinline]] Sifted sift(const Late* late, std::span<std::size_t> places, Duration shift,
+                              std::int64_t factor) {
+  std::size_t* kept = places.data();
   std::int64_t after_loss = 0, suspected = 0, already = 0;
-  for (const std::size_t t : steps) {
-    const std::int64_t due = dues[t - 1];
-    const auto errs = static_cast<std::int64_t>(due < at[t].ns);
-    steps[mistakes] = t;
-    mistakes += static_cast<std::size_t>(errs);
-    after_loss += errs & static_cast<std::int64_t>(late[t].lost.ns < due);
-    suspected += (at[t].ns - due) & -errs;
-    already += std::max(due, late[t].left_out_until.ns) - due;
+  for (const std::size_t place : places) {
+    const Late& one = late[place];
+    const std::int64_t due = shift.ns + one.slope.rise(factor).ns;
+    *kept = place;
+    kept += due < one.at.ns ? 1 : 0;
+    after_loss += ((one.lost.ns - due) & (due - one.at.ns)) < 0 ? 1 : 0;
+    suspected += std::max(due, one.at.ns) - due;
+    already += std::max(due, one.left_out_until.ns) - due;
   }
-  return {mistakes, after_loss, suspected, already};
+  return {static_cast<std::size_t>(kept - places.data()), after_loss, suspected, already};
 }
 
 }  // namespace
@@ -54,38 +54,50 @@ std::size_t PairAccount::first_brief(const Run& run) {
 void PairAccount::run_briefly(const Run& run, std::size_t c, std::size_t first) {
   const Curve& curve = judge_.panel().curves()[c];
   JudgeScratch& room = judge_.room();
-  std::span<std::size_t> steps = room.list_steps(first, run.at.size());
-  if (!steps.empty()) {
-    room.write_before(curve.line, steps);
+  std::span<std::size_t> places = room.list_steps(first, run.at.size());
+  if (!places.empty()) {
+    room.write_before(curve.line, places);
     const bool only_losses = log_.has_only_losses() && !overloads_.any(run.sent[0], run.at.back());
-    note_late(run, steps);
-    for (std::size_t k = 0; k < curve.rows.size() && !steps.empty(); ++k)
-      steps = steps.first(book_brief(run, curve, k, steps, only_losses));
+    note_late(run, curve, places);
+    for (std::size_t k = 0; k < curve.rows.size() && !places.empty(); ++k)
+      places = places.first(book_brief(run, curve, k, places, only_losses));
   }
   experiments_.book_trusted(c, run, newest_seq_, first);
 }
 
-void PairAccount::note_late(const Run& run, std::span<const std::size_t> steps) {
-  JudgeScratch::Late* const late = judge_.room().late.data();
+// Puts what the rows need of each marked heartbeat side by side; `steps` become places among these.
+void PairAccount::note_late(const Run& run, const Curve& curve, std::span<std::size_t> steps) {
+  JudgeScratch& room = judge_.room();
+  if (room.late.size() < steps.size()) room.late.resize(steps.size());
+  Late* const late = room.late.data();
   const SimInstant* const sent = run.sent.data();
-  std::span<const SimInstant> lost = log_.lost();
+  const SimInstant* const at = run.at.data();
+  const LocalInstant* const bases = room.base[curve.line].data();
+  const detect::Slope* const slopes = curve.sloped ? room.slope[curve.line].data() : nullptr;
+  const std::span<const SimInstant> losses = log_.lost();
+  auto lost = losses.begin();
   const RunSpans::Piece* counted = books_->spans().next_counted;
   const bool times_detection = experiments_.works();
-  for (const std::size_t t : steps) {
-    while (!lost.empty() && lost.front() <= sent[t - 2]) lost = lost.subspan(1);
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    const std::size_t t = std::exchange(steps[i], i);
+    while (lost != losses.end() && *lost <= sent[t - 2]) ++lost;
     while (counted->last <= t) ++counted;
-    late[t].lost = lost.empty() ? SimInstant::never() : lost.front();
-    late[t].left_out_until =
-        times_detection && t < counted->first ? sent[t - 1] : SimInstant::before_all();
+    const SimInstant base{bases[t - 1].ns};
+    Late& one = late[i];
+    one.slope = detect::NearSlope(slopes != nullptr ? slopes[t - 1] : detect::Slope{});
+    one.at = at[t - 1] - base;
+    one.lost = (lost != losses.end() ? std::min(*lost, at[t - 1]) : at[t - 1]) - base;
+    // All rows trusted when the heartbeat before came.
+    one.left_out_until = (times_detection && t < counted->first ? sent[t - 1] : at[t - 2]) - base;
+    one.t = t;
   }
 }
 
-// Books the mistakes of row k, keeps their steps, and returns how many they are.
+// Books the mistakes of row k, keeps their places, and returns how many they are.
 std::size_t PairAccount::book_brief(const Run& run, const Curve& curve, std::size_t k,
-                                    std::span<std::size_t> steps, bool only_losses) {
+                                    std::span<std::size_t> places, bool only_losses) {
   const JudgeScratch& room = judge_.room();
-  const Sifted sums = curve.sloped ? sift(room, Deadlines<true>(room, curve, k), steps)
-                                   : sift(room, Deadlines<false>(room, curve, k), steps);
+  const Sifted sums = sift(room.late.data(), places, {curve.shift[k]}, curve.factor[k]);
   const auto mistakes = static_cast<std::int64_t>(sums.mistakes);
   const std::uint32_t index = curve.rows[k];
   qos::RowTally& row = books_->row(index);
@@ -101,7 +113,8 @@ std::size_t PairAccount::book_brief(const Run& run, const Curve& curve, std::siz
     row.causes[static_cast<std::size_t>(qos::Cause::delay)] += mistakes - sums.after_loss;
     return sums.mistakes;
   }
-  for (const std::size_t t : steps.first(sums.mistakes)) {
+  for (const std::size_t place : places.first(sums.mistakes)) {
+    const std::size_t t = room.late[place].t;
     const Heard heard = heard_before(run, t);
     const SimInstant start = judge_.due_of(curve, room.line(curve.line, t - 1), k, {});
     const qos::Cause cause = cause_of(log_, overloads_, judge_, index, heard, heard.sent, start);

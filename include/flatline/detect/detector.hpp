@@ -80,6 +80,8 @@ struct Recall {
   Duration longest = kLongestTime;
 };
 
+class Sliding;
+
 /// Several settings of one detector over one channel, sharing what they can: the estimator is
 /// updated once per observation and each setting's deadline is read off it. One setting is a family
 /// of one.
@@ -122,6 +124,8 @@ class Family {
   /// than what was observed before, or of another incarnation; out.size() == lines().
   virtual void observe_run(const Beats& beats, Incarnation incarnation,
                            std::span<const LineRun> out);
+  /// A quicker way to take in a run (sliding.hpp); null if the family has none.
+  [[nodiscard]] virtual Sliding* sliding() { return nullptr; }
 
   /// The suspicion level of setting `i` at `now` (its own scale: phi, or seconds past the deadline
   /// for detectors without a level), non-decreasing between observations. The deadline decides; the

@@ -55,27 +55,49 @@ inline constexpr int kProductBits = 48;  // 2^-16 ns times a factor in 2^-32
 
 }  // namespace detail
 
+/// Whether a point lies so near that no sum on the way to it passes 2^62.
+constexpr bool is_near(LocalInstant base, const Slope& slope) {
+  constexpr std::uint64_t kNear = std::uint64_t{1} << 60;
+  return (static_cast<std::uint64_t>(slope.per_factor >> 64) |
+          static_cast<std::uint64_t>(slope.per_factor) >> 60 |
+          (static_cast<std::uint64_t>(base.ns) + kNear) >> 61) == 0;
+}
+constexpr bool is_near(Duration shift, std::int64_t factor) {
+  constexpr std::uint64_t kNear = std::uint64_t{1} << 46;
+  return (static_cast<std::uint64_t>(shift.ns) >> 60 |
+          (static_cast<std::uint64_t>(factor) + kNear) >> 47) == 0;
+}
+
+/// A slope in two words. REQUIRES: is_near(), of the slope and of each factor.
+class NearSlope {
+ public:
+  NearSlope() = default;
+  explicit constexpr NearSlope(const Slope& slope)
+      : per_factor_(static_cast<std::int64_t>(slope.per_factor)),
+        added_((std::uint64_t{slope.fraction} << 32) + (std::uint64_t{1} << kBits) - 1) {}
+
+  /// How far beyond the base this factor lies, rounded up to whole nanoseconds.
+  [[nodiscard, gnu::always_inline]] constexpr Duration rise(std::int64_t factor) const {
+    // The sum has two words, because g++ passes one of 128 bits through memory.
+    const __int128 product = __int128{per_factor_} * factor;
+    const std::uint64_t low = static_cast<std::uint64_t>(product) + added_;
+    const std::uint64_t high = static_cast<std::uint64_t>(product >> 64) + (low < added_ ? 1 : 0);
+    return {static_cast<std::int64_t>(high << (64 - kBits) | low >> kBits)};
+  }
+
+ private:
+  static constexpr int kBits = detail::kProductBits;
+  std::int64_t per_factor_ = 0;
+  std::uint64_t added_ = 0;
+};
+
 /// The first whole nanosecond at or after the point of `place` on the line, cut to what an instant
 /// can hold: beyond it lies never().
 [[gnu::always_inline]] constexpr LocalInstant deadline_on(LocalInstant base, const Slope& slope,
                                                           Duration shift, std::int64_t factor) {
-  constexpr int kBits = detail::kProductBits;
-  constexpr std::uint64_t kUsual = std::uint64_t{1} << 60, kUsualFactor = std::uint64_t{1} << 46;
-  const auto steepness = static_cast<std::uint64_t>(slope.per_factor);
-  const std::uint64_t beyond = static_cast<std::uint64_t>(slope.per_factor >> 64) |
-                               (steepness | static_cast<std::uint64_t>(shift.ns)) >> 60 |
-                               (static_cast<std::uint64_t>(base.ns) + kUsual) >> 61 |
-                               (static_cast<std::uint64_t>(factor) + kUsualFactor) >> 47;
-  if (beyond != 0) [[unlikely]]
-    return detail::far_deadline_on(base, slope.per_factor, slope.fraction, shift, factor);
-  // One multiplication of 64 bits does, and nothing is cut: below 2^62 in all. The sum has two
-  // words, because g++ passes one of 128 bits through memory.
-  const __int128 product = __int128{static_cast<std::int64_t>(steepness)} * factor;
-  const std::uint64_t added =
-      (std::uint64_t{slope.fraction} << 32) + (std::uint64_t{1} << kBits) - 1;
-  const std::uint64_t low = static_cast<std::uint64_t>(product) + added;
-  const std::uint64_t high = static_cast<std::uint64_t>(product >> 64) + (low < added ? 1 : 0);
-  return {base.ns + shift.ns + static_cast<std::int64_t>(high << (64 - kBits) | low >> kBits)};
+  if (is_near(base, slope) && is_near(shift, factor)) [[likely]]
+    return {base.ns + shift.ns + NearSlope(slope).rise(factor).ns};
+  return detail::far_deadline_on(base, slope.per_factor, slope.fraction, shift, factor);
 }
 
 /// The same without a slope.

@@ -119,7 +119,7 @@ bool is_within(const Line& line, LocalInstant arrival, const LineBounds& bounds)
 
 /// As observe_run(), if the family can slide over these beats.
 bool slide(Family& family, const Beats& beats, Incarnation incarnation, Lines& lines) {
-  auto* const sliding = dynamic_cast<Sliding*>(&family);
+  auto* const sliding = family.sliding();
   RunNotes notes;
   std::vector<LineBounds> bounds(family.lines());
   if (sliding == nullptr || !sliding->slide(beats, incarnation, notes, bounds)) return false;
