@@ -102,7 +102,7 @@ bool Judge::mark_steps(const Curve& curve, std::size_t n) const {
   if (!room.has_all(curve.line) && !curve.guarded && mark_by_bounds(curve, n)) return true;
   room.write_all(curve.line);
   if (curve.guarded) {
-    // Holds lie beyond the stalls.
+    // A guard may hold a deadline back long after a stall, so each heartbeat is looked at.
     for (std::size_t t = 1; t <= n; ++t) room.step_at(t);
   } else if (plain_clock_) {
     mark_by_lines(curve, n);
@@ -119,7 +119,8 @@ void Judge::mark_by_lines(const Curve& curve, std::size_t n) const {
   } else if (!all_calm(room, curve, n)) {
     mark_each<false>(room, curve, n);
   }
-  // What never comes, or is due when the monitor may be stalled, lies on no line.
+  // The line does not tell a deadline that never comes, or one that a stall of the monitor may
+  // move.
   const SimInstant next_stall = room.next_stall;
   if (next_stall == SimInstant::never() && !curve.sloped) return;
   const std::size_t last = curve.rows.size() - 1;

@@ -16,7 +16,7 @@ constexpr std::size_t kWord = 64;
 // With more losses among these, a copy of each heartbeat is quicker than a branch at each loss.
 constexpr int kFewLosses = 4;
 
-// Moves made heartbeats to those on their way, or to the lost ones.
+// Sorts new heartbeats into those on their way and the lost ones.
 struct Sorter {
   const SimInstant* made;
   const SimInstant* fates;

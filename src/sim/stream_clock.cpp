@@ -32,13 +32,16 @@ void StreamPair::make_beats_by_clock(RunBuffer& buffer, SimInstant before, std::
     timer = sender_clock_.when(next, kFace, timer);
   }
   send_row();
+  // If all were lost, no arrival will make the clock forget.
+  if (buffer.count == 0) sender_clock_.forget_before(timer_);
   timer_ = timer;
   if (i == due) return;
   schedule_ = start;
   schedule_.advance_run(buffer.bits, beyond, std::span(buffer.due).first(i));
 }
 
-// Run::stamps of some on their way. The clock then forgets what lies before them.
+// What the sender's clock showed when these heartbeats left. The clock then forgets what lies
+// before them.
 std::span<const LocalInstant> StreamPair::stamp(RunBuffer& buffer,
                                                 std::span<const SimInstant> sent) {
   if (sender_clock_.perfect()) return {};

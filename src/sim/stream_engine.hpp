@@ -90,6 +90,7 @@ class StreamPair {
   [[nodiscard]] SimInstant arrivals_before(SimInstant before) const;
   [[nodiscard]] bool may_run() const;
   bool run_many(SimInstant last, const std::atomic<bool>* stop);
+  static std::int64_t block_of(const scenario::Scenario& scenario);
   void make_beats(RunBuffer& buffer, SimInstant before);
   void send(RunBuffer& buffer, std::int64_t first, std::size_t n);
   std::size_t make_sends(RunBuffer& buffer, protocol::BeatSchedule& schedule, SimInstant before,
@@ -160,6 +161,7 @@ class StreamPair {
   std::vector<Arrival> inbox_;      // came during a stall
   int pause_ = 0, next_pause_ = 0;  // events until many are tried again
   CalmFinder* calm_finder_;         // null: every heartbeat is simulated
+  std::int64_t longest_block_ = block_of(stage_->world->scenario());
   std::int64_t to_simulate_ = 0;    // heartbeats until calm time is looked for again
   std::int64_t calm_wait_ = 1;
 

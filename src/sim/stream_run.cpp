@@ -64,11 +64,20 @@ bool StreamPair::run_many(SimInstant last, const std::atomic<bool>* stop) {
   return !stopped;
 }
 
+// A clock that wanders keeps all its steps within a block, so these count too.
+std::int64_t StreamPair::block_of(const scenario::Scenario& scenario) {
+  const auto wanders = [](const world::ClockRule& rule) { return rule.wander_ppm.value_or(0) > 0; };
+  if (std::none_of(scenario.world.clocks.begin(), scenario.world.clocks.end(), wanders))
+    return kBlock;
+  const Duration longest = world::Clock::kWanderStep * (8 * kBlock);
+  return std::clamp<std::int64_t>(longest.ns / scenario.push.interval.ns, 1, kBlock);
+}
+
 // Adds a block of the heartbeats that are sent before `before`.
 void StreamPair::make_beats(RunBuffer& buffer, SimInstant before) {
   if (timer_ >= before) return;
   const std::int64_t expected = (before - timer_).ns / push_->interval.ns;
-  std::int64_t most = std::min(expected + 2, kBlock);
+  std::int64_t most = std::min(expected + 2, longest_block_);
   if (calm_finder_ != nullptr) most = std::min(most, to_simulate_);
   if (!sender_clock_.perfect())
     return make_beats_by_clock(buffer, before, static_cast<std::size_t>(most));
