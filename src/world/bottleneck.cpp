@@ -50,14 +50,21 @@ Bottleneck::Bottleneck(const Queue& queue, CrossTraffic cross, const random::Str
       at_(begin) {
   FLATLINE_CHECK(rate_ > 0, "a queue has a rate");
   if (!cross.any) return;
-  packets_ = std::make_unique<Packets>(std::move(cross), streams.stream(name + "/cross"), begin,
-                                       rate_, packet_, room_ > 0);
+  std::unique_ptr<Packets>& own = packets_;
+  own = std::make_unique<Packets>(std::move(cross), streams.stream(name + "/cross"), begin, rate_,
+                                  packet_, room_ > 0);
   next_at_ = packets_->at(0);
 }
 
-Bottleneck::~Bottleneck() = default;
-Bottleneck::Bottleneck(Bottleneck&& other) noexcept = default;
-Bottleneck& Bottleneck::operator=(Bottleneck&& other) noexcept = default;
+Bottleneck::OwnPackets::OwnPackets() = default;
+Bottleneck::OwnPackets::OwnPackets(const OwnPackets& other)
+    : std::unique_ptr<Packets>(other ? std::make_unique<Packets>(*other) : nullptr) {}
+Bottleneck::OwnPackets::OwnPackets(OwnPackets&& other) noexcept = default;
+Bottleneck::OwnPackets& Bottleneck::OwnPackets::operator=(OwnPackets other) noexcept {
+  swap(other);
+  return *this;
+}
+Bottleneck::OwnPackets::~OwnPackets() = default;
 
 void Bottleneck::draw_ahead() {
   if (packets_) packets_->draw_ahead();

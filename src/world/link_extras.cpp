@@ -70,11 +70,10 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
     extra += steered_by;
   }
   if (extras.linked) bits = extras.linked->next(t, bits);
-  std::optional<Duration> recorded;
   if (extras.recorded) {
     const std::size_t place = extras.recorded->place_at(t);
     const RecordedPlaces& record = *extras.recorded->record().places;
-    if (!record.delays.empty()) recorded = {record.delays[place]};
+    if (!record.draws.empty()) bits = record.draws[place];
     extra += record.stalled(place);
   }
   Passage passage;
@@ -92,17 +91,16 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
     if (passing) extra += *passing;
     if (!passing) fate = Fate::lost;
   }
-  const Duration delay = recorded ? *recorded : Duration{delay_(bits)};
-  if (extras.connection) return transmit_reliably(t, index, fate, on_way(delay, extra));
+  if (extras.connection) return transmit_reliably(t, index, fate, on_way({delay_(bits)}, extra));
   passage.fate = fate;
   if (fate != Fate::delivered) return passage;
   if (const SimInstant leaves = extras.hold_ups.defer(t); leaves > t) {
     extra += leaves - t;
     passage.held_up_by = Fate::held;
   }
-  passage.arrival = arrival_after(t, delay, extra);
+  passage.arrival = arrival_after(t, bits, extra);
   if (copies_ && copies_->chance.hits(copies_->draws.bits(index))) {
-    passage.duplicate = arrival_after(t, delay_of_copy(index), extra - steered_by);
+    passage.duplicate = arrival_after(t, copies_->delay_draws.bits(index), extra - steered_by);
   }
   return passage;
 }

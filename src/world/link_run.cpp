@@ -38,7 +38,7 @@ class Link::Part {
 
   void draw_plain_delays();
   void draw_delays();
-  bool read_record(RecordReader& reader);
+  void read_record(RecordReader& reader);
   void add_detours();
   void lose();
   void pass_queue(Bottleneck& queue, std::int64_t bytes);
@@ -77,7 +77,9 @@ void Link::Part::draw_delays() {
   if (!is_plain_) std::fill_n(extra_ns_.begin(), sent_.size(), link_.shift_.ns);
   if (extras == nullptr) return draw_plain_delays();
   if (extras->detours) add_detours();
-  if (extras->recorded && read_record(*extras->recorded)) return;
+  const bool is_recorded = extras->recorded && !extras->recorded->record().places->draws.empty();
+  if (extras->recorded) read_record(*extras->recorded);
+  if (is_recorded) return;
   if (!extras->linked) return draw_plain_delays();
   ForPart<std::uint64_t> bits;
   link_.delay_draws_.fill(first_, used(bits));
@@ -85,19 +87,18 @@ void Link::Part::draw_delays() {
   link_.delay_.fill(used(bits), used(delay_ns_));
 }
 
-// Adds the stalls. Returns whether the record has the delays, too.
-bool Link::Part::read_record(RecordReader& reader) {
+void Link::Part::read_record(RecordReader& reader) {
   const RecordedPlaces& record = *reader.record().places;
   const std::size_t n = sent_.size();
   ForPart<std::size_t> places;
   reader.places_at(sent_, used(places));
-  for (const auto* const stalls : {&record.sender_stalls, &record.monitor_stalls}) {
-    if (stalls->empty()) continue;
-    for (std::size_t i = 0; i < n; ++i) extra_ns_[i] += (*stalls)[places[i]];
+  if (record.has_stalls()) {
+    for (std::size_t i = 0; i < n; ++i) extra_ns_[i] += record.stalled(places[i]).ns;
   }
-  if (record.delays.empty()) return false;
-  for (std::size_t i = 0; i < n; ++i) delay_ns_[i] = record.delays[places[i]];
-  return true;
+  if (record.draws.empty()) return;
+  ForPart<std::uint64_t> bits;
+  for (std::size_t i = 0; i < n; ++i) bits[i] = record.draws[places[i]];
+  link_.delay_.fill(used(bits), used(delay_ns_));
 }
 
 void Link::Part::add_detours() {
@@ -190,7 +191,7 @@ void Link::Part::copy_and_keep_order(SimInstant* arrival, Incidents& incidents) 
       ordered = i + 1;
       incidents.copies.push_back(
           {begin_ + i,
-           link_.arrival_after(sent_[i], link_.delay_of_copy(first_ + i), {extra_ns_[i]})});
+           link_.arrival_after(sent_[i], copies.delay_draws.bits(first_ + i), {extra_ns_[i]})});
     }
   }
   keep_order(arrival, ordered, n);

@@ -1,6 +1,7 @@
 // Which law a link has.
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 #include "flatline/base/check.hpp"
@@ -17,10 +18,25 @@ std::vector<bool> membership(const std::vector<NodeId>& nodes, std::uint32_t siz
   return member;
 }
 
+// Of each value, in the order of the record, the least draw that selects it from the empirical law:
+// the value of rank r among n is that of the draws from r / n on.
+std::vector<std::uint64_t> draws_of(const std::vector<std::int64_t>& values) {
+  std::vector<std::size_t> sorted(values.size());
+  std::iota(sorted.begin(), sorted.end(), std::size_t{0});
+  std::sort(sorted.begin(), sorted.end(), [&](std::size_t a, std::size_t b) {
+    return values[a] != values[b] ? values[a] < values[b] : a < b;
+  });
+  std::vector<std::uint64_t> draws(values.size());
+  for (std::size_t rank = 0; rank < sorted.size(); ++rank) {
+    const auto scaled = static_cast<unsigned __int128>(rank) << 64;
+    draws[sorted[rank]] = static_cast<std::uint64_t>((scaled + sorted.size() - 1) / sorted.size());
+  }
+  return draws;
+}
+
 OrderedRecord ordered(const random::Distribution& delay, const Stretches& stretches) {
   RecordedPlaces places;
-  if (delay.family == random::Family::empirical) places.delays = delay.values;
-  for (std::int64_t& ns : places.delays) ns += delay.plus.ns;
+  if (delay.family == random::Family::empirical) places.draws = draws_of(delay.values);
   if (stretches.sender_stalls) places.sender_stalls = stretches.sender_stalls->values;
   if (stretches.monitor_stalls) places.monitor_stalls = stretches.monitor_stalls->values;
   FLATLINE_CHECK(places.size() > 0, "stretches of a record");

@@ -2,7 +2,6 @@
 
 #include <cstring>
 #include <limits>
-#include <memory>
 #include <type_traits>
 #include <utility>
 
@@ -43,19 +42,11 @@ Packets::Packets(CrossTraffic cross, const random::Stream& draws, SimInstant beg
   draw_next();
 }
 
-void Packets::make_room() {
-  depth_bits_ = next_depth_bits_;
-  const std::size_t n = kLanes << depth_bits_;
-  room_ = std::vector<std::int64_t>(2 * n + kLanes - 1);
-  void* first = room_.data();
-  std::size_t bytes = std::span(room_).size_bytes();
-  at_ = {static_cast<std::int64_t*>(std::align(sizeof(Row), sizeof(Row), first, bytes)), n};
-  idle_ = {at_.data() + n, n};
-}
-
 void Packets::draw_next() {
   if (!at_.empty()) begin_ = last();
-  if (depth_bits_ != next_depth_bits_) make_room();
+  depth_bits_ = next_depth_bits_;
+  at_.resize(kLanes << depth_bits_);
+  idle_.resize(size());
   // At first at_ holds the gap before each packet.
   const random::LaneSums gaps = random::fill_lanes(cross_.gap, draws_, drawn_, at_);
   drawn_ += size();

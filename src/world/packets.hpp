@@ -7,7 +7,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <span>
+#include <new>
 #include <vector>
 
 #include "flatline/random/lane_samples.hpp"
@@ -15,14 +15,25 @@
 
 namespace flatline::world {
 
+/// Memory that begins with a cache line.
+template <typename T>
+struct LineAllocator {
+  using value_type = T;
+  static constexpr std::align_val_t kLine{64};
+
+  [[nodiscard]] T* allocate(std::size_t n) {
+    return static_cast<T*>(::operator new(n * sizeof(T), kLine));
+  }
+  void deallocate(T* first, std::size_t /*n*/) { ::operator delete(first, kLine); }
+  bool operator==(const LineAllocator&) const = default;
+};
+
 class Packets {
  public:
   /// Each packet brings `packet` of work, and each nanosecond takes off `rate`. `bounded`: peak()
   /// will be asked for. The first block is drawn at once.
   Packets(CrossTraffic cross, const random::Stream& draws, SimInstant begin, std::int64_t rate,
           __int128 packet, bool bounded);
-  Packets(const Packets&) = delete;
-  Packets& operator=(const Packets&) = delete;
 
   /// Replaces the block by the one after it.
   void draw_next();
@@ -83,6 +94,7 @@ class Packets {
   static constexpr std::size_t kMost = kLanes << kMostDepthBits;
   static_assert(kMost <= kLanes * random::kMostRows);
   using Row = std::array<std::int64_t, kLanes>;
+  using Rows = std::vector<std::int64_t, LineAllocator<std::int64_t>>;  // one in each cache line
 
   [[nodiscard]] std::size_t slot(std::size_t i) const {
     return ((i * kLanes) & (size() - 1)) + (i >> depth_bits_);
@@ -98,7 +110,6 @@ class Packets {
       count += static_cast<std::uint64_t>(first[i * kApart]) < beyond ? 1 : 0;
     return count;
   }
-  void make_room();
   void add_up_one_by_one();
   [[nodiscard]] Row lane_starts(const random::LaneSums& gaps);
   // Lanes is a number, or a vector of several.
@@ -113,11 +124,10 @@ class Packets {
   int depth_bits_ = 0, next_depth_bits_ = kLeastDepthBits;
   SimInstant begin_;           // when the packet before the block came
   std::int64_t fraction_ = 0;  // of the instant of the block's last packet
-  std::vector<std::int64_t> room_;  // for the two below, whose rows each fill one cache line
-  std::span<std::int64_t> at_;      // since begin_
+  Rows at_;                    // since begin_
   // The service that found nothing to do from begin_ to the packet before, as far as the packet's
   // own lane shows; and what the lanes before show.
-  std::span<std::int64_t> idle_;
+  Rows idle_;
   Row idle_before_{};
   std::int64_t left_ = 0, peak_ = 0;
 };

@@ -30,16 +30,12 @@ inline void RecordReader::find_stretch(SimInstant t) {
 void RecordReader::places_at(std::span<const SimInstant> instants, std::span<std::size_t> places) {
   const auto size = static_cast<std::int64_t>(record_.places->size());
   const Divisor spacing = spacing_;
-  for (std::size_t i = 0; i < instants.size();) {
-    if (instants[i] < begin_ || instants[i] >= end_) find_stretch(instants[i]);
-    const SimInstant begin = begin_, end = end_;
-    const auto first = static_cast<std::int64_t>(first_);
-    do {
-      std::int64_t place = first + spacing.into((instants[i] - begin).ns);
-      if (place >= size) [[unlikely]]
-        place -= size * size_.into(place);
-      places[i++] = static_cast<std::size_t>(place);
-    } while (i < instants.size() && instants[i] < end);
+  for (std::size_t i = 0; i < instants.size(); ++i) {
+    const SimInstant t = instants[i];
+    if (t < begin_ || t >= end_) find_stretch(t);
+    std::int64_t place = static_cast<std::int64_t>(first_) + spacing.into((t - begin_).ns);
+    if (place >= size) place -= size * size_.into(place);
+    places[i] = static_cast<std::size_t>(place);
   }
 }
 

@@ -24,7 +24,7 @@ struct CrossTraffic {
   bool any = false;       ///< False: there is none.
 };
 
-/// None if the load is 0, or so small that packets are more than half a year apart.
+/// None if the load is 0, or so small that packets are further apart than any run is long.
 CrossTraffic cross_traffic(const Queue& queue);
 
 class Packets;
@@ -35,9 +35,6 @@ class Bottleneck {
   /// queue has a rate.
   Bottleneck(const Queue& queue, CrossTraffic cross, const random::StreamFactory& streams,
              const std::string& name, SimInstant begin);
-  ~Bottleneck();
-  Bottleneck(Bottleneck&& other) noexcept;
-  Bottleneck& operator=(Bottleneck&& other) noexcept;
 
   /// How long a message of `bytes` that comes at `t` waits and is being served, rounded up to whole
   /// nanoseconds; nothing if it does not fit. At one instant cross traffic comes first. REQUIRES:
@@ -62,6 +59,15 @@ class Bottleneck {
 
   std::size_t offer_quickly(std::span<const SimInstant> times, Work message, Duration* passing);
   [[nodiscard]] Duration offer_slowly(SimInstant t, Work message);
+  // Owns the packets, and copies them with the queue.
+  struct OwnPackets : std::unique_ptr<Packets> {
+    OwnPackets();
+    OwnPackets(const OwnPackets& other);
+    OwnPackets(OwnPackets&& other) noexcept;
+    OwnPackets& operator=(OwnPackets other) noexcept;
+    ~OwnPackets();
+  };
+
   void take_packets(SimInstant t);
   void take_together(std::size_t end);
   template <typename Number>
@@ -73,7 +79,7 @@ class Bottleneck {
   Work packet_;
   Work work_ = 0;  // unfinished
   SimInstant at_;  // then
-  std::unique_ptr<Packets> packets_;  // null: there is no cross traffic
+  OwnPackets packets_;                // null: there is no cross traffic
   std::size_t next_ = 0;              // of their block, the first that has not come
   SimInstant next_at_ = SimInstant::never();
   bool has_lost_ = false;  // one of this block

@@ -147,16 +147,17 @@ class Link {
   /// REQUIRES: `t` never goes back.
   [[nodiscard]] SimInstant next_interruption(SimInstant t);
   /// transmit() of messages `first`, `first` + 1 ... sent at `sent`: when each arrives, or never()
-  /// if it is lost. REQUIRES: runs(), and the last is sent before next_interruption().
+  /// if it is lost. It tells nothing of copies. REQUIRES: runs(), and the last is sent before
+  /// next_interruption().
   void transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
                     std::span<SimInstant> arrival);
   /// The same for links with duplicates or tcp, which have more to tell. It replaces `incidents`.
   void transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
                     std::span<SimInstant> arrival, Incidents& incidents);
 
-  // A simulation may search the draws for the messages that matter. REQUIRES: the law has no
-  // duplicates and draws_each_delay(), no route or backlog adds to it, and all are sent before
-  // next_interruption() and before the last losing() ends.
+  // A simulation may search the draws for the messages that matter. REQUIRES: the law
+  // draws_each_delay() and has no duplicates, no route or backlog adds to it, and all are sent
+  // before next_interruption() and before the last losing() ends.
 
   /// How messages are lost from `t` on. REQUIRES: `t` never goes back.
   [[nodiscard]] Losing losing(SimInstant t);
@@ -178,10 +179,7 @@ class Link {
     return {std::max<std::int64_t>(1, delay.ns + extra.ns)};
   }
   [[nodiscard]] bool loses(SimInstant t, std::uint64_t index);
-  [[nodiscard]] SimInstant arrival_after(SimInstant t, Duration delay, Duration extra);
-  [[nodiscard]] Duration delay_of_copy(std::uint64_t index) const {
-    return {delay_(copies_->delay_draws.bits(index))};
-  }
+  [[nodiscard]] SimInstant arrival_after(SimInstant t, std::uint64_t bits, Duration extra);
   // What a message meets at its send instant.
   [[nodiscard]] Fate met(SimInstant t, std::uint64_t index);
   [[nodiscard]] Fate met_by(SimInstant t, std::uint64_t bits);
@@ -233,8 +231,8 @@ inline bool Link::loses(SimInstant t, std::uint64_t index) {
   return now.hits(loss_draws_.bits(index));
 }
 
-inline SimInstant Link::arrival_after(SimInstant t, Duration delay, Duration extra) {
-  SimInstant arrival = t + on_way(delay, extra);
+inline SimInstant Link::arrival_after(SimInstant t, std::uint64_t bits, Duration extra) {
+  SimInstant arrival = t + on_way({delay_(bits)}, extra);
   if (fifo_) {
     arrival = std::max(arrival, last_arrival_);
     last_arrival_ = arrival;
@@ -257,9 +255,9 @@ inline Passage Link::transmit(SimInstant t, std::uint64_t index, std::int64_t by
   }
   passage.fate = met(t, index);
   if (passage.fate != Fate::delivered) return passage;
-  passage.arrival = arrival_after(t, {delay_(delay_draws_.bits(index))}, shift_);
+  passage.arrival = arrival_after(t, delay_draws_.bits(index), shift_);
   if (copies_ && copies_->chance.hits(copies_->draws.bits(index))) {
-    passage.duplicate = arrival_after(t, delay_of_copy(index), shift_);
+    passage.duplicate = arrival_after(t, copies_->delay_draws.bits(index), shift_);
   }
   return passage;
 }

@@ -18,13 +18,13 @@ namespace flatline::world {
 
 /// What is known of each place of a record, in the order in which it was made.
 struct RecordedPlaces {
-  /// Its delay, ns; empty: the delay is no record.
-  std::vector<std::int64_t> delays;
+  /// The draw that selects its value from the law of the delay; empty: the delay is no record.
+  std::vector<std::uint64_t> draws;
   /// What a stall of sender or monitor added, ns; empty: nothing anywhere.
   std::vector<std::int64_t> sender_stalls, monitor_stalls;
 
   [[nodiscard]] std::size_t size() const {
-    return delays.empty() ? std::max(sender_stalls.size(), monitor_stalls.size()) : delays.size();
+    return draws.empty() ? std::max(sender_stalls.size(), monitor_stalls.size()) : draws.size();
   }
   [[nodiscard]] bool has_stalls() const {
     return !sender_stalls.empty() || !monitor_stalls.empty();
@@ -47,7 +47,7 @@ class RecordReader {
   /// Stretch k begins at the place of the record that draw k of the stream `name` picks.
   RecordReader(OrderedRecord record, const random::StreamFactory& streams, const std::string& name);
   [[nodiscard]] std::size_t place_at(SimInstant t);
-  /// place_at() of many instants. REQUIRES: they ascend, and `places` has room for all.
+  /// place_at() of many instants. REQUIRES: places.size() == instants.size().
   void places_at(std::span<const SimInstant> instants, std::span<std::size_t> places);
   [[nodiscard]] const OrderedRecord& record() const { return record_; }
 

@@ -59,6 +59,22 @@ TEST_CASE("messages alone wait for each other: D/D/1") {
   CHECK(burst.pass({2'000'000}, 100)->ns == 100'000);
 }
 
+TEST_CASE("a copy of a queue goes on as the queue does") {
+  Queue law;
+  law.bytes_per_second = 125'000;
+  law.load = .8;
+  Bottleneck queue = queue_of(law), assigned = queue_of(law);
+  REQUIRE(queue.pass({seconds(7).ns}, 100));
+  Bottleneck copy = queue;
+  assigned = queue;
+  for (std::int64_t i = 8; i < 100; ++i) {
+    const SimInstant t{seconds(i).ns};
+    const std::optional<Duration> passing = queue.pass(t, 100);
+    REQUIRE(copy.pass(t, 100) == passing);
+    REQUIRE(assigned.pass(t, 100) == passing);
+  }
+}
+
 TEST_CASE("work is never rounded: a third of a nanosecond lasts") {
   Queue law;
   law.bytes_per_second = 3'000'000'000;  // a byte takes 1/3 ns
