@@ -60,6 +60,14 @@ int write_at(int fd, std::uint64_t offset, std::string_view bytes) {
   return 0;
 }
 
+// The bytes stay in the file, whether the system follows the advice or not.
+void advise_unneeded([[maybe_unused]] int fd, [[maybe_unused]] std::uint64_t offset,
+                     [[maybe_unused]] std::uint64_t length) {
+#ifdef POSIX_FADV_DONTNEED
+  ::posix_fadvise(fd, static_cast<off_t>(offset), static_cast<off_t>(length), POSIX_FADV_DONTNEED);
+#endif
+}
+
 // The plan and the number belong to what is protected.
 std::string digest_of(const std::string& plan, std::uint64_t number, std::string_view bytes) {
   Sha256 hash;
@@ -273,12 +281,26 @@ bool PartLog::has(Kept kept, std::uint64_t number) const {
   return places_.contains({number, kept});
 }
 
+// A part is read to be written into another file. That file can take over the part's pages in the
+// system's cache, and fresh pages are dear. The system frees only pages that are on disk, so the
+// first advice starts the writing, and the second one frees them.
+void PartLog::release(const Place& place) const {
+  constexpr std::uint64_t kLeastWorthIt = std::uint64_t{1} << 20;
+  if (place.size < kLeastWorthIt) return;
+  if (read_last_.size > 0) advise_unneeded(fd_, read_last_.offset, read_last_.size);
+  advise_unneeded(fd_, place.offset, place.size);
+  read_last_ = place;
+}
+
 Result<std::string> PartLog::read(Kept kept, std::uint64_t number) const {
   const std::lock_guard lock(mutex_);
   const auto found = places_.find({number, kept});
   if (found != places_.end()) {
     auto bytes = read_at(fd_, found->second.offset, found->second.size);
-    if (bytes && checksum_of(*bytes) == found->second.checksum) return *std::move(bytes);
+    if (bytes && checksum_of(*bytes) == found->second.checksum) {
+      release(found->second);
+      return *std::move(bytes);
+    }
   }
   Problem problem;
   problem.file = path_;

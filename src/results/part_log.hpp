@@ -72,6 +72,7 @@ class PartLog {
       : path_(std::move(path)), plan_(std::move(plan)), fd_(fd) {}
   Result<std::monostate> find_parts();
   Result<std::monostate> sign();
+  void release(const Place& place) const;
 
   std::string path_;
   std::string plan_;
@@ -81,6 +82,7 @@ class PartLog {
   bool whole_ = false;
   bool of_one_alone_ = false;
   std::map<Name, Place> places_;
+  mutable Place read_last_;  // of the large parts
   mutable std::mutex mutex_;
 };
 

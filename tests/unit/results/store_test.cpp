@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <limits>
+#include <random>
 #include <set>
 
 #include "flatline/results/sha256.hpp"
@@ -168,6 +169,25 @@ TEST_CASE(
     REQUIRE(again.read_part(3).value() == "content");
     REQUIRE(again.read_part(4).value() == "more");
   }
+}
+
+TEST_CASE("ResultsFolder: large parts stay whole when they are read, also for the next run") {
+  const TemporaryFolder temporary;
+  std::mt19937_64 random(47);
+  std::vector<std::string> parts(3, std::string((std::size_t{1} << 20) + 7, '\0'));
+  const auto check_all = [&](const ResultsFolder& folder) {
+    for (std::size_t i = 0; i < 2 * parts.size(); ++i)
+      CHECK((folder.read_part(i % parts.size()).value() == parts[i % parts.size()]));
+  };
+  {
+    const ResultsFolder folder = taken(temporary / "r");
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+      for (char& byte : parts[i]) byte = static_cast<char>(random());
+      REQUIRE(folder.write_part(i, parts[i]).ok());
+    }
+    check_all(folder);
+  }
+  check_all(taken(temporary / "r"));
 }
 
 TEST_CASE("ResultsFolder: a damaged part costs none of those behind it") {
