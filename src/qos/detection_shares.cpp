@@ -54,6 +54,7 @@ DetectionShares::DetectionShares(const RowTally& row, RowDetection times,
 std::vector<DetectionPoint> DetectionShares::thinned(std::size_t points) const {
   std::vector<DetectionPoint> out;
   if (total_ == 0) return out;
+  out.reserve(std::min(2 * points, times_.all.end().own + times_.all.end().shared) + 2);
   if (already_ > 0) out.push_back({0, already_, total_});
   const RowSum& all = times_.all;
   if (all.empty()) return out;

@@ -30,33 +30,34 @@ constexpr const char* kDetectionHeader =
 constexpr const char* kMistakesHeader =
     "cell,label,state,monitored,monitor,start,end,cause,replication";
 
-// The texts of a part in one file: their lengths, a line break, the texts.
-std::string pack(const results::TablePiece& part) {
-  std::string bytes;
-  std::size_t size = 0;
-  for (const std::string& text : part) {
-    bytes += (bytes.empty() ? "" : " ") + std::to_string(text.size());
-    size += text.size();
-  }
-  bytes += '\n';
-  bytes.reserve(bytes.size() + size);
-  for (const std::string& text : part) bytes += text;
-  return bytes;
+// The texts of a part in one file: their lengths, a line break, the texts. That of detection.csv is
+// by far the longest, so the others join it in its own memory.
+std::string pack(results::TablePiece part) {
+  auto& [cells, detection, mistakes] = part;
+  detection.insert(0, std::to_string(cells.size()) + " " + std::to_string(detection.size()) + " " +
+                          std::to_string(mistakes.size()) + "\n" + cells);
+  detection += mistakes;
+  return std::move(detection);
 }
 
-std::optional<results::TablePiece> unpack(const std::string& bytes) {
-  results::TablePiece part;
+std::optional<results::TablePiece> unpack(std::string bytes) {
+  std::array<std::string_view, results::kTables.size()> texts;
   std::size_t text = bytes.find('\n') + 1, at = 0;
   if (text == 0) return std::nullopt;
-  for (std::string& out : part) {
+  for (std::string_view& out : texts) {
     const std::size_t end = bytes.find_first_of(" \n", at);
     const auto length = parse_count(std::string_view(bytes).substr(at, end - at));
     if (!length.ok() || static_cast<std::size_t>(length.value()) > bytes.size() - text)
       return std::nullopt;
-    out = bytes.substr(text, static_cast<std::size_t>(length.value()));
+    out = std::string_view(bytes).substr(text, static_cast<std::size_t>(length.value()));
     text += out.size();
     at = end + 1;
   }
+  const auto [cells, detection, mistakes] = texts;
+  results::TablePiece part{std::string(cells), {}, std::string(mistakes)};
+  bytes.erase(0, static_cast<std::size_t>(detection.data() - bytes.data()));
+  bytes.resize(detection.size());
+  part[1] = std::move(bytes);
   return part;
 }
 
@@ -139,15 +140,20 @@ void append_detection(std::string& csv, const std::string& key,
   std::array<char, kRoomForWhole> total{};
   const auto total_length =
       static_cast<std::size_t>(write_whole(total.data(), points.front().total_ns) - total.data());
+  // Copies of a fixed length are quicker. The rest of the line overwrites what is too much.
+  constexpr std::size_t kAtOnce = 32;
+  const std::string padded_key = key + std::string(kAtOnce, ' ');
   const std::size_t begin = csv.size();
   csv.resize(begin + points.size() * (key.size() + 3 * (kRoomForWhole + 1)));
   char* out = csv.data() + begin;
   for (const qos::DetectionPoint& point : points) {
-    out = write_whole(std::copy(key.begin(), key.end(), out), point.detection_time_ns);
+    for (std::size_t at = 0; at < key.size(); at += kAtOnce)
+      std::memcpy(out + at, padded_key.data() + at, kAtOnce);
+    out = write_whole(out + key.size(), point.detection_time_ns);
     *out++ = ',';
     out = write_whole(out, point.cumulative_ns);
     *out++ = ',';
-    std::memcpy(out, total.data(), total.size());  // a fixed length is quicker
+    std::memcpy(out, total.data(), total.size());
     out += total_length;
     *out++ = '\n';
   }
@@ -270,10 +276,10 @@ results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFol
     }
     while (std::binary_search(missing.begin(), missing.end(), next)) ++next;
     if (next == plan.worlds.size()) return std::optional<results::TablePiece>();
-    const auto bytes = folder.read_part(stored_part(folder, plan, next).value_or(next));
+    auto bytes = folder.read_part(stored_part(folder, plan, next).value_or(next));
     ++next;
     if (!bytes.ok()) return bytes.problems();
-    auto part = unpack(bytes.value());
+    auto part = unpack(std::move(bytes).value());
     if (!part || !fits(header.front(), part->front()))
       return Problem{folder.path(), 0, {}, "a part has other columns than today's", {}, {}};
     return std::optional(std::move(part));
