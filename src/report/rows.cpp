@@ -109,6 +109,8 @@ double read_measure(const std::vector<results::Cell>& fields, int column, int li
                     const std::vector<std::string>& columns, Problems& problems) {
   if (column < 0) return kAbsent;
   const results::Cell& cell = fields[static_cast<std::size_t>(column)];
+  if (const auto* number = std::get_if<double>(&cell)) return *number;
+  if (const auto* whole = std::get_if<std::int64_t>(&cell)) return static_cast<double>(*whole);
   if (std::holds_alternative<std::monostate>(cell)) return kAbsent;
   const std::optional<double> value = results::cell_number(cell);
   if (value) return *value;
@@ -189,6 +191,8 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
   row.kind = results::cell_text(fields[1]);
   row.label = results::cell_text(fields[2]);
   row.state = results::cell_text(fields[3]);
+  row.parameters.reserve(first_measure - kLeading.size());
+  row.causes.reserve(more.causes.size());
   for (std::size_t i = kLeading.size(); i < first_measure; ++i) {
     row.parameters.push_back(results::cell_text(fields[i]));
   }
@@ -284,6 +288,7 @@ Result<std::monostate> RowsReader::add(const results::Table& lot) {
     if (more.estimated >= 0)
       more.shares.push_back(index_of(lot.columns, "share_by_" + rows_.causes.back()));
   }
+  if (rows_.rows.empty()) rows_.rows.reserve(lot.rows.size());
   for (std::size_t i = 0; i < lot.rows.size(); ++i) {
     Result<Row> row = read_row(lot, i, static_cast<int>(++lines_), first_measure, places, more);
     if (!row) {

@@ -13,6 +13,10 @@
 namespace flatline::report {
 namespace {
 
+// The texts of so many rows take 5 MB. They wait in memory until the widths of the columns are
+// known. A longer table is read once more.
+constexpr std::size_t kMostRowsKept = 12'000;
+
 // What holds for a table as a whole, whichever lot its rows come in.
 struct Shape {
   std::vector<Parameter> parameters;
@@ -58,6 +62,7 @@ std::vector<Column> columns_of(const Rows& rows, const Shape& shape) {
   std::vector<Column> columns;
   const auto add = [&](const char* heading, bool right, const auto& text) {
     columns.push_back({heading, right, {}});
+    columns.back().values.reserve(rows.rows.size());
     for (const Row& row : rows.rows) columns.back().values.push_back(text(row));
   };
   const auto add_time = [&](const char* heading, Measure measure) {
@@ -198,22 +203,30 @@ Result<std::monostate> print_text_table(const TableLots& lots,
   if (!shape) return shape.problems();
   const auto for_each_lot = [&](const auto& use) {
     return lots([&](const results::Table& lot) -> Result<std::monostate> {
-      const auto columns = columns_of(lot, shape.value());
+      auto columns = columns_of(lot, shape.value());
       if (!columns) return columns.problems();
-      use(columns.value(), lot.rows.size());
+      use(std::move(columns).value());
       return std::monostate{};
     });
   };
   Layout layout(style);
-  auto done =
-      for_each_lot([&](const std::vector<Column>& columns, std::size_t) { layout.fit(columns); });
+  std::vector<std::vector<Column>> kept;
+  std::size_t rows = 0;
+  auto done = for_each_lot([&](std::vector<Column> columns) {
+    layout.fit(columns);
+    rows += columns.front().values.size();
+    kept.push_back(std::move(columns));
+    if (rows > kMostRowsKept) kept.clear();
+  });
   if (!done) return done;
   bool headed = false;
-  done = for_each_lot([&](const std::vector<Column>& columns, std::size_t rows) {
+  const auto print_lot = [&](const std::vector<Column>& columns) {
     if (!headed) print(layout.heading(columns));
     headed = true;
-    for (std::size_t r = 0; r < rows; ++r) print(layout.row(columns, r));
-  });
+    for (std::size_t r = 0; r < columns.front().values.size(); ++r) print(layout.row(columns, r));
+  };
+  for (const std::vector<Column>& columns : kept) print_lot(columns);
+  if (rows > kMostRowsKept) done = for_each_lot(print_lot);
   if (done && style == TableStyle::markdown &&
       (shape.value().has_together || shape.value().has_assumed || !shape.value().estimated.empty()))
     print("\n");

@@ -117,3 +117,29 @@ TEST_CASE("a text table printed in lots is that of the whole table") {
     CHECK(text == text_table(whole).value());
   }
 }
+
+TEST_CASE("a text table is the same whether it waits in memory or is read once more") {
+  const flatline::results::Table lot = sample::table(sample::cells_csv(true));
+  const std::string once = text_table(lot).value();
+  const auto printed = [&](std::size_t times, int expected_passes) {
+    int passes = 0;
+    const TableLots lots = [&](const UseLot& use) {
+      ++passes;
+      for (std::size_t i = 1; i < times; ++i) REQUIRE(use(lot).ok());
+      return use(lot);
+    };
+    std::string text;
+    REQUIRE(print_text_table(lots, [&](std::string_view piece) { text += piece; }).ok());
+    CHECK(passes == expected_passes);
+    return text;
+  };
+  // The rows come once more where the second lot begins.
+  const std::string twice = printed(2, 2);
+  const auto end = static_cast<std::size_t>(
+      std::mismatch(once.begin(), once.end(), twice.begin(), twice.end()).first - once.begin());
+  const std::string rows = twice.substr(end, twice.size() - once.size());
+  const std::size_t times = 12'000 / lot.rows.size() + 2;
+  std::string expected = once.substr(0, end);
+  for (std::size_t i = 1; i < times; ++i) expected += rows;
+  CHECK(printed(times, 3) == expected + once.substr(end));
+}
