@@ -134,6 +134,22 @@ class SlidingFamilyOf final : public FamilyOf<Estimator>, public Sliding {
  public:
   using Base::Base;
 
+  void observe_run(const Beats& beats, Incarnation incarnation,
+                   std::span<const LineRun> out) override {
+    // Sliding pays for its notes only where lines are dear and the run is long.
+    constexpr std::size_t kWorthIt = 32;
+    if (Base::Settings::kSlopes && beats.at.size() >= kWorthIt) {
+      RunNotes notes;
+      std::vector<LineBounds> bounds(out.size());
+      if (slide(beats, incarnation, notes, bounds)) {
+        for (std::size_t l = 0; l < out.size(); ++l)
+          write_lines({beats.at, &notes}, l, 0, beats.at.size(), out[l]);
+        return;
+      }
+    }
+    Base::observe_run(beats, incarnation, out);
+  }
+
   [[nodiscard]] Sliding* sliding() override { return this; }
   bool slide(const Beats& beats, Incarnation incarnation, RunNotes& notes,
              std::span<LineBounds> out) override {
