@@ -65,7 +65,8 @@ extern const Kernels kV4Kernels;
 namespace v4 {
 /// fill_lanes() for a table of quantiles. Only AVX-512 holds a whole row in one register.
 FLATLINE_V4 LaneSums lane_quantiles(const std::int64_t* knots, const Stream& stream,
-                                    std::uint64_t first, std::int64_t* out, std::size_t rows);
+                                    std::uint64_t first, std::int64_t* out, std::size_t rows,
+                                    bool small_steps);
 }  // namespace v4
 #endif
 

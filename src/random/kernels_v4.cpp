@@ -99,7 +99,8 @@ FLATLINE_V4_PART void find_knots(__m512i bits, Place* places) {
 }
 
 /// The samples of eight draws. The knots j and j + 1 come in one load each: a gather takes longer,
-/// and twice.
+/// and twice. `kSmall`: see has_small_steps().
+template <bool kSmall = false>
 FLATLINE_V4_PART __m512i between_knots(const std::int64_t* knots, const Place* places) {
 #define FLATLINE_PAIR(i) _mm_loadu_si128(reinterpret_cast<const __m128i*>(knots + places[i].knot))
   const __m256i even_low =
@@ -116,6 +117,8 @@ FLATLINE_V4_PART __m512i between_knots(const std::int64_t* knots, const Place* p
   const __m512i knot = _mm512_unpacklo_epi64(even, odd);
   const __m512i step = _mm512_sub_epi64(_mm512_unpackhi_epi64(even, odd), knot);
   const __m512i fraction = _mm512_and_si512(_mm512_load_si512(places), all(0xffffffffu));
+  if constexpr (kSmall)
+    return _mm512_add_epi64(knot, _mm512_srai_epi64(_mm512_mullo_epi64(step, fraction), 32));
   const __m512i high = _mm512_mullo_epi64(_mm512_srai_epi64(step, 32), fraction);
   const __m512i low = _mm512_srli_epi64(_mm512_mul_epu32(step, fraction), 32);
   return _mm512_add_epi64(knot, _mm512_add_epi64(high, low));
@@ -217,7 +220,8 @@ FLATLINE_V4 std::uint64_t uniform_sum(const Stream& stream, std::uint64_t first,
 }  // namespace
 
 FLATLINE_V4 LaneSums lane_quantiles(const std::int64_t* knots, const Stream& stream,
-                                    std::uint64_t first, std::int64_t* out, std::size_t rows) {
+                                    std::uint64_t first, std::int64_t* out, std::size_t rows,
+                                    bool small_steps) {
   alignas(64) Place places[kMostRows * kLanes];
   Lanes lanes(stream, first, rows, 1);
   const std::size_t n = rows * kLanes;
@@ -231,7 +235,8 @@ FLATLINE_V4 LaneSums lane_quantiles(const std::int64_t* knots, const Stream& str
     next_row = lanes.next();
   }
   for (std::size_t i = 0; i < n; i += kLanes) {
-    const __m512i samples = between_knots(knots, places + i);
+    const __m512i samples =
+        small_steps ? between_knots<true>(knots, places + i) : between_knots(knots, places + i);
     _mm512_storeu_si512(out + i, samples);
     sums = _mm512_add_epi64(sums, samples);
   }

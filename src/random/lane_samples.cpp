@@ -1,5 +1,7 @@
 #include "flatline/random/lane_samples.hpp"
 
+#include <cstdlib>
+
 #include "flatline/base/lanes.hpp"
 #include "random/kernels.hpp"
 
@@ -33,13 +35,26 @@ LaneSums sums_of(const std::int64_t* samples, std::size_t rows) {
 
 }  // namespace
 
+bool has_small_steps(const Sampler& law) {
+  using Table = Sampler::Table;
+  if (law.table().kind != Table::Kind::quantiles) return false;
+  const auto has_large = [](const std::int64_t* half) {
+    return lanes::any_negative(Table::kKnots - 1, [half](std::size_t j) {
+      return INT32_MAX - std::abs(half[j + 1] - half[j]);
+    });
+  };
+  const std::int64_t* const knots = law.table().knots.data();
+  return !has_large(knots) && !has_large(knots + Table::kKnots);
+}
+
 LaneSums fill_lanes(const Sampler& law, const Stream& stream, std::uint64_t first,
-                    std::span<std::int64_t> out) {
+                    std::span<std::int64_t> out, bool small_steps) {
   const std::size_t rows = out.size() / kSampleLanes;
 #if defined(__x86_64__)
   if (instruction_set() == InstructionSet::x86_64_v4 &&
       law.table().kind == Sampler::Table::Kind::quantiles)
-    return v4::lane_quantiles(law.table().knots.data(), stream, first, out.data(), rows);
+    return v4::lane_quantiles(law.table().knots.data(), stream, first, out.data(), rows,
+                              small_steps);
 #endif
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): draw_lanes() fills what is read.
   alignas(64) std::array<std::uint64_t, kSampleLanes * kMostRows> bits;

@@ -129,22 +129,22 @@ void Link::Part::lose() {
 
 // What is lost on the link does not wait for it.
 void Link::Part::pass_queue(Bottleneck& queue, std::int64_t bytes) {
-  ForPart<SimInstant> times;
-  ForPart<Duration> passings;
-  std::size_t n = 0;
-  for (std::size_t i = 0; i < sent_.size(); ++i) {
-    times[n] = sent_[i];
-    n += static_cast<std::size_t>(delay_ns_[i] != kLost);
+  ForPart<Duration> passing;
+  const auto delays = used(delay_ns_);
+  for (std::size_t begin = 0; begin < delays.size();) {
+    const auto rest = delays.subspan(begin);
+    const auto n =
+        static_cast<std::size_t>(std::find(rest.begin(), rest.end(), kLost) - rest.begin());
+    queue.offer_all(sent_.subspan(begin, n), bytes, &passing[begin]);
+    begin += n + 1;
   }
-  queue.offer_all(std::span(times).first(n), bytes, passings.data());
-  for (std::size_t i = 0, next = 0; i < sent_.size(); ++i) {
-    if (delay_ns_[i] == kLost) continue;
-    if (const Duration passing = passings[next++]; passing != Bottleneck::kNoRoom) {
-      extra_ns_[i] += passing.ns;
-    } else {
-      delay_ns_[i] = kLost;
+  lanes::run([delays, extra = extra_ns_.data(), passing = passing.data()] {
+    for (std::size_t i = 0; i < delays.size(); ++i) {
+      const std::int64_t lost = passing[i] == Bottleneck::kNoRoom ? kLost : 0;
+      extra[i] += passing[i].ns & ~lost;
+      delays[i] = lost != 0 ? kLost : delays[i];
     }
-  }
+  });
 }
 
 template <typename Extra>

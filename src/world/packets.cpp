@@ -42,13 +42,19 @@ Packets::Packets(CrossTraffic cross, const random::Stream& draws, SimInstant beg
   draw_next();
 }
 
+void Packets::draw_ahead() {
+  if (std::exchange(next_depth_bits_, kMostDepthBits) != kMostDepthBits)
+    has_small_steps_ = random::has_small_steps(cross_.gap);
+}
+
 void Packets::draw_next() {
   if (!at_.empty()) begin_ = last();
   depth_bits_ = next_depth_bits_;
   at_.resize(kLanes << depth_bits_);
   idle_.resize(size());
   // At first at_ holds the gap before each packet.
-  const random::LaneSums gaps = random::fill_lanes(cross_.gap, draws_, drawn_, at_);
+  const random::LaneSums gaps =
+      random::fill_lanes(cross_.gap, draws_, drawn_, at_, has_small_steps_);
   drawn_ += size();
   if (!is_small_) return add_up_one_by_one();
   const Row starts = lane_starts(gaps);

@@ -38,7 +38,7 @@ class Packets {
   /// Replaces the block by the one after it.
   void draw_next();
   /// Later blocks are larger, which is quicker.
-  void draw_ahead() { next_depth_bits_ = kMostDepthBits; }
+  void draw_ahead();
 
   [[nodiscard]] std::size_t size() const { return at_.size(); }
   /// When packet i of the block comes.
@@ -120,7 +120,7 @@ class Packets {
   random::Stream draws_;
   std::uint64_t drawn_ = 0;
   std::int64_t rate_, packet_ = 0;
-  bool bounded_, is_small_ = false;
+  bool bounded_, is_small_ = false, has_small_steps_ = false;
   int depth_bits_ = 0, next_depth_bits_ = kLeastDepthBits;
   SimInstant begin_;           // when the packet before the block came
   std::int64_t fraction_ = 0;  // of the instant of the block's last packet

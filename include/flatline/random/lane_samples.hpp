@@ -17,9 +17,13 @@ inline constexpr std::size_t kMostRows = 64;
 
 using LaneSums = std::array<std::uint64_t, kSampleLanes>;
 
+/// Whether neighbouring knots of the law differ by less than 2^31. It reads all of them.
+bool has_small_steps(const Sampler& law);
+
 /// Writes the sample of draw `first` + lane * rows + row into out[row * kSampleLanes + lane].
 /// Returns the sum of each lane, modulo 2^64. REQUIRES: `out` has whole rows, at most kMostRows.
+/// `small_steps` spares a multiplication, and REQUIRES has_small_steps().
 LaneSums fill_lanes(const Sampler& law, const Stream& stream, std::uint64_t first,
-                    std::span<std::int64_t> out);
+                    std::span<std::int64_t> out, bool small_steps = false);
 
 }  // namespace flatline::random

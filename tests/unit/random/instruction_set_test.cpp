@@ -149,6 +149,8 @@ TEST_CASE("samples in lanes are the samples one by one, with every instruction s
         std::vector<std::int64_t> samples(expected.size());
         CHECK(fill_lanes(law, stream, kFirst, samples) == sums);
         CHECK(samples == expected);
+        CHECK(fill_lanes(law, stream, kFirst, samples, has_small_steps(law)) == sums);
+        CHECK(samples == expected);
       }
     }
   }
