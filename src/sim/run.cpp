@@ -13,7 +13,7 @@ namespace flatline::sim {
 namespace {
 
 // Senders that run together. They see nothing of each other, and few of them stay in the nearest
-// cache: a hundred take twice as long per heartbeat as four (docs/PERFORMANCE.md). More only where
+// cache: a hundred take twice as long per heartbeat as four. More only where
 // each part repeats the faults of many monitors, or where senders do see each other.
 std::size_t part_size(const scenario::Scenario& scenario) {
   if (needs_events(scenario)) return scenario.push.from.size();

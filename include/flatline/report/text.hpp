@@ -34,8 +34,8 @@ TableLots file_lots(const std::string& path);
 /// The rows of cells.csv in lots that part no setting.
 TableLots whole_settings(const TableLots& rows);
 
-/// text_table() for a table that is too large for memory: goes through the rows three times and
-/// hands each piece of text to print().
+/// text_table() for a table that is too large for memory: goes through the rows up to three times
+/// and hands each piece of text to print().
 Result<std::monostate> print_text_table(const TableLots& lots,
                                         const std::function<void(std::string_view)>& print,
                                         TableStyle style = TableStyle::plain);
