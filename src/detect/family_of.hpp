@@ -139,8 +139,11 @@ class SlidingFamilyOf final : public FamilyOf<Estimator>, public Sliding {
     // Sliding pays for its notes only where lines are dear and the run is long.
     constexpr std::size_t kWorthIt = 32;
     if (Base::Settings::kSlopes && beats.at.size() >= kWorthIt) {
-      RunNotes notes;
-      std::vector<LineBounds> bounds(out.size());
+      // Room for each thread, because families are many and a run allocates nothing.
+      thread_local RunNotes notes;
+      thread_local std::vector<LineBounds> bounds;
+      bounds.resize(out.size());
+      notes.reserve(2 * (beats.at.size() + 1));  // now, and not when the window has become full
       if (slide(beats, incarnation, notes, bounds)) {
         for (std::size_t l = 0; l < out.size(); ++l)
           write_lines({beats.at, &notes}, l, 0, beats.at.size(), out[l]);
