@@ -102,9 +102,9 @@ void StreamPair::send(RunBuffer& buffer, std::int64_t first, std::size_t n) {
 
 // A heartbeat that is late by a loss explains a false alarm as a lost one does.
 void StreamPair::tell_losses(RunBuffer& buffer, std::size_t losses) {
-  const auto lost = buffer.lost.begin();
-  const auto late = lost + static_cast<std::ptrdiff_t>(losses);
-  auto end = late;
+  SimInstant* const lost = buffer.lost.data();
+  SimInstant* const late = lost + losses;
+  SimInstant* end = late;
   for (const std::size_t message : buffer.incidents.late) *end++ = buffer.made[message];
   if (lost != late && late != end) std::inplace_merge(lost, late, end);
   account_->lost_run({lost, end}, buffer.count > 0);
