@@ -22,11 +22,6 @@ const Claim* claim_of(const Survey& survey, const systems::System& product) {
   return found == survey.claims.end() ? nullptr : &*found;
 }
 
-// Its settings and its lines stand in the files of other products.
-bool is_guest(const std::vector<Reading>& readings) {
-  return readings.front().way.guessed == config::Guessed::beside;
-}
-
 // A setting goes to the products that have it. "etcd.nodes=5" goes to one of them.
 std::vector<std::string> set_for(const systems::System& product, const Survey& survey,
                                  const std::vector<std::string>& set) {
@@ -46,7 +41,7 @@ std::vector<std::string> set_for(const systems::System& product, const Survey& s
     };
     const Claim& own = *claim_of(survey, product);
     // The nodes of a cluster are not the candidates of a lease that is configured in its files.
-    if (key == "nodes" && is_guest(own.readings) && &own != &survey.claims.front()) continue;
+    if (key == "nodes" && stands_beside(own.product) && &own != &survey.claims.front()) continue;
     if (is_named(own)) {
       out.push_back(text.substr(product.name().size() + 1));
     } else if (has_it(own, key) || std::ranges::none_of(survey.claims, is_others)) {
@@ -175,7 +170,7 @@ void share_evidence(const EvidenceInput& all, Gate& gate) {
   std::vector<std::optional<std::size_t>> writers;
   for (const TraceInput& file : all.files) writers.push_back(writer_of(file, all.alarms, gate));
   const auto is_host = [&](const std::optional<std::size_t>& one) {
-    return one && !is_guest(gate.products[*one].now.readings);
+    return one && !stands_beside(gate.products[*one].now.product);
   };
   const auto host = std::ranges::find_if(writers, is_host);
   const auto known =
@@ -188,7 +183,7 @@ void share_evidence(const EvidenceInput& all, Gate& gate) {
     AlarmInput told = all.alarms;
     told.system = own.product;
     // The log of a controller manager tells of nodes and of its lease. A standby's has no nodes.
-    const bool reads_hosts = is_guest(own.readings) && own.product.like().empty();
+    const bool reads_hosts = stands_beside(own.product) && own.product.like().empty();
     std::vector<TraceInput>& files = gate.products[p].request.evidence.files;
     files.clear();
     for (std::size_t f = 0; f < writers.size(); ++f) {

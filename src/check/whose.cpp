@@ -17,10 +17,10 @@ using systems::System;
 using Texts = std::vector<config::Text>;
 
 // How surely a file is a product's. `last_resort` is what stands in the files of many products.
-// A `guest` takes no file away from another product.
+// `beside` takes no file away from another product.
 enum class Sureness {
   none,
-  guest,
+  beside,
   weak_sign,
   last_resort,
   strong_sign,
@@ -63,6 +63,7 @@ struct Sight {
   Sureness sureness = Sureness::none;
   bool sets = false;  // It has a setting, or a block that stands for itself.
   std::size_t settings = 0;
+  bool has_sign = false;
 };
 
 bool stands_alone(const config::Way& way) {
@@ -75,8 +76,8 @@ Sureness sureness_of(const config::Text& text, const Sought::Manner& manner,
   const bool has_block = way.each && !found.blocks.empty();
   if (way.guessed == config::Guessed::last)
     return has_block || found.has_own ? Sureness::last_resort : Sureness::none;
-  if (way.guessed == config::Guessed::beside)
-    return found.has_own || found.has_sign ? Sureness::guest : Sureness::none;
+  if (way.guessed == config::Guessed::beside || way.guessed == config::Guessed::along)
+    return found.has_own || found.has_sign ? Sureness::beside : Sureness::none;
   if (found.has_own) return Sureness::own_setting;
   if (!found.has_sign && !has_block) return Sureness::none;
   if (found.has_setting) return Sureness::common_setting;
@@ -96,16 +97,19 @@ Sureness sureness_of(const config::Text& text, const Sought::Manner& manner,
 }
 
 // By the first way in which the file sets something, else by the first in which it has a sign.
+// `is_known`: the user or a file has shown that the product is there.
 std::optional<Sight> sight_of(const Texts& alone, std::size_t file, const Sought& one,
-                              const config::Paths& beside) {
+                              const config::Paths& beside, bool is_known) {
   std::optional<Sight> by_sign;
   for (std::size_t m = 0; m < one.manners.size(); ++m) {
     const Sought::Manner& manner = one.manners[m];
+    if (!is_known && manner.way.guessed == config::Guessed::along) continue;
     const config::Found found = config::find_settings(alone, manner.way, manner.wanted, beside);
     const bool has_own_blocks = manner.way.each || manner.way.syntax != config::Syntax::any;
     Sight sight{file, m, sureness_of(alone.front(), manner, found),
                 found.has_setting || (has_own_blocks && !found.blocks.empty())};
     if (!found.blocks.empty()) sight.settings = found.blocks.front().settings.size();
+    sight.has_sign = found.has_sign;
     if (sight.sets) return sight;
     if (!by_sign && sight.sureness != Sureness::none) by_sign = sight;
   }
@@ -159,7 +163,7 @@ class Surveyor {
       if (places_[file].ends_with(".cfg") && alone.front().mentions("defaults"))
         with_defaults_.push_back(alone.front());
       for (std::size_t p = 0; p < sought_.size(); ++p) {
-        const std::optional<Sight> sight = sight_of(alone, file, sought_[p], names_);
+        const std::optional<Sight> sight = sight_of(alone, file, sought_[p], names_, is_told_);
         if (!sight) continue;
         sights_[p].push_back(*sight);
         best_[file] = std::max(best_[file], sight->sureness);
@@ -167,7 +171,7 @@ class Surveyor {
     }
     for (std::size_t p = 0; p < sought_.size(); ++p) {
       if (std::ranges::any_of(sights_[p], [&](const Sight& one) { return shows_product(one); }))
-        claim(sought_[p], sights_[p]);
+        claim(sought_[p], with_others(sought_[p], sights_[p]));
     }
     for (std::size_t file = 0; are_named_ && file < beside_->size(); ++file) {
       if (!is_used_[file]) out_.unclaimed.push_back((*beside_)[file].file());
@@ -194,6 +198,25 @@ class Surveyor {
     if (sight.sureness == Sureness::weak_sign)
       return are_named_ && best_[sight.file] == Sureness::weak_sign;
     return sight.sureness != Sureness::none;
+  }
+
+  // Some files have shown the product, so its further ways count too.
+  [[nodiscard]] std::vector<Sight> with_others(const Sought& one, std::vector<Sight> sights) const {
+    const auto is_along = [](const Sought::Manner& manner) {
+      return manner.way.guessed == config::Guessed::along;
+    };
+    if (is_told_ || std::ranges::none_of(one.manners, is_along)) return sights;
+    for (std::size_t file = 0; file < beside_->size(); ++file) {
+      const std::optional<Sight> sight = sight_of({(*beside_)[file]}, file, one, names_, true);
+      if (!sight || !is_along(one.manners[sight->manner])) continue;
+      const auto known = std::ranges::lower_bound(sights, file, {}, &Sight::file);
+      if (known != sights.end() && known->file == file && shows_product(*known)) {
+        known->manner = sight->manner;
+      } else if (sight->has_sign) {
+        (known != sights.end() && known->file == file ? *known : *sights.emplace(known)) = *sight;
+      }
+    }
+    return sights;
   }
 
   // A product that builds on this one, if the files show that they are its.
@@ -326,6 +349,10 @@ std::string Reading::place_of(const std::string& file) const {
   return beside || places.empty() ? "" : places.front();
 }
 
+bool stands_beside(const System& product) {
+  return product.ways().front().guessed == config::Guessed::beside;
+}
+
 Survey survey_of(const std::vector<ConfigFile>& files, const std::optional<System>& product,
                  const std::vector<std::string>& set) {
   Surveyor surveyor(product, set);
@@ -373,7 +400,7 @@ std::vector<std::string> products_configured(const ConfigFile& file) {
   try {
     for (const Claim& claim : survey_of({file}, std::nullopt, {}).claims) {
       const Reading& first = claim.readings.front();
-      if (first.way.guessed == config::Guessed::beside && !out.empty()) continue;
+      if (stands_beside(claim.product) && !out.empty()) continue;
       if (first.found.has_setting && first.way.guessed != config::Guessed::last)
         out.push_back(claim.product.name());
     }

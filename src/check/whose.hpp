@@ -36,6 +36,9 @@ struct Survey {
   std::vector<std::string> unclaimed;  ///< Files that were named and configure nothing.
 };
 
+/// Whether its settings and its lines stand in the files of other products.
+bool stands_beside(const systems::System& product);
+
 /// With `product`, looks for that one alone. `set` may choose a profile, which decides where the
 /// settings stand. Throws Failure.
 Survey survey_of(const std::vector<ConfigFile>& files,

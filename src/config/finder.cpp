@@ -31,7 +31,10 @@ bool fulfils(const Text& text, std::string_view condition) {
 bool holds_for(const Text& text, const Way& way) {
   const auto is_met = [&](const std::string& condition) { return fulfils(text, condition); };
   if (std::ranges::any_of(way.unless, is_met)) return false;
-  if (!way.needs.empty() && !mentions_any(text, way.needs)) return false;
+  const auto has = [&](const std::string& need) {
+    return need.starts_with('/') ? is_marked(text, {need.substr(1)}) : text.mentions(need);
+  };
+  if (!way.needs.empty() && std::ranges::none_of(way.needs, has)) return false;
   if (!way.in_yaml.empty() && text.is_yaml() && !is_marked(text, way.in_yaml)) return false;
   return way.each ||
          ((way.with.empty() || mentions_any(text, way.with)) && !mentions_any(text, way.without));

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "config/calls.hpp"
 #include "config/spelling.hpp"
 #include "config/value.hpp"
 #include "flatline/base/text.hpp"
@@ -66,6 +67,9 @@ class Finder {
   void look_for(const Wanted& setting, const std::string& name) {
     if (const std::size_t mark = name.find('?'); mark != std::string::npos)
       return look_in_uris(setting, name.substr(0, mark), name.substr(mark));
+    if (const std::size_t open = name.find('('); open != std::string::npos && name.ends_with(')'))
+      return look_in_calls(setting, name.substr(0, open),
+                           name.substr(open + 1, name.size() - open - 2));
     const std::size_t first = hits_.size();
     if (name.starts_with('/')) take(setting, name.substr(1), false);
     if (!name.starts_with('/') && way_.under.empty()) take(setting, name, false);
@@ -80,6 +84,14 @@ class Finder {
                            (hit.is_under || key.scope == 0 || text_.scopes()[key.scope].is_file);
       if (way_.refuses_comments && is_line && hit.word + 1 < words_.size())
         refuse_comment(text_, hit.word + 1, hit.given);
+    }
+  }
+
+  void look_in_calls(const Wanted& setting, const std::string& function, const std::string& key) {
+    const std::set<int> lines = lines_of_calls(text_.content(), function);
+    for (const Text::Match& match : text_.find(key)) {
+      const Word& word = words_[match.word];
+      if (word.assigns && lines.contains(word.line)) take(setting, match, false);
     }
   }
 

@@ -191,7 +191,7 @@ std::optional<std::array<GapMoments::View, 2>> GapMoments::slide_noting(const Be
                       view_of({}, means[1], most, divisor())};
   };
   const std::int64_t centre = mean_before.whole;
-  const Wide about_centre = squares_ - Wide{centre} * (sum_before + mean_before.rest);
+  const Wide about_centre = squares_about({sum_before, squares_}, mean_before);
   if (const std::optional<Extremes> change =
           about_centre < kMostSquares && n <= kMostGaps && sum_before < kMostSum
               ? write_squares(beats.at, last, centre, static_cast<std::uint64_t>(about_centre),

@@ -47,12 +47,17 @@ struct GapMean {
   std::uint32_t fraction;  ///< 2^-16 ns, below 2^16.
 };
 
+/// The sum of squared distances of the gaps from the whole part of their mean.
+inline Wide squares_about(const GapSums& sums, const GapMean& mean) {
+  return sums.squares - Wide{mean.whole} * (sums.sum + mean.rest);
+}
+
 /// The sum of squared distances of n gaps from their mean, times n: the exact integer, rounded
 /// once, unless the sum reaches 2^106 (a deviation of three days over a thousand gaps); then a few
 /// roundings.
 inline double scaled_spread(const GapSums& sums, std::int64_t n, const GapMean& mean) {
-  // Sum of (x - c)^2 with c = floor(mean): exact, and small enough to be multiplied by n.
-  const Wide about_centre = sums.squares - Wide{mean.whole} * (sums.sum + mean.rest);
+  // This sum is exact, and small enough to be multiplied by n.
+  const Wide about_centre = squares_about(sums, mean);
   constexpr Wide kRoomForN = Wide{1} << 106;
   const Wide rest_square = Wide{mean.rest} * mean.rest;
   if (about_centre < kRoomForN) [[likely]] {
@@ -197,11 +202,10 @@ class GapMoments {
 
   std::optional<std::array<View, 2>> slide_noting(const Beats& beats, RunNotes& notes);
   [[nodiscard]] auto views_of(const Sliding::Slid& run) const {
-    const std::int64_t* const sums = run.notes->data() + 1;
-    const std::int64_t centre = sums[run.at.size()], n = gaps_.count();
-    const auto spread = [=, words = sums + run.at.size() + 1](std::size_t i) {
-      return centre == kNoCentre ? std::bit_cast<double>(words[i])
-                                 : spread_about(words[i], sums[i] - n * centre, n);
+    const auto spread = [noted = Noted(run), n = gaps_.count()](std::size_t i) {
+      return noted.centre == kNoCentre
+                 ? std::bit_cast<double>(noted.words[i])
+                 : spread_about(noted.words[i], noted.sums[i] - n * noted.centre, n);
     };
     return [at = run.at.data(), mean = gaps_.means_of(*run.notes), spread,
             by = divisor()](std::size_t i) { return view_of(at[i], mean(i), spread(i), by); };
@@ -210,16 +214,13 @@ class GapMoments {
   /// Calls use(beat(k), its view) for each k below `count`. Quicker than views_of() for many.
   template <typename Beat, typename Use>
   void for_views(const Sliding::Slid& run, std::size_t count, Beat beat, Use use) const {
-    const std::int64_t* const sums = run.notes->data() + 1;
-    const std::int64_t* const squares = sums + run.at.size() + 1;
-    const std::int64_t centre = squares[-1];
+    const auto [sums, centre, squares] = Noted(run);
     if (centre == kNoCentre || count < Tile::kFewest) {
       const auto view = views_of(run);
       for (std::size_t k = 0; k < count; ++k) use(beat(k), view(beat(k)));
       return;
     }
-    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): each part is filled before it is
-    // read.
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): each part is filled first.
     Tile tile;
     for (std::size_t first = 0; first < count; first += Tile::kMost) {
       const std::size_t size = std::min(Tile::kMost, count - first);
@@ -253,6 +254,17 @@ class GapMoments {
 
  private:
   static constexpr std::int64_t kNoCentre = -1;
+
+  /// The parts of a run's notes, as gap_window.cpp lays them out.
+  struct Noted {
+    explicit Noted(const Sliding::Slid& run)
+        : sums(run.notes->data() + 1),
+          centre(sums[run.at.size()]),
+          words(sums + run.at.size() + 1) {}
+    const std::int64_t* sums;
+    std::int64_t centre;
+    const std::int64_t* words;
+  };
 
   /// The notes of some beats side by side, and the parts of their views.
   struct alignas(64) Tile {

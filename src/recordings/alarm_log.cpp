@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "flatline/base/words.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/study/failure.hpp"
 
@@ -105,6 +106,8 @@ std::vector<std::string> remarks_on(const trace::AlarmLog& log) {
   if (log.step.ns > 0)
     out.push_back("The state is known every " + report::exact_time(log.step.seconds(), 3) +
                   ", so that shorter alarms may be missing and lengths are as rough.");
+  if (!log.dials.empty())
+    out.push_back("The lines name a timeout of " + joined(log.dials, " and of ") + ".");
   for (const trace::Repair& repair : log.repairs)
     out.push_back(repair.what +
                   (repair.count > 0 ? " (" + std::to_string(repair.count) + ")" : ""));

@@ -212,10 +212,11 @@ class ProductReader {
   void read_log(Product& out) {
     // Where two patterns fit one line, the earlier key speaks.
     static const std::vector<std::string> kSays{
-        "ignore",  "leaves",         "flapped",   "down",       "still_down", "left",   "restarted",
-        "up",      "alive",          "stays",     "leaderless", "leads",      "named",  "acts",
-        "gone",    "beyond_timeout", "leader",    "handover",   "self",       "starts", "stops",
-        "cut_off", "symptom",        "stands_by", "acquires",   "gives_up",   "mark"};
+        "ignore",    "leaves",   "flapped", "down",           "still_down", "left",
+        "restarted", "up",       "alive",   "stays",          "leaderless", "leads",
+        "named",     "acts",     "gone",    "beyond_timeout", "leader",     "handover",
+        "self",      "starts",   "stops",   "cut_off",        "symptom",    "stands_by",
+        "acquires",  "gives_up", "dial",    "release",        "mark"};
     for (const Spot& spot : reader_.entries(reader_.get(whole_, "log"))) {
       if (!reader_.object(spot, kSays)) continue;
       std::vector<LogLine>& telling = out.log.emplace_back();

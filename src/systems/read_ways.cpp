@@ -62,8 +62,8 @@ config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
       reader.word(reader.get(spot, "syntax"), Words3{"any", "haproxy", "sentinel"}));
   way.units = static_cast<config::Units>(
       reader.word(reader.get(spot, "units"), Words4{"refused", "read", "ignored", "needed"}));
-  way.guessed = static_cast<config::Guessed>(
-      reader.word(reader.get(spot, "guessed"), Words4{"yes", "last", "never", "beside"}));
+  constexpr std::array<std::string_view, 5> kGuessed{"yes", "last", "never", "beside", "along"};
+  way.guessed = static_cast<config::Guessed>(reader.word(reader.get(spot, "guessed"), kGuessed));
   way.names = pairs_of(reader, spot, "names", &product);
   way.bare = pairs_of(reader, spot, "bare", &product);
   way.defaults = pairs_of(reader, spot, "defaults", &product);

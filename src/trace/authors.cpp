@@ -8,23 +8,23 @@ namespace flatline::trace {
 namespace {
 
 // A library writes the lines on leases, also into the logs of other products.
-bool is_guest(const LogWords& product) {
+bool is_of_library(const LogWords& product) {
   return std::ranges::any_of(product.tellings, [](const Telling& telling) {
     return std::ranges::any_of(telling, is_of_lease, &SignPattern::sign);
   });
 }
 
 // The user's product comes first, then any other one, then a guess. Verdicts come before marks. A
-// guest that the user did not ask for speaks only in a log that is nobody else's.
+// library that the user did not ask for speaks only in a log that is nobody else's.
 std::optional<Author> likeliest(const std::vector<Author>& authors, const FilesRead& read,
                                 const AlarmWords& words) {
   const std::size_t asked = words.products.size(), known = asked + words.others.size();
   const auto first = [&](std::size_t from, std::size_t to, std::int64_t Author::*evidence,
-                         bool of_guests = false) {
+                         bool of_libraries = false) {
     return std::find_if(authors.begin(), authors.end(), [&](const Author& one) {
       if (one.product < from || one.product >= to || one.*evidence == 0) return false;
       const bool is_wanted = names_product(words) && one.product < asked;
-      return (!is_wanted && is_guest(read.products[one.product])) == of_guests;
+      return (!is_wanted && is_of_library(read.products[one.product])) == of_libraries;
     });
   };
   for (const auto found :
@@ -70,9 +70,11 @@ bool may_be_quiet_log(const FilesRead& read, const std::vector<Author>& authors,
 }
 
 // A pattern may be out of date, so that the alarms stand in lines that nothing reads.
-std::optional<Doubt> doubt_on_unread(const std::vector<ScannedLog>& logs, std::int64_t verdicts) {
+// `of_guests`: lines that are known to tell of another product's alarms.
+std::optional<Doubt> doubt_on_unread(const std::vector<ScannedLog>& logs, std::int64_t verdicts,
+                                     std::int64_t of_guests) {
   constexpr std::int64_t kFewest = 5, kForEachVerdict = 3;
-  std::int64_t unread = 0;
+  std::int64_t unread = -of_guests;
   const ScannedLog* first = nullptr;
   for (const ScannedLog& log : logs) {
     std::int64_t read = 0;
@@ -88,22 +90,39 @@ std::optional<Doubt> doubt_on_unread(const std::vector<ScannedLog>& logs, std::i
                true, false};
 }
 
+struct Guest {
+  std::string name;
+  std::int64_t lines = 0;  // on its alarms
+};
+
 // "rabbitmq-client" is a guest in the log of "rabbitmq".
-std::vector<Repair> guests_of(const std::string& host, const std::vector<ScannedLog>& logs,
-                              const std::vector<LogWords>& guests) {
-  std::vector<Repair> out;
-  for (std::size_t guest = 0; guest < guests.size(); ++guest) {
-    const std::string& name = guests[guest].name;
-    std::int64_t lines = 0;
+std::vector<Guest> guests_of(const std::string& host, const std::vector<ScannedLog>& logs,
+                             const std::vector<LogWords>& guests) {
+  std::vector<Guest> out;
+  for (std::size_t place = 0; place < guests.size(); ++place) {
+    Guest guest{guests[place].name};
     for (const ScannedLog& log : logs) {
-      if (const auto found = log.of_guests.find(guest); found != log.of_guests.end())
-        lines += found->second;
+      if (const auto found = log.of_guests.find(place); found != log.of_guests.end())
+        guest.lines += found->second;
     }
-    if (lines > 0 && name.starts_with(host + "-"))
-      out.push_back(
-          {"--system " + name + " reads the lines on its alarms, which are left out", lines, 0});
+    if (guest.lines > 0 && guest.name.starts_with(host + "-")) out.push_back(std::move(guest));
   }
   return out;
+}
+
+// `may_be_meant`: the user named no product, and the host has no alarm.
+void point_to(const Guest& guest, bool may_be_meant, AlarmLog& log) {
+  if (!may_be_meant) {
+    log.repairs.push_back(
+        {"--system " + guest.name + " reads the lines on its alarms, which are left out",
+         guest.lines, 0});
+    return;
+  }
+  log.doubts.insert(log.doubts.begin(),
+                    {"The log has alarms of " + guest.name + " (" + std::to_string(guest.lines) +
+                         (guest.lines == 1 ? " line" : " lines") + "), and none of " + log.product +
+                         ". To count them, add --system " + guest.name + ".",
+                     true, false});
 }
 
 // Guessed words stand behind all products.
@@ -131,7 +150,8 @@ void describe(const FilesRead& read, const std::vector<Author>& authors, const A
     if (other.product == author.product || other.marks == 0 || other.verdicts == 0 ||
         other.product >= options.words.products.size())
       continue;
-    if (is_guest(product) && is_guest(read.products[other.product])) continue;  // the same lines
+    if (is_of_library(product) && is_of_library(read.products[other.product]))
+      continue;  // the same lines
     const std::string& name = read.products[other.product].name;
     log.repairs.push_back(
         {"lines of another product are left out; to read them, say --system " + name, 0, 0});
@@ -151,10 +171,14 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
       return *std::move(problem);
   }
   if (!author && may_be_quiet_log(read, authors, options)) author = Author{};
-  read.unread = doubt_on_unread(read.logs, author ? author->verdicts : 0);
+  const std::vector<Guest> guests =
+      author ? guests_of(read.products[author->product].name, read.logs, options.words.guests)
+             : std::vector<Guest>();
+  std::int64_t of_guests = 0;
+  for (const Guest& guest : guests) of_guests += guest.lines;
+  read.unread = doubt_on_unread(read.logs, author ? author->verdicts : 0, of_guests);
   if (!author) return std::optional<SignsRead>();
   const LogWords& product = read.products[author->product];
-  const std::vector<Repair> guests = guests_of(product.name, read.logs, options.words.guests);
   const Telling none;
   SignsRead out = signs_of(std::move(read.logs), *author,
                            product.tellings.empty() ? none : product.tellings[author->telling],
@@ -162,7 +186,8 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
   if (is_guessed(read, *author) || options.words.are_given) out.signs.habits().may_repeat = true;
   for (const auto& [node, zone] : read.zones) out.signs.in_zone(node, zone);
   describe(read, authors, *author, options, out.log);
-  out.log.repairs.insert(out.log.repairs.end(), guests.begin(), guests.end());
+  for (const Guest& guest : guests)
+    point_to(guest, author->verdicts == 0 && !names_product(options.words), out.log);
   return std::optional(std::move(out));
 }
 

@@ -34,6 +34,8 @@ constexpr std::array<std::string_view, kSigns> kMeanings{"is given up",
                                                          "is cut off",
                                                          "",
                                                          "",
+                                                         "",
+                                                         "",
                                                          "waits for the lease",
                                                          "takes the lease",
                                                          "gives up the lease"};

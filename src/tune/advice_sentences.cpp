@@ -150,6 +150,8 @@ std::string Speaker::reservation(const Candidate& one) const {
   if (wishes() == 0 && !advice_.weighs_losses && advice_.keeps() && one.count &&
       one.count->expected >= 1) {
     const bool is_few = are_few(one.count->expected, *advice_.node_months, advice_.nodes);
+    if (is_few && advice_.record && advice_.record->extent().seconds < kDay)
+      return " So few alarms are no reason to change it yet, but the record is short.";
     return is_few ? " So few alarms are no reason to change it."
                   : " A somewhat longer wait would spare few of these alarms, so look for their "
                     "cause.";

@@ -24,6 +24,14 @@ systems::System system_of(const AlarmTuneRequest& request, const Observed& obser
                    observed.files().front().path, log.form));
 }
 
+// The value that the log names for this parameter, unless it names several or the product refuses
+// it.
+std::optional<std::string> as_logged(const std::vector<std::string>& values,
+                                     const systems::System& system, const std::string& name) {
+  if (values.size() != 1 || !system.with(name, values.front()).ok()) return std::nullopt;
+  return values.front();
+}
+
 std::vector<Choice> choices_along(const systems::System& now, const std::vector<std::string>& axes,
                                   const Overrides& rest) {
   if (axes.empty()) return {};
@@ -62,14 +70,23 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
     });
   };
   TuneRequest out;
+  out.origin.remarks = remarks_on(log);
+  const bool is_own = log.product == system.name();
+  if (const auto release = as_logged(log.releases, system, "version");
+      release && is_own && !is_set("version")) {
+    system = system.with("version", *release).value();
+    out.origin.remarks.push_back("The log is one of release " + *release + ".");
+  }
   out.now = request.more_now;
   if (!request.now.empty()) out.now.insert(out.now.begin(), request.now);
   if (out.now.empty() && is_set(system.dial().name))
     out.now = {system.dial().name + "=" + value_in(system, system.dial().name)};
+  if (const auto value = as_logged(log.dials, system, system.dial().name);
+      value && is_own && out.now.empty())
+    out.now = {system.dial().name + "=" + *value};
   system = with_now(system, out.now);
   out.origin.doubts = observed->found().doubts_on(trace::Kind::alarms);
   out.origin.left_aside = observed->left_aside(trace::Kind::alarms);
-  out.origin.remarks = remarks_on(log);
   const bool is_other = is_foreign(log, system);
   if (is_other)
     out.origin.left_aside.push_back(

@@ -21,7 +21,8 @@ HELD, CANNOT_TELL = 0, 12
 CONFIGURATIONS = [
     ("rabbitmq.conf", SERVER.format(20), 20, False),
     ("rabbitmq.conf", "default_user = shop\nheartbeat = 200\n", 200, True),
-    ("rabbitmq.conf", "heartbeat = 20\n", 20, False),
+    ("rabbitmq.conf", "heartbeat = 20\n", 20, True),
+    ("10-defaults.conf", "default_user = shop\ndefault_pass = x\nheartbeat = 20\n", 20, True),
     ("rabbitmq.conf", "listeners.tcp.default = 5672\n# heartbeat = 20\n", 60, False),
     ("advanced.config", "[{rabbit, [{tcp_listeners, [5672]},\n  {heartbeat, 20}]}].\n", 20, False),
     ("values.yaml", "extraConfiguration: |-\n  consumer_timeout = 900000\n  heartbeat = 20\n", 20, True),
@@ -41,6 +42,10 @@ CONFIGURATIONS = [
     ("app.env", "BROKER=amqp://shop:secret@mq:5672/%2F?heartbeat=20&frameMax=8192\n", 20, True),
     ("app.yaml", "broker: amqps://mq/shop?channel_max=9&heartbeat=20\nfeed: https://db/x?heartbeat=9\n", 20, True),
     ("worker.py", PIKA.format(600), 600, True),
+    ("worker.py", PIKA.format(600) + "screen = Monitor(heartbeat=5)\n", 600, True),
+    ("worker.py", "import pika\npika.ConnectionParameters(\n  'mq',  # :)\n  name=f(')'),\n  heartbeat=90)\n",
+     90, True),
+    ("worker.py", "import pika\nparams = pika.URLParameters(url)\nparams.heartbeat = 300\n", 300, True),
     ("worker.py", "import pika\nplace = pika.URLParameters('amqp://mq/?heartbeat=600')\n", 600, True),
 ]
 UNKNOWN = [
@@ -48,6 +53,7 @@ UNKNOWN = [
     ("rabbitmq.conf", SERVER.format("{{ beat }}"), "decided elsewhere"),
     ("worker.py", PIKA.format(0), "turns heartbeats off"),
     ("worker.py", PIKA.format("BEAT"), "decided elsewhere"),
+    ("worker.py", "import pika\npika.ConnectionParameters('mq')\nMonitor(heartbeat=5)\n", "does not stand in"),
     ("celeryconfig.py", "broker_heartbeat = 0\n", "turns heartbeats off"),
     ("nova.conf", "[oslo_messaging_rabbit]\nheartbeat_timeout_threshold = 0\n", "turns heartbeats off"),
     ("app.env", "BROKER=amqp://mq/?heartbeat=0\n", "in some libraries"),
@@ -135,9 +141,15 @@ class Configurations(ProductTest):
 
     def test_server_and_client_are_read_together(self):
         for server, client in ((120, 300), (120, 90), (10, 30)):
+            files = (self.write("rabbitmq.conf", SERVER.format(server)),
+                     self.write("application.yml", SPRING.format(client)))
             with self.subTest(server=server, client=client):
-                self.assert_holds(min(server, client), self.write("rabbitmq.conf", SERVER.format(server)),
-                                  self.write("application.yml", SPRING.format(client)), *TOLD)
+                self.assert_holds(min(server, client), *files, *TOLD)
+                settings = {one["system"]: one["settings"] for one in self.checked(HELD, *files)["systems"]}
+                self.assertEqual(settings[NAME], {"heartbeat": str(server), "requested_heartbeat": str(client)})
+
+    def test_the_file_of_another_program_beside_a_client_is_left_alone(self):
+        self.assert_holds(20, self.write("application.yml", SPRING.format(20)), self.write("a.yml", "heartbeat: 5\n"))
 
     def test_what_cannot_be_judged_is_unknown(self):
         for name, text, reason in UNKNOWN:
@@ -151,6 +163,7 @@ class Configurations(ProductTest):
 
     def test_heartbeats_of_other_programs_are_not_taken(self):
         for name, text in (("a.py", "HEARTBEAT_TIMEOUT_THRESHOLD = 2\n"), ("a.conf", "heartbeat = 5\n"),
+                           ("b.conf", "default_user = shop\nheartbeat = 5\n"),
                            ("celeryconfig.py", 'broker_url = "redis://db/0"\nbroker_heartbeat = 10\n'),
                            ("a.env", "BROKER=amqp://mq/\nheartbeat=5\nFEED=https://db/x?heartbeat=9\n")):
             with self.subTest(text):
@@ -200,6 +213,17 @@ class Logs(ProductTest):
     def test_a_client_that_stays_away_is_no_sure_crash(self):
         self.assertIn("no need", self.doubts(log([(0, closed("10.0.0.9"))] + blocks(5))))
 
+    def test_tune_takes_the_timeout_that_the_lines_name(self):
+        def now(text, *options):
+            done = self.flatline("tune", self.write("rabbit.log", text), *TOLD, *options, "--format", "json")
+            return json.loads(done.out).get("now", {}).get("setting", {}).get("heartbeat")
+
+        text = log(blocks(5))
+        self.assertEqual(now(text.replace("60s", "10s")), "10")
+        self.assertEqual(now(text.replace("60s", "10s"), "--now", "heartbeat=20"), "20")
+        for unclear in (text.replace("60s", "10s", 1), text.replace("60s", "0s")):
+            self.assertIsNone(now(unclear))
+
     def test_a_quiet_log(self):
         read = self.read(log([(0, accepted("10.0.0.5")), (9000, closed("10.0.0.5", ""))]))
         self.assertEqual((read["alarms"], read["doubts"]), (0, []))
@@ -210,7 +234,9 @@ class Logs(ProductTest):
                 read = self.read(log([(0, "Server startup complete; 0 plugins started.")] + blocks(2), form), ())
                 self.assertEqual((read["form"], read["alarms"]), ("a log of rabbitmq", 0))
                 done = self.succeed("inspect", "rabbit.log")
-                self.assertIn(f"--system {NAME}", flowing(done.out + done.err))
+                self.assertIn(f"--system {NAME}", flowing(done.out))
+        self.assertEqual(len(self.read(log(blocks(30)), ())["doubts"]), 1)
+        self.assertEqual(self.read(log(blocks(30)), ("--system", "rabbitmq"))["doubts"], [])
 
 
 if __name__ == "__main__":

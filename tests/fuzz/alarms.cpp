@@ -49,7 +49,19 @@ const std::vector<trace::LogWords>& known() {
          {Sign::starts, "-start"},
          {Sign::stops, "-stop"},
          {Sign::symptom, "-slow"},
-         {Sign::mark, "-mark"}}}}};
+         {Sign::mark, "-mark"}}}},
+      {"leases",
+       {{{Sign::stops, "+stop"},
+         {Sign::stands_by, "+wait {id}"},
+         {Sign::acquires, "+take {id}"},
+         {Sign::gives_up, "+lose {id}"},
+         {Sign::gives_up, "+exit"},
+         {Sign::release, "+release {id}"}}}},
+      {"clients",
+       {{{Sign::down, "{above}*missed"},
+         {Sign::up, "*open {address}:"},
+         {Sign::named, "*close {address}:"},
+         {Sign::dial, "*missed {id}"}}}}};
   return all;
 }
 
@@ -63,6 +75,7 @@ void check(const trace::AlarmLog& log) {
     expect(i == 0 || alarm.at_ns >= last, "alarms stand in order");
     last = alarm.at_ns;
   }
+  expect(log.dials.size() <= 5 && log.releases.size() <= 5, "few values are kept");
   expect(log.remaining(seconds(10)) >= log.remaining(seconds(60)), "a longer timeout spares more");
   expect(log.remaining(Duration{-1}) == log.count(trace::Fate::alive), "none spares none");
 }

@@ -20,7 +20,8 @@ enum class Syntax : std::uint8_t { any, haproxy, sentinel };
 enum class Units : std::uint8_t { refused, read, ignored, needed };
 /// Whether a file is taken for this product if nobody names it; `last`: if it is no other's.
 /// `beside`: it stays the file of any other product too, and that one comes first.
-enum class Guessed : std::uint8_t { yes, last, never, beside };
+/// `along`: only if another way has found the product in this file or in one beside it.
+enum class Guessed : std::uint8_t { yes, last, never, beside, along };
 
 /// One way in which a product's settings are written down.
 struct Way {
@@ -48,7 +49,8 @@ struct Way {
   Pairs defaults;       ///< Where a missing line means something else than the product's default.
   Pairs notes;          ///< A sentence for a file that mentions a path; "": for any file.
   std::string as;       ///< The settings are those of this product.
-  Paths needs = {};     ///< It holds only for a file that mentions one of these.
+  Paths needs =
+      {};  ///< It holds only for a file that mentions one of these ("/a": or is named so).
   Paths in_yaml = {};   ///< The same for YAML alone; the file's name counts too.
   Paths roles = {};     ///< What variables of Ansible and the like begin with: "patroni_".
   Paths unlike = {};    ///< A longer name with one of these in it is that of another setting.

@@ -60,12 +60,14 @@ enum class Sign : std::uint8_t {
   cut_off,         ///< The writer of the log has lost the others.
   symptom,         ///< The line points to a cause of alarms.
   mark,            ///< Only this product writes such a line. It identifies a quiet log.
+  dial,            ///< The setting that tune turns had the value {id}.
+  release,         ///< The writer of the log is the release {id}.
   // Candidates for a lease tell only of themselves. {id} is the name of the lease.
   stands_by,  ///< The writer begins to wait for the lease.
   acquires,   ///< The writer holds the lease from now on.
   gives_up    ///< The writer lives, and has lost the lease.
 };
-inline constexpr std::size_t kSigns = 27;
+inline constexpr std::size_t kSigns = 29;
 /// The key of a sign in a product's file: "down", "ignore".
 std::string_view name_of(Sign sign);
 /// Whether a line may have this sign beside another one.

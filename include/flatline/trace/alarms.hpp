@@ -84,6 +84,9 @@ struct AlarmLog {
   std::vector<Symptom> symptoms;
   std::vector<OwnLog> own_logs;
   std::vector<Doubt> doubts;
+  /// What lines say of the setting that tune turns, and of the release: each value once, up to
+  /// five.
+  std::vector<std::string> dials{}, releases{};
 
   [[nodiscard]] std::int64_t count(Fate fate) const;
   /// How long each false alarm took, in nanoseconds, by beginning. Those without a length are left

@@ -60,11 +60,11 @@ void doubt_alarms(const Habits& habits, std::int64_t repeated, AlarmLog& log) {
                               ". There may be that many more false alarms. Add the logs of all "
                               "members.",
                           true, false});
-  const std::int64_t absent =
-      std::count_if(log.alarms.begin(), log.alarms.end(),
-                    [](const Alarm& alarm) { return alarm.by_absence && !alarm.is_back; });
-  const std::int64_t silent = std::count_if(log.alarms.begin(), log.alarms.end(),
-                                            [](const Alarm& alarm) { return alarm.by_absence; });
+  std::int64_t silent = 0, absent = 0;
+  for (const Alarm& alarm : log.alarms) {
+    silent += alarm.by_absence ? 1 : 0;
+    absent += alarm.by_absence && !alarm.is_back ? 1 : 0;
+  }
   if (habits.names_addresses && silent > 0)
     log.doubts.push_back({"In " + alarms_text(silent) +
                               ", the client counts as crashed only because no new connection came "

@@ -149,6 +149,9 @@ std::optional<Problem> problem_of_pattern(const SignPattern& pattern) {
   problem.expected = parsed.expected;
   if (parsed.ago_ns < 0 && pattern.sign != Sign::nothing)
     problem.message = "only a pattern to ignore may end with {for ...}";
+  if ((pattern.sign == Sign::dial || pattern.sign == Sign::release) &&
+      pattern.text.find("{id}") == std::string::npos)
+    problem.message = "no {id} stands in the place of the value";
   if (!problem.message.empty()) return problem;
   std::size_t longest = 0;
   bool has_node = parsed.is_self || parsed.is_of_above;

@@ -35,6 +35,11 @@ bool has_words(std::string_view line) {
 
 }  // namespace
 
+void add_value(std::vector<std::string>& values, std::string_view value) {
+  constexpr std::size_t kMost = 5;
+  if (values.size() < kMost && std::ranges::count(values, value) == 0) values.emplace_back(value);
+}
+
 LogScanner::LogScanner(std::vector<LogWords> products, const std::vector<LogWords>& guests,
                        Names& names)
     : first_guest_(products.size()),
@@ -156,6 +161,10 @@ void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std:
   for (const SignSeen& seen : found.seen) {
     if (seen.sign == Sign::mark) {
       ++told.marks;
+      continue;
+    }
+    if (seen.sign == Sign::dial || seen.sign == Sign::release) {
+      add_value(seen.sign == Sign::dial ? told.dials : told.releases, seen.id);
       continue;
     }
     // The banner of a start stands above the first stamp of the new run.

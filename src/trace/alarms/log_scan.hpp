@@ -30,6 +30,7 @@ struct ScannedLog {
     std::int64_t lines = 0, verdicts = 0, marks = 0;
     std::int64_t without_time = 0, first_without_time = 0;  ///< Verdicts above the first stamp.
     std::int64_t failures = 0;  ///< Lines that also speak of a failure in common words.
+    std::vector<std::string> dials, releases;  ///< As in AlarmLog.
   };
 
   std::string path;
@@ -45,6 +46,9 @@ struct ScannedLog {
   std::array<Coverage, 3> coverage;          ///< By Dating.
   std::optional<std::int64_t> journal_ends;  ///< As its header says, since 1970.
 };
+
+/// Adds a value that is new, unless there are five already.
+void add_value(std::vector<std::string>& values, std::string_view value);
 
 /// Takes the lines of logs as they come.
 class LogScanner {

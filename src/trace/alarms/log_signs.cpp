@@ -145,6 +145,10 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const Author& author, const Tel
     if (told != nullptr || dating_of(log) != Dating::clock || author.lines == 0)
       of_logs[path].take(covered, [](std::int64_t ns) { return ns; });
     out.left_out += log.lines - (told == nullptr ? 0 : told->lines);
+    if (told != nullptr) {
+      for (const std::string& value : told->dials) add_value(out.dials, value);
+      for (const std::string& value : told->releases) add_value(out.releases, value);
+    }
     for (std::size_t s = begin; s < signs.all.size(); ++s) {
       NodeSign& sign = signs.all[s];
       const std::string& name = log.writers[sign.observer];
