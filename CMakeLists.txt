@@ -100,7 +100,7 @@ foreach(room IN ITEMS trace fit results sweep)
 endforeach()
 target_compile_options(flatline_rare PRIVATE $<$<CONFIG:Release>:-O2>)
 foreach(room IN ITEMS scenario config systems report live ${question_rooms})
-  target_compile_options(flatline_${room} PRIVATE $<$<CONFIG:Release>:-Og>)
+  target_compile_options(flatline_${room} PRIVATE ${flatline_quick_to_compile})
 endforeach()
 # But these files write or read every number of a table.
 set_source_files_properties(src/results/csv_reader.cpp src/results/sha256_blocks.cpp src/results/table.cpp

@@ -196,6 +196,12 @@ Configuration configuration_of(const Claim& claim, const std::vector<std::string
     const Reading& reading = out.readings[r];
     SetupMaker maker(reading, set, out);
     for (const config::Block& block : different(reading.found.blocks)) {
+      const auto is_it = [&](const Setup& known) {
+        return known.block.file == block.file && known.block.line == block.line &&
+               are_alike(known.block, block);
+      };
+      // A client's file is read together with each file of a server, or of another client.
+      if (reading.way.by_line && std::ranges::any_of(out.setups, is_it)) continue;
       Setup& setup = out.setups.emplace_back(maker.setup_of(block));
       setup.reading = r;
       const config::Given* const dial = block.find(setup.system.dial().name);

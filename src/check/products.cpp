@@ -147,6 +147,14 @@ std::shared_ptr<const Observed> observed_evidence(const EvidenceInput& input,
   return out;
 }
 
+std::vector<systems::System> what_ran(const JudgedProduct& one) {
+  std::vector<systems::System> out;
+  for (const Setup& setup : (one.before ? *one.before : one.now).setups) {
+    if (setup.unknown.empty()) out.push_back(setup.system);
+  }
+  return out;
+}
+
 // The product whose log it is; nothing if the file does not show that.
 std::optional<std::size_t> writer_of(const TraceInput& file, const AlarmInput& input,
                                      const Gate& gate) {
@@ -251,7 +259,7 @@ void judge_products(const CheckRequest& request, Gate& gate) {
     if (!evidence.files.empty())
       one.record = std::make_shared<const Record>(
           observed_evidence(evidence, one.now.product), one.now.product,
-          SaidExtent{evidence.time, evidence.nodes, nodes_as_set(one.request.set)});
+          SaidExtent{evidence.time, evidence.nodes, nodes_as_set(one.request.set)}, what_ran(one));
     one.findings = findings_of(one.request, one.now, one.before, one.record);
   }
 }

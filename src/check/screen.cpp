@@ -52,14 +52,19 @@ report::PageTable table_of_blocks(const std::vector<Finding>& findings) {
   table.is_early = true;
   table.marked = {0};
   table.columns = {"block", "line", dial, "survives", "verdict"};
-  const bool is_one_file = std::ranges::all_of(findings, [&](const Finding& finding) {
-    return line_of(finding).file == line_of(findings.front()).file;
-  });
+  // What the paths of all files begin with is left out.
+  std::string shared = line_of(findings.front()).file + ":";
+  for (const Finding& finding : findings) {
+    const std::string place = line_of(finding).file + ":";
+    if (place != shared) shared.erase(std::ranges::mismatch(shared, place).in1, shared.end());
+  }
+  const std::size_t left_out =
+      shared == line_of(findings.front()).file + ":" ? shared.size() : shared.rfind('/') + 1;
   for (const Finding* finding : all) {
     const Standings& now = finding->now;
     const config::Given at = line_of(*finding);
     table.rows.push_back({now.setup->block.name,
-                          (is_one_file ? "" : at.file + ":") + std::to_string(at.line),
+                          (at.file + ":").substr(left_out) + std::to_string(at.line),
                           now.advice ? asked_value(*now.setup, dial).brief : "not known",
                           now.advice ? survives_text(now.figures().survives_s) : "not known",
                           verdict_word(finding->promise, finding->is_excused)});

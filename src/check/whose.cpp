@@ -70,6 +70,11 @@ bool stands_alone(const config::Way& way) {
   return way.each || way.apart || way.syntax != config::Syntax::any;
 }
 
+// A file that is found in this way runs a program with its own settings, whatever other files set.
+bool is_own_program(const config::Way& way) {
+  return way.apart && way.guessed == config::Guessed::along;
+}
+
 Sureness sureness_of(const config::Text& text, const Sought::Manner& manner,
                      const config::Found& found) {
   const config::Way& way = manner.way;
@@ -257,6 +262,8 @@ class Surveyor {
       reading.found = config::find_settings(*reading.texts, manner.way, manner.wanted, names_);
       // The block of a file without a setting is still about that file.
       for (config::Block& block : reading.found.blocks) {
+        if (is_own_program(manner.way) && block.settings.empty())
+          block.name = block.file.substr(block.file.rfind('/') + 1);
         if (!stands_alone(manner.way) && block.settings.empty())
           block.file = (*beside_)[sight.file].file();
       }
@@ -300,9 +307,10 @@ class Surveyor {
              are_twins((*beside_)[sight.file], (*beside_)[other.file]);
     };
     const auto sets_beside = [&](const Sight& other) { return other.sets && is_twin(other); };
-    if (!sight.sets && (!shows_product(sight) || (std::ranges::any_of(all, &Sight::sets) &&
-                                                  std::ranges::none_of(all, sets_beside))))
-      return {};
+    const bool only_adds = !is_own_program(way) && std::ranges::any_of(all, &Sight::sets) &&
+                           std::ranges::none_of(all, sets_beside);
+    if (!sight.sets && (!shows_product(sight) || only_adds)) return {};
+    if (!sight.sets && is_own_program(way)) return {sight.file};
     std::set<std::size_t> out;
     for (const Sight& other : all) {
       if (!is_twin(other) && (other.manner == sight.manner || !other.sets)) out.insert(other.file);
@@ -387,7 +395,8 @@ void refuse_as_foreign(const std::vector<ConfigFile>& files, const Survey& surve
   for (const config::Wanted& setting : product->wanted()) {
     if (setting.name != names.front()) names.push_back(setting.name);
   }
-  const bool has_place = !ways.front().under.empty() && ways.front().under.front().size() > 1;
+  const bool has_place = !ways.front().under.empty() && ways.front().under.front().size() > 1 &&
+                         !ways.front().under.front().starts_with('*');
   const std::string place = has_place ? " in " + ways.front().under.front() : "";
   const std::string file = product->lines_to_paste({}).front().file;
   fail(kInvalid, where + ": no setting of " + product->name() + " was found; looked for " +

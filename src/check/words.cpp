@@ -184,18 +184,24 @@ std::vector<std::string> named_settings(const Finding& finding) {
   if (!names.empty()) return names;
   names = {setup.system.dial().name};
   const std::vector<std::string> turned = setup.system.turned();
-  for (const systems::Parameter& one : setup.system.parameters()) {
+  const std::vector<systems::Parameter> all = setup.system.parameters();
+  const bool is_cut = std::ranges::any_of(all, [&](const systems::Parameter& one) {
+    return one.name == names.front() && one.asked != one.value;
+  });
+  for (const systems::Parameter& one : all) {
     const config::Given* const given = setup.block.find(one.name);
     if (one.name == names.front() || one.asked == one.usual ||
         (given != nullptr && given->is_variable))
       continue;
     // What sets the slowest case apart may matter more than the dial.
-    const auto slows_down = [&] {
+    const auto matters = [&] {
       const Result<systems::System> without = setup.system.with(one.name, one.usual);
       return without.ok() && without.value().scenario() != setup.system.scenario();
     };
     const bool is_beside = !one.is_setting && given != nullptr;
-    if (holds(turned, one.name) || (is_beside && !setup.cases.empty() && slows_down()))
+    // So may what cuts the dial.
+    const bool may_cut = given != nullptr && is_cut;
+    if (holds(turned, one.name) || (((is_beside && !setup.cases.empty()) || may_cut) && matters()))
       names.push_back(one.name);
   }
   return names;

@@ -6,7 +6,12 @@
 
 namespace flatline::config {
 
-/// The numbers of the lines that hold a call of this function, or a part of its arguments.
-std::set<int> lines_of_calls(std::string_view code, std::string_view function);
+struct Calls {
+  std::set<int> lines;  ///< That hold a call, or a part of its arguments.
+  bool unpack = false;  ///< A call takes arguments from a dictionary: f(**options).
+};
+
+/// All calls of a function whose name ends so.
+Calls calls_in(std::string_view code, std::string_view function);
 
 }  // namespace flatline::config

@@ -32,7 +32,7 @@ bool holds_for(const Text& text, const Way& way) {
   const auto is_met = [&](const std::string& condition) { return fulfils(text, condition); };
   if (std::ranges::any_of(way.unless, is_met)) return false;
   const auto has = [&](const std::string& need) {
-    return need.starts_with('/') ? is_marked(text, {need.substr(1)}) : text.mentions(need);
+    return need.starts_with('/') ? text.file().ends_with(need.substr(1)) : text.mentions(need);
   };
   if (!way.needs.empty() && std::ranges::none_of(way.needs, has)) return false;
   if (!way.in_yaml.empty() && text.is_yaml() && !is_marked(text, way.in_yaml)) return false;
@@ -62,7 +62,7 @@ bool is_in_bare_list(const Text& text, const Hit& hit) {
 }
 
 // One block, unless places differ in a setting: then each of those, with what only other files set.
-std::vector<Block> merged(const std::vector<Block>& places) {
+std::vector<Block> merged(const std::vector<Block>& places, const Way& way) {
   Block all = places.front();
   all.name.clear();
   std::set<std::string> disputed;
@@ -80,8 +80,11 @@ std::vector<Block> merged(const std::vector<Block>& places) {
     const auto is_disputed = [&](const Given& given) { return disputed.contains(given.name); };
     if (std::none_of(place.settings.begin(), place.settings.end(), is_disputed)) continue;
     for (const Given& given : all.settings) {
-      if (place.find(given.name) == nullptr && !is_disputed(given) && given.file != place.file)
-        place.set(given);
+      if (place.find(given.name) != nullptr || is_disputed(given) || given.file == place.file)
+        continue;
+      place.set(given);
+      // The clients of one server would all be called by the server's line.
+      if (way.by_line) place.name = place.file.substr(place.file.rfind('/') + 1);
     }
     out.push_back(std::move(place));
   }
@@ -134,7 +137,7 @@ class Search {
     if (way_.apart && places_.size() > 1) {
       found_.blocks.assign(places_.begin() + 1, places_.end());
     } else if (!places_.empty()) {
-      found_.blocks = merged(places_);
+      found_.blocks = merged(places_, way_);
     }
     // Only the product's own files have blocks in its own syntax.
     found_.has_sign = found_.has_sign || (way_.syntax != Syntax::any && !found_.blocks.empty());
@@ -240,8 +243,9 @@ class Search {
     // A string beside a key does not replace it.
     const std::string kind = text.words()[hit.word].holds == Holds::unparsed ? "\n" : "\n:";
     const std::size_t scope = way_.apart && is_in_bare_list(text, hit) ? 0 : hit.outer;
-    const auto [known, is_new] =
-        numbers_.try_emplace(place_of(text, scope) + (way_.apart ? "" : kind), places_.size());
+    const std::string line = way_.by_line && text.is_code() ? std::to_string(hit.given.line) : "";
+    const auto [known, is_new] = numbers_.try_emplace(
+        place_of(text, scope) + (way_.apart ? "" : kind) + line, places_.size());
     if (is_new) places_.push_back({"", text.file(), hit.given.line, {}});
     return known->second;
   }

@@ -88,10 +88,19 @@ class Finder {
   }
 
   void look_in_calls(const Wanted& setting, const std::string& function, const std::string& key) {
-    const std::set<int> lines = lines_of_calls(text_.content(), function);
+    const Calls calls = calls_in(text_.content(), function);
     for (const Text::Match& match : text_.find(key)) {
       const Word& word = words_[match.word];
-      if (word.assigns && lines.contains(word.line)) take(setting, match, false);
+      if (word.assigns && calls.lines.contains(word.line)) {
+        take(setting, match, false);
+      } else if (word.assigns && calls.unpack) {
+        taken_.insert(match.word);
+        const Given given{setting.name, word.text,
+                          text_.file(), word.line,
+                          true,         0,
+                          false,        "may be among the arguments that ** gives to " + function};
+        hits_.push_back({given, match.word, word.scope, word.scope, word.arm, false, true, false});
+      }
     }
   }
 

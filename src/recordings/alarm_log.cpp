@@ -82,6 +82,12 @@ std::string false_alarms_text(std::int64_t count) {
   return so_many(count, "false alarm");
 }
 
+std::string timeouts_text(const trace::AlarmLog& log) {
+  std::vector<std::string> values = log.dials;
+  if (values.size() == trace::kMostValues) values.back() = "others";
+  return (values.size() == 1 ? "a timeout of " : "timeouts of ") + joined(values, " and ");
+}
+
 std::vector<std::string> remarks_on(const trace::AlarmLog& log) {
   std::vector<std::string> out;
   const auto by_absence = std::count_if(log.alarms.begin(), log.alarms.end(),
@@ -106,8 +112,7 @@ std::vector<std::string> remarks_on(const trace::AlarmLog& log) {
   if (log.step.ns > 0)
     out.push_back("The state is known every " + report::exact_time(log.step.seconds(), 3) +
                   ", so that shorter alarms may be missing and lengths are as rough.");
-  if (!log.dials.empty())
-    out.push_back("The lines name a timeout of " + joined(log.dials, " and of ") + ".");
+  if (!log.dials.empty()) out.push_back("The lines name " + timeouts_text(log) + ".");
   for (const trace::Repair& repair : log.repairs)
     out.push_back(repair.what +
                   (repair.count > 0 ? " (" + std::to_string(repair.count) + ")" : ""));

@@ -55,9 +55,10 @@ config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   way.not_simulated = pairs_of(reader, spot, "not_simulated", nullptr);
   way.as = reader.text(spot, "as");
   const std::size_t blocks =
-      reader.word(reader.get(spot, "blocks"), Words3{"merged", "each", "apart"});
+      reader.word(reader.get(spot, "blocks"), Words4{"merged", "each", "apart", "by_line"});
   way.each = blocks == 1;
   way.apart = blocks == 2;
+  way.by_line = blocks == 3;
   way.syntax = static_cast<config::Syntax>(
       reader.word(reader.get(spot, "syntax"), Words3{"any", "haproxy", "sentinel"}));
   way.units = static_cast<config::Units>(

@@ -5,8 +5,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "tune/steps.hpp"
@@ -24,12 +26,17 @@ systems::System system_of(const AlarmTuneRequest& request, const Observed& obser
                    observed.files().front().path, log.form));
 }
 
-// The value that the log names for this parameter, unless it names several or the product refuses
-// it.
+// The first value that the log names for this parameter. Nothing if the product refuses one of
+// them, or if they make different clusters.
 std::optional<std::string> as_logged(const std::vector<std::string>& values,
                                      const systems::System& system, const std::string& name) {
-  if (values.size() != 1 || !system.with(name, values.front()).ok()) return std::nullopt;
-  return values.front();
+  std::set<std::string> clusters;
+  for (const std::string& value : values) {
+    const Result<systems::System> one = system.with(name, value);
+    if (!one.ok()) return std::nullopt;
+    clusters.insert(one.value().scenario());
+  }
+  return clusters.size() == 1 ? std::optional(values.front()) : std::nullopt;
 }
 
 std::vector<Choice> choices_along(const systems::System& now, const std::vector<std::string>& axes,
@@ -72,11 +79,10 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   TuneRequest out;
   out.origin.remarks = remarks_on(log);
   const bool is_own = log.product == system.name();
-  if (const auto release = as_logged(log.releases, system, "version");
-      release && is_own && !is_set("version")) {
-    system = system.with("version", *release).value();
-    out.origin.remarks.push_back("The log is one of release " + *release + ".");
-  }
+  const bool tells_release = is_own && !log.releases.empty() && !is_set("version");
+  const auto release = tells_release ? as_logged(log.releases, system, "version") : std::nullopt;
+  if (release) system = system.with("version", *release).value();
+  if (release) out.origin.remarks.push_back("The log is from release " + *release + ".");
   out.now = request.more_now;
   if (!request.now.empty()) out.now.insert(out.now.begin(), request.now);
   if (out.now.empty() && is_set(system.dial().name))
@@ -85,7 +91,6 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
       value && is_own && out.now.empty())
     out.now = {system.dial().name + "=" + *value};
   system = with_now(system, out.now);
-  out.origin.doubts = observed->found().doubts_on(trace::Kind::alarms);
   out.origin.left_aside = observed->left_aside(trace::Kind::alarms);
   const bool is_other = is_foreign(log, system);
   if (is_other)
@@ -96,7 +101,14 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   SaidExtent said{request.time, request.nodes, std::nullopt};
   if (is_set("nodes") && system.has("nodes"))
     said.cluster = parse_count(value_in(system, "nodes")).value();
-  out.record = std::make_shared<const Record>(std::move(observed), system, said);
+  out.record =
+      std::make_shared<const Record>(std::move(observed), system, said, std::vector{system});
+  out.origin.doubts = out.record->doubts();
+  if (tells_release && !release && out.now.empty())
+    out.origin.doubts.push_back(
+        {fmt::format("The log is from {}, which may have had other defaults. Add --now {}=VALUE.",
+                     joined(log.releases, " and "), system.dial().name),
+         true, true});
   out.cluster = static_cast<std::size_t>(out.record->extent().nodes);
   if (request.on_product) request.on_product(system, *out.cluster);
 

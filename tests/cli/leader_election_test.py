@@ -53,11 +53,13 @@ class Configurations(GateTest):
     def test_a_manifest_that_sets_nothing_is_judged_beside_one_that_does(self):
         manager = self.write("manager.yaml", pod("kube-controller-manager", "--leader-elect=true", *FLAGS))
         configured = ["--leader-elect=true", "--config=/etc/kubernetes/elsewhere.yaml"]
-        for code, flags, more in ((BROKEN, configured[:1], []), (HELD, ["--leader-elect=false"], []),
+        for code, flags, more in ((BROKEN, configured[:1], []), (BROKEN, [], []),
+                                  (HELD, ["--leader-elect=false"], []),
                                   (HELD, configured, [self.write("elsewhere.yaml", scheduler("60s", "40s", "5s"))])):
             with self.subTest(flags=flags, more=more):
-                self.judged(code, manager, self.write("s.yaml", pod("kube-scheduler", *flags)), *more,
-                            "--survives", "20s")
+                answer = self.judged(code, manager, self.write("s.yaml", pod("kube-scheduler", *flags)), *more,
+                                     "--survives", "20s")
+                self.assertEqual("s.yaml" in answer["sentence"], code == BROKEN)
 
     def test_the_files_of_kubernetes_stay_its_own(self):
         for without, added in ((pod("kube-controller-manager", "--node-monitor-period=4s"), f"    - --{LEASE}=20s\n"),
@@ -150,8 +152,8 @@ class Logs(GateTest):
         self.assertEqual(self.inspect([begins, leads, stops, loses])[1], 0)
 
     def test_any_reason_but_a_stop_is_a_loss(self):
-        for reason, losses in (("some new words", 1), ("context canceled", 0)):
-            lost = self.LINES[1].replace("context deadline exceeded", reason)
+        for reason, losses in ((": some new words", 1), ("", 1), (": context canceled", 0)):
+            lost = self.LINES[1].replace(": context deadline exceeded", reason)
             self.assertEqual(self.inspect([self.LINES[0], lost], "--system", PRODUCT)[1], losses)
         other = self.write("vault.log", "2025-03-02T10:00:00Z [ERROR] failed to renew lease db/creds/a: 403\n")
         self.refuse(3, ["inspect", other])
@@ -162,6 +164,10 @@ class Logs(GateTest):
                               ("2025/03/02 09:00:00 INFO kube-vip.io version=v1.2.3 build=7ce5", 15)):
             done = self.flatline("tune", self.write("a.log", "".join([banner, "\n", *losses])))
             self.assertRegex(done.out, rf"\n[> ] {lease}, default")
+        for later, is_doubted in (("v1.0.2", False), ("v1.2.3", True)):
+            banners = [f"2025/03/02 09:00:00 INFO kube-vip.io version={one}\n" for one in ("v0.9.1", later)]
+            done = self.flatline("tune", self.write("a.log", "".join(banners + losses)))
+            self.assertEqual("may have had other defaults" in flowing(done.out), is_doubted)
 
     def test_the_last_words_of_a_leader_count_once(self):
         last = 'E0302 10:00:00.100000 1 server.go:252] "Leaderelection lost"\n'

@@ -15,7 +15,7 @@ TOLD = ("--system", NAME)
 SERVER = "listeners.tcp.default = 5672\nstream.heartbeat = 7\nheartbeat = {}\n"
 SPRING = "spring:\n  rabbitmq:\n    host: mq\n    requested-heartbeat: {}\n"
 PIKA = "import pika\nlink = pika.BlockingConnection(pika.ConnectionParameters(host='mq', heartbeat={}))\n"
-HELD, CANNOT_TELL = 0, 12
+HELD, BROKEN, CANNOT_TELL = 0, 10, 12
 
 # The file, the timeout that holds, and whether the file is known without --system.
 CONFIGURATIONS = [
@@ -52,6 +52,9 @@ UNKNOWN = [
     ("rabbitmq.conf", SERVER.format(0), "leaves it to each client"),
     ("rabbitmq.conf", SERVER.format("{{ beat }}"), "decided elsewhere"),
     ("worker.py", PIKA.format(0), "turns heartbeats off"),
+    ("worker.py", PIKA.format(0) + PIKA.format(600), "turns heartbeats off"),
+    ("worker.py", PIKA.format(600) + "more = {'heartbeat': 5}\npika.ConnectionParameters(**more)\n", "** gives"),
+    ("worker.py", "import pika\npika.ConnectionParameters(heartbeat_interval=5)\n", "not simulated"),
     ("worker.py", PIKA.format("BEAT"), "decided elsewhere"),
     ("worker.py", "import pika\npika.ConnectionParameters('mq')\nMonitor(heartbeat=5)\n", "does not stand in"),
     ("celeryconfig.py", "broker_heartbeat = 0\n", "turns heartbeats off"),
@@ -149,7 +152,26 @@ class Configurations(ProductTest):
                 self.assertEqual(settings[NAME], {"heartbeat": str(server), "requested_heartbeat": str(client)})
 
     def test_the_file_of_another_program_beside_a_client_is_left_alone(self):
-        self.assert_holds(20, self.write("application.yml", SPRING.format(20)), self.write("a.yml", "heartbeat: 5\n"))
+        self.assert_holds(20, self.write("application.yml", SPRING.format(20)),
+                          self.write("a.yml", "log: {console: true}\nheartbeat: 5\n"))
+
+    def test_each_connection_is_judged_once(self):
+        java = "class A {\n  A() {\n    a.setRequestedHeartbeat(5);\n    b.setRequestedHeartbeat(60);\n  }\n}\n"
+        for files, blocks in (({"a.py": PIKA.format(5) + PIKA.format(600)}, [("a.py", 2), ("a.py", 4)]),
+                              ({"A.java": java}, [("A.java", 3), ("A.java", 4)]),
+                              ({"a.py": PIKA.format(5), "b.py": PIKA.format(600), "c.py": PIKA.format(90) + "".join(
+                                  f"x{n} = 1\n" for n in range(20))}, [("a.py", 2), ("b.py", 2), ("c.py", 2)])):
+            with self.subTest(blocks):
+                done = self.flatline("check", *(self.write(*one) for one in files.items()), "--survives", "20s",
+                                     "--format", "json")
+                self.assertEqual(done.code, BROKEN, done)
+                self.assertEqual(sorted((one["file"], one["line"]) for one in json.loads(done.out)["blocks"]), blocks)
+
+    def test_the_client_that_breaks_the_target_is_named(self):
+        done = self.flatline("check", self.write("rabbitmq.conf", "heartbeat = 120\n"),
+                             self.write("a.yml", SPRING.format(5)), self.write("b.py", "broker_heartbeat = 90\n"),
+                             "--survives", "20s")
+        self.assertIn("requested_heartbeat 5 in a.yml", flowing(done.out).split(". ")[0])
 
     def test_what_cannot_be_judged_is_unknown(self):
         for name, text, reason in UNKNOWN:
@@ -164,6 +186,7 @@ class Configurations(ProductTest):
     def test_heartbeats_of_other_programs_are_not_taken(self):
         for name, text in (("a.py", "HEARTBEAT_TIMEOUT_THRESHOLD = 2\n"), ("a.conf", "heartbeat = 5\n"),
                            ("b.conf", "default_user = shop\nheartbeat = 5\n"),
+                           ("rabbitmq.yml", "rabbitmq: {host: mq}\nheartbeat: 5\n"),
                            ("celeryconfig.py", 'broker_url = "redis://db/0"\nbroker_heartbeat = 10\n'),
                            ("a.env", "BROKER=amqp://mq/\nheartbeat=5\nFEED=https://db/x?heartbeat=9\n")):
             with self.subTest(text):
@@ -223,6 +246,15 @@ class Logs(ProductTest):
         self.assertEqual(now(text.replace("60s", "10s"), "--now", "heartbeat=20"), "20")
         for unclear in (text.replace("60s", "10s", 1), text.replace("60s", "0s")):
             self.assertIsNone(now(unclear))
+
+    def test_lines_that_name_another_timeout_are_doubted(self):
+        text = log(blocks(5))
+        mixed = self.flatline("tune", self.write("rabbit.log", text.replace("60s", "10s", 1)), *TOLD)
+        self.assertIn("Doubt: The lines name timeouts of 10s and 60s", flowing(mixed.out))
+        for client, is_doubted in ((30, True), (60, False), (120, False)):
+            done = self.flatline("check", self.write("a.yml", SPRING.format(client)), "--evidence",
+                                 self.write("rabbit.log", text), "--at-most", "100/day")
+            self.assertEqual(done.code, CANNOT_TELL if is_doubted else HELD, done)
 
     def test_a_quiet_log(self):
         read = self.read(log([(0, accepted("10.0.0.5")), (9000, closed("10.0.0.5", ""))]))

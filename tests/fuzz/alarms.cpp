@@ -75,7 +75,8 @@ void check(const trace::AlarmLog& log) {
     expect(i == 0 || alarm.at_ns >= last, "alarms stand in order");
     last = alarm.at_ns;
   }
-  expect(log.dials.size() <= 5 && log.releases.size() <= 5, "few values are kept");
+  expect(std::max(log.dials.size(), log.releases.size()) <= trace::kMostValues,
+         "few values are kept");
   expect(log.remaining(seconds(10)) >= log.remaining(seconds(60)), "a longer timeout spares more");
   expect(log.remaining(Duration{-1}) == log.count(trace::Fate::alive), "none spares none");
 }

@@ -67,6 +67,8 @@ struct Way {
   bool has_release_zero = false;  ///< Its first releases begin with "0.".
   /// Values that cannot be judged, as "key=0" or "key>60", each with the reason.
   Pairs unknown = {};
+  /// In code, no line replaces an earlier one, because each connection has its own value.
+  bool by_line = false;
 };
 
 /// A setting to look for.

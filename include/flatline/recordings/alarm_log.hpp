@@ -35,4 +35,7 @@ std::string so_many(std::int64_t count, const std::string& noun);
 /// "15 false alarms", "1 false alarm"
 std::string false_alarms_text(std::int64_t count);
 
+/// What the lines say of the setting: "a timeout of 10s". REQUIRES: `log.dials` is not empty.
+std::string timeouts_text(const trace::AlarmLog& log);
+
 }  // namespace flatline::study

@@ -25,9 +25,10 @@ struct Tried {
 
 class Record {
  public:
-  /// `product`: who judges; a log of alarms needs one. Throws Failure.
+  /// `product`: who judges; a log of alarms needs one. `ran`: the settings that are taken to have
+  /// written such a log; lines that name another one raise a doubt. Throws Failure.
   Record(std::shared_ptr<const Observed> observed, const std::optional<systems::System>& product,
-         const SaidExtent& said);
+         const SaidExtent& said, const std::vector<systems::System>& ran = {});
 
   /// The false alarms that the setting would have made. `ran` is the setting that wrote a log of
   /// alarms; other records ignore it. A setting that waits longer never has more.

@@ -60,6 +60,9 @@ struct OwnLog {
 /// Longer absences count as crashes.
 inline constexpr Duration kLongestAbsence = hours(1);
 
+/// So many `dials` and `releases` of a log are kept.
+inline constexpr std::size_t kMostValues = 8;
+
 struct AlarmLog {
   std::string form;     ///< "a log of cassandra"
   std::string product;  ///< The one that speaks there, as its patterns are called, or nothing.
@@ -84,8 +87,7 @@ struct AlarmLog {
   std::vector<Symptom> symptoms;
   std::vector<OwnLog> own_logs;
   std::vector<Doubt> doubts;
-  /// What lines say of the setting that tune turns, and of the release: each value once, up to
-  /// five.
+  /// What lines say of the setting that tune turns, and of the release. Each value stands once.
   std::vector<std::string> dials{}, releases{};
 
   [[nodiscard]] std::int64_t count(Fate fate) const;

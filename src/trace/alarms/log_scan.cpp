@@ -36,8 +36,8 @@ bool has_words(std::string_view line) {
 }  // namespace
 
 void add_value(std::vector<std::string>& values, std::string_view value) {
-  constexpr std::size_t kMost = 5;
-  if (values.size() < kMost && std::ranges::count(values, value) == 0) values.emplace_back(value);
+  if (values.size() < kMostValues && std::ranges::count(values, value) == 0)
+    values.emplace_back(value);
 }
 
 LogScanner::LogScanner(std::vector<LogWords> products, const std::vector<LogWords>& guests,

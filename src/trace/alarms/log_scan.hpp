@@ -47,7 +47,7 @@ struct ScannedLog {
   std::optional<std::int64_t> journal_ends;  ///< As its header says, since 1970.
 };
 
-/// Adds a value that is new, unless there are five already.
+/// Adds a value that is new, unless there are kMostValues already.
 void add_value(std::vector<std::string>& values, std::string_view value);
 
 /// Takes the lines of logs as they come.
