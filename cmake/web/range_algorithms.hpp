@@ -63,6 +63,23 @@ bool equal(A&& a, B&& b, Same same = {}, PartOfA of_a = {}, PartOfB of_b = {}) {
                     });
 }
 
+template <typename Range, typename Value, typename Less = std::less<>, typename Part = identity>
+auto lower_bound(Range&& range, const Value& value, Less less = {}, Part part = {}) {
+  return std::partition_point(std::begin(range), std::end(range), [&](const auto& one) {
+    return std::invoke(less, std::invoke(part, one), value);
+  });
+}
+
+template <typename A, typename B>
+auto mismatch(A&& a, B&& b) {
+  const auto [in1, in2] = std::mismatch(std::begin(a), std::end(a), std::begin(b), std::end(b));
+  struct Ends {
+    decltype(std::begin(a)) in1;
+    decltype(std::begin(b)) in2;
+  };
+  return Ends{in1, in2};
+}
+
 template <typename Range>
 void reverse(Range& range) {
   std::reverse(std::begin(range), std::end(range));

@@ -76,6 +76,11 @@ LOADER_HEADERS = re.compile(r"dlfcn\.h|link\.h")
 
 SOCKET_HEADERS = re.compile(r"sys/socket\.h|netinet/.*|arpa/.*|netdb\.h|sys/epoll\.h|poll\.h|linux/.*")
 
+# The browser's program is built with a library that lacks std::ranges, and no ordinary test builds it.
+RANGE_ALGORITHMS = "cmake/web/range_algorithms.hpp"
+RANGE_DEFINITION = re.compile(r"^(?:FLATLINE_WITH_\w+\((\w+)\)|\w+ (\w+)\()", re.MULTILINE)
+RANGE_USE = re.compile(r"\b(?:ranges|views)::(\w+)")
+
 CODE = {".hpp", ".h", ".cpp"}
 TOKENS = re.compile(
     r'//[^\n]*|/\*.*?\*/|R"(?P<mark>[^(\s]*)\(.*?\)(?P=mark)"|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', re.DOTALL)
@@ -103,6 +108,8 @@ class House:
         self.only = only
         self.found = []
         self.rooms = {}
+        definitions = RANGE_DEFINITION.findall((self.root / RANGE_ALGORITHMS).read_text(encoding="utf-8"))
+        self.range_algorithms = {by_macro or by_hand for by_macro, by_hand in definitions}
 
     def report(self, path, line, rule, what):
         where = path.relative_to(self.root) if path.is_absolute() or path.is_relative_to(self.root) else path
@@ -159,6 +166,10 @@ class House:
         for include in INCLUDE.finditer(code):
             line = code.count("\n", 0, include.start(1)) + 1
             self.check_include(path, line, room, folder, include.group(1), include.group(2))
+        for use in RANGE_USE.finditer(code):
+            if use.group(1) not in self.range_algorithms:
+                self.report(path, code.count("\n", 0, use.start()) + 1, "browser",
+                            f"the playground cannot use {use.group()}; add it to {RANGE_ALGORITHMS}")
         if room == "cli":
             return
         words = INCLUDE.sub(lambda m: " " * len(m.group()), code)

@@ -60,6 +60,8 @@ PLANTED = [
     ("third-party", "include/flatline/detect/plugin.h", "#include <dlfcn.h>"),
     ("third-party", "include/flatline/detect/plugin.hpp", "#include <stdint.h>"),
     ("cli-only", "src/live/clock.cpp", "#include <iostream>"),
+    ("browser", "src/check/screen.cpp", "void f(std::string& a) { std::ranges::rotate(a, a.end()); }"),
+    ("browser", "src/cli/main.cpp", "auto f() { return std::views::iota(0, 2); }"),
     ("size", "src/sim/run.cpp", "// line\n" * 500),
     ("size", "tests/unit/base/text_test.cpp", "// line\n" * 500),
     ("width", "bench/long.cpp", "// " + "x" * 118),
@@ -78,6 +80,7 @@ INNOCENT = [
     ("src/sim/run.cpp", 'const char* text = R"(stderr rand()\n#include <iostream>\n)";'),
     ("src/sim/run.cpp", "int million = 1'000'000; auto f(int n) { return random(n) + x.time(0) + brand(); }"),
     ("src/sim/run.cpp", '#include "flatline/scenario/scenario.hpp"\n#include "sim/judge.hpp"'),
+    ("src/sim/run.cpp", "void f(std::string& a) { std::ranges::sort(a); std::ranges::reverse(a); }"),
     ("src/cli/main.cpp", 'void f() { std::cerr << std::getenv("X"); std::exit(1); }'),
     ("src/cli/main.cpp", '#include <csignal>\n#include <chrono>\n#include "flatline/report/report.hpp"'),
     ("src/live/wall.hpp",
@@ -95,7 +98,7 @@ class Planted(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = tempfile.TemporaryDirectory()
         cls.root = Path(cls.folder.name).resolve()
-        for name in ("include", "src", "tests", "bench"):
+        for name in ("include", "src", "tests", "bench", "cmake"):
             shutil.copytree(SOURCE / name, cls.root / name, ignore=shutil.ignore_patterns("node_modules", "*.json"))
         shutil.copy(SOURCE / "CMakeLists.txt", cls.root)
 
