@@ -5,7 +5,7 @@
 namespace flatline::sim {
 
 SimInstant CheckGrid::from(SimInstant t) const {
-  if (every.ns == 0 || t == SimInstant::never()) return t;
+  if (every.ns == 0 || t == SimInstant::never() || t == SimInstant::before_all()) return t;
   const std::int64_t offset = t.ns - phase.ns;
   std::int64_t looks = offset / every.ns;
   if (looks * every.ns < offset) ++looks;

@@ -16,7 +16,7 @@ struct CheckGrid {
   Duration every{};  ///< 0: it looks all the time.
   Duration phase{};
 
-  /// The first look from `t` on.
+  /// The first look from `t` on. never() and before_all() lie on no grid, and stay as they are.
   [[nodiscard]] SimInstant from(SimInstant t) const;
   /// The last look up to `t`.
   [[nodiscard]] SimInstant upto(SimInstant t) const;

@@ -1,6 +1,7 @@
 // Guards, clocks, gray failures and what a mistake is blamed on, worked out by hand; beats leave at
 // 0, 10, 20 ... ms and take 1 ms.
 
+#include "sim/guard.hpp"
 #include "support/catch.hpp"
 #include "support/tiny_pair.hpp"
 
@@ -103,6 +104,16 @@ TEST_CASE("with checks the pause is from look to look, and the hold ends at a lo
     // The last look before the stall was up to 10 ms before 95: the looks are 50 to 60 ms apart.
     if (pause < 50) CHECK((found[0] > 185 && found[0] <= 195));
     if (pause > 60) CHECK(found[0] == 145);
+  }
+}
+
+TEST_CASE("a grid of checks moves an instant to a look, and leaves the two ends of time alone") {
+  const CheckGrid grid{ms(10), ms(3)};
+  CHECK(grid.from(SimInstant{ms(14).ns}) == SimInstant{ms(23).ns});
+  CHECK(grid.upto(SimInstant{ms(14).ns}) == SimInstant{ms(13).ns});
+  for (const SimInstant end : {SimInstant::before_all(), SimInstant::never()}) {
+    CHECK(grid.from(end) == end);
+    CHECK(grid.upto(end) == end);
   }
 }
 
