@@ -1,6 +1,7 @@
 #include "random/exact_quantile.hpp"
 
 #include <algorithm>
+#include <array>
 #include <boost/math/special_functions/erf.hpp>
 #include <boost/math/special_functions/gamma.hpp>
 #include <boost/multiprecision/cpp_bin_float.hpp>
@@ -21,6 +22,17 @@ using Exact = boost::multiprecision::cpp_bin_float_50;
 using Policy = bm::policies::policy<bm::policies::overflow_error<bm::policies::ignore_error>,
                                     bm::policies::underflow_error<bm::policies::ignore_error>,
                                     bm::policies::promote_double<false>>;
+
+// Boost 1.74 computes the limits of a number on first use, without a lock. It prepares those of
+// Exact when the program starts, but not those of the type that its logarithm uses inside. A second
+// thread could read an epsilon that is half written, and end a series too early.
+void prepare_limits() {
+  using Inner = boost::multiprecision::number<Exact::backend_type, boost::multiprecision::et_on>;
+  using Limits = std::numeric_limits<Inner>;
+  [[maybe_unused]] static const std::array<Inner, 6> once{Limits::min(),      Limits::max(),
+                                                          Limits::epsilon(),  Limits::round_error(),
+                                                          Limits::infinity(), Limits::quiet_NaN()};
+}
 
 constexpr int kKeptBits = 36;
 // Bounds of the error of the double formulas, more than ten times what was measured
@@ -136,6 +148,7 @@ double error_bound(const Distribution& law, double value) {
 }  // namespace
 
 std::optional<std::int64_t> rounded_quantile(const Distribution& law, double p, bool upper) {
+  prepare_limits();
   const double value = quantile<double>(law, p, upper);
   if (!(value < std::ldexp(1.0, 62))) return std::nullopt;
   const int exponent = value >= 1 ? std::ilogb(value) : 0;
