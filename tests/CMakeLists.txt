@@ -51,6 +51,9 @@ flatline_test(unit/web)
 target_include_directories(test_unit_web PRIVATE ${PROJECT_SOURCE_DIR}/cmake)
 # They replace operator new, which no other file may see.
 set_source_files_properties(unit/trace/memory_test.cpp unit/detect/allocation_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+if(FLATLINE_SANITIZE)
+  set_source_files_properties(unit/trace/memory_test.cpp PROPERTIES COMPILE_DEFINITIONS FLATLINE_SANITIZED)
+endif()
 # The longest first, here and in the other folders, so that none of them is left to run alone at the end.
 set_tests_properties(unit.fit unit.sim PROPERTIES COST 100)
 target_link_libraries(test_unit_fit PRIVATE Eigen3::Eigen)  # The maximiser speaks in its vectors.

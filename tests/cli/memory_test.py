@@ -20,8 +20,10 @@ class Memory(ProgramTest):
         return self.peak_of("sweep", "s.json", "--out", f"out-{worlds}", "--jobs", "1", "--quiet")
 
     def peak_of(self, *arguments):
+        # The address sanitizer holds freed memory back, which would count as the program's.
+        environment = {**self.environment, "ASAN_OPTIONS": "quarantine_size_mb=0"}
         with open(os.devnull, "wb") as nothing:
-            process = subprocess.Popen([program.FLATLINE, *arguments], cwd=self.folder, stdout=nothing)
+            process = subprocess.Popen([program.FLATLINE, *arguments], cwd=self.folder, env=environment, stdout=nothing)
             _, status, usage = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
         self.assertEqual(process.returncode, 0)

@@ -77,7 +77,12 @@ std::int64_t peak_kib() {
 
 // What reading may add to the peak: its buffers of 1.5 MiB, zlib's, and what the allocator rounds
 // up. Less than a fortieth of the smallest file, which would show in full if it were kept.
+#ifndef FLATLINE_SANITIZED
 constexpr std::int64_t kMostGrowthKib = 4096;
+#else
+// A sanitizer pads each block and keeps records. A kept file would be three times this.
+constexpr std::int64_t kMostGrowthKib = 16384;
+#endif
 
 struct Sample {
   const char* name;
