@@ -173,7 +173,7 @@ class Judge {
     } else {
       appraise_cases(ran, out);
     }
-    for (const Judged& one : out.figures().targets) {
+    for (const JudgedFigure& one : out.figures().targets) {
       const bool is_void = is_rate(out.each.size()) && one.standing != Standing::missed &&
                            objection_to(*out.advice) != Reason::figure;
       out.each.push_back(is_void ? Standing::beyond_evidence : one.standing);
@@ -198,7 +198,7 @@ class Judge {
   }
 
   [[nodiscard]] Finding judged_by(std::size_t t, Finding finding) const {
-    const Judged& judged = finding.now.figures().targets[t];
+    const JudgedFigure& judged = finding.now.figures().targets[t];
     const std::size_t targets = request_.targets.size();
     const Standing now = finding.now.each[t];
     finding.target = t;

@@ -179,7 +179,7 @@ class Draft {
   Texts said_;
 };
 
-Silence silence_of(const DetectorInfo& info, const detect::Setting& setting, const Link& link) {
+Patience silence_of(const DetectorInfo& info, const detect::Setting& setting, const Link& link) {
   const auto family = detect::make_family(info, {&setting, 1}, {link.interval, nullptr, true});
   std::vector<Duration> silences;
   for (std::size_t i = 0; i < link.beats.size(); ++i) {
@@ -201,7 +201,7 @@ Silence silence_of(const DetectorInfo& info, const detect::Setting& setting, con
           *most};
 }
 
-bool same(const Silence& a, const Silence& b) {
+bool same(const Patience& a, const Patience& b) {
   return a.never == b.never && a.mean == b.mean && a.least == b.least && a.most == b.most;
 }
 
@@ -220,7 +220,7 @@ Texts values_for(const ParameterInfo& parameter, const detect::Value& set) {
 
 // What the parameter does, value by value in ascending order; nothing if it does nothing here.
 std::vector<Meaning> meanings_of(const DetectorInfo& info, const Draft& base, std::size_t place,
-                                 const Silence& set, const Link& link) {
+                                 const Patience& set, const Link& link) {
   const ParameterInfo& parameter = info.parameters[place];
   const detect::Value& value = *base.setting()[place];
   const bool choice = parameter.type == ParameterType::choice;
@@ -235,7 +235,7 @@ std::vector<Meaning> meanings_of(const DetectorInfo& info, const Draft& base, st
   for (const std::string& text : choice ? parameter.choices : values_for(parameter, value)) {
     Draft other = base;
     if (text == given || !other.set(parameter.name, text)) continue;
-    const Silence silence = silence_of(info, other.setting(), link);
+    const Patience silence = silence_of(info, other.setting(), link);
     moves = moves || !same(silence, set);
     rows.push_back({choice ? 0 : size_of(*other.setting()[place]),
                     {parameter.name + "=" + text, silence, false}});
@@ -249,7 +249,7 @@ std::vector<Meaning> meanings_of(const DetectorInfo& info, const Draft& base, st
 }
 
 std::vector<Meaning> meanings_of(const DetectorInfo& info, const Draft& base, const Link& link) {
-  const Silence set = silence_of(info, base.setting(), link);
+  const Patience set = silence_of(info, base.setting(), link);
   const auto is_dial = [](const ParameterInfo& parameter) {
     return std::find(kDials.begin(), kDials.end(), parameter.name) != kDials.end();
   };

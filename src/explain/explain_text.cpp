@@ -22,7 +22,7 @@ std::string readable(Duration d) {
   return format_duration({(d.ns + step.ns / 2) / step.ns * step.ns});
 }
 
-std::string silence_text(const Silence& silence) {
+std::string silence_text(const Patience& silence) {
   if (silence.never) return "never";
   const std::string mean = readable(silence.mean);
   const std::string least = readable(silence.least);
@@ -175,7 +175,7 @@ report::ChartPage manual_of(const std::vector<Explanation>& explanations, const 
   return page;
 }
 
-Json silence_json(const Silence& silence) {
+Json silence_json(const Patience& silence) {
   if (silence.never) return nullptr;
   // Division rounds once, so that 3 s is 3.
   const auto seconds_of = [](Duration d) { return static_cast<double>(d.ns) / 1e9; };
@@ -239,7 +239,7 @@ results::Table rows_of(const std::vector<Explanation>& explanations) {
   results::Table table{{"detector", "setting", "given", "mean_s", "least_s", "most_s"}, {}};
   for (const Explanation& explained : explanations) {
     for (const Meaning& meaning : explained.meanings) {
-      const Silence& silence = meaning.silence;
+      const Patience& silence = meaning.silence;
       std::vector<results::Cell> row(table.columns.size());
       row[0] = explained.info->name;
       row[1] = meaning.setting;

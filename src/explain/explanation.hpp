@@ -26,7 +26,7 @@ Link scenario_link(const std::string& path);
 
 /// How long after an arrival a setting suspects if nothing more comes, over the beats of a link
 /// once its window is full.
-struct Silence {
+struct Patience {
   bool never = true;  ///< It never does.
   Duration mean{}, least{}, most{};
 };
@@ -34,7 +34,7 @@ struct Silence {
 /// The setting of one parameter, or as it is ("").
 struct Meaning {
   std::string setting;  ///< "threshold=8"
-  Silence silence;
+  Patience silence;
   bool given = false;  ///< It is the default, or what --set says.
 };
 
@@ -42,7 +42,7 @@ struct Meaning {
 struct Namesake {
   std::string detector;
   std::string setting;
-  Silence silence;
+  Patience silence;
 };
 
 struct Namesakes {

@@ -322,7 +322,7 @@ std::vector<std::string> Appraiser::cautions(Id id) {
                                    request_.targets);
 }
 
-Judged Appraiser::judged_rate(Id id, std::size_t t) {
+JudgedFigure Appraiser::judged_rate(Id id, std::size_t t) {
   const scenario::Target& target = request_.targets[t];
   if (basis_ == Basis::scenario) {
     const Standing standing = question_.standing_of_wish(figures(id), t);
@@ -337,8 +337,8 @@ Judged Appraiser::judged_rate(Id id, std::size_t t) {
               1 / monthly_per(target, request_.nodes()));
     return {found, standing_of(target, found, std::nullopt)};
   }
-  Judged out{times(monthly(id), *node_months_ * target.most / allowed(target)),
-             hold(count(id), allowed(target), bar_)};
+  JudgedFigure out{times(monthly(id), *node_months_ * target.most / allowed(target)),
+                   hold(count(id), allowed(target), bar_)};
   const Standing as_read = out.standing;
   if (request_.record && !request_.seen)
     out.standing = request_.record->standing(count(id), target, bar_);
@@ -350,7 +350,7 @@ Judged Appraiser::judged_rate(Id id, std::size_t t) {
   return out;
 }
 
-Judged Appraiser::judged_silence(Id id, const systems::Silence& silence) {
+JudgedFigure Appraiser::judged_silence(Id id, const systems::Silence& silence) {
   const auto survived =
       tolerance(id, silence.is_cut ? Interruption::cut : Interruption::stop).survives_s();
   const bool holds = !survived || *survived >= silence.length.seconds();
@@ -422,13 +422,14 @@ Candidate Appraiser::candidate(Id id, int rank) {
   if (const auto alarms = can_prove() ? std::nullopt : estimate(id))
     out.estimate = *alarms / *node_months_;
   for (std::size_t t = 0; t < request_.targets.size(); ++t) {
-    out.targets.push_back(request_.targets[t].is_rate()
-                              ? judged_rate(id, t)
-                              : Judged{found.asked[t], question_.standing_of_target(found, t)});
+    out.targets.push_back(
+        request_.targets[t].is_rate()
+            ? judged_rate(id, t)
+            : JudgedFigure{found.asked[t], question_.standing_of_target(found, t)});
   }
   for (const systems::Silence& silence : request_.survives)
     out.targets.push_back(judged_silence(id, silence));
-  for (const Judged& one : out.targets) out.standing = std::max(out.standing, one.standing);
+  for (const JudgedFigure& one : out.targets) out.standing = std::max(out.standing, one.standing);
   return out;
 }
 

@@ -83,8 +83,8 @@ class Appraiser {
   double waits_longer(Id id);
   [[nodiscard]] double allowed(const scenario::Target& target) const;
   std::optional<double> estimate(Id id);
-  Judged judged_rate(Id id, std::size_t target);
-  Judged judged_silence(Id id, const systems::Silence& silence);
+  JudgedFigure judged_rate(Id id, std::size_t target);
+  JudgedFigure judged_silence(Id id, const systems::Silence& silence);
 
   const TuneRequest& request_;
   const Question& question_;

@@ -81,6 +81,12 @@ RANGE_ALGORITHMS = "cmake/web/range_algorithms.hpp"
 RANGE_DEFINITION = re.compile(r"^(?:FLATLINE_WITH_\w+\((\w+)\)|\w+ (\w+)\()", re.MULTILINE)
 RANGE_USE = re.compile(r"\b(?:ranges|views)::(\w+)")
 
+# A type that two files define under one name gives the linker two bodies for one function, and it keeps either.
+NAMESPACE_OR_TYPE = re.compile(
+    r"^namespace\b\s*(?P<namespace>[\w:]*)\s*\{"
+    r"|^(?:struct|class|union|enum(?: class)?) (?:\[\[\w+\]\] |alignas\([^)]*\) )?(?P<type>\w+)(?: final)?"
+    r"(?:\s+:[^{;]*)?\s*\{|[{}]", re.MULTILINE)
+
 CODE = {".hpp", ".h", ".cpp"}
 TOKENS = re.compile(
     r'//[^\n]*|/\*.*?\*/|R"(?P<mark>[^(\s]*)\(.*?\)(?P=mark)"|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', re.DOTALL)
@@ -100,6 +106,18 @@ def blank(match):
     return re.sub(r"[^\n]", " ", text)
 
 
+def shared_types(code):
+    """The full name and the line of each type that `code` defines at the top of a named namespace."""
+    scopes = []  # None stands for a brace that opens no namespace.
+    for match in NAMESPACE_OR_TYPE.finditer(code):
+        if match.group() == "}":
+            del scopes[-1:]
+            continue
+        if match["type"] and all(scopes):
+            yield "::".join([*scopes, match["type"]]), code.count("\n", 0, match.start()) + 1
+        scopes.append(match["namespace"])
+
+
 class House:
     def __init__(self, root, compiled, only=None):
         """`only`: of all files this one alone, and the table."""
@@ -108,6 +126,7 @@ class House:
         self.only = only
         self.found = []
         self.rooms = {}
+        self.types = {}
         definitions = RANGE_DEFINITION.findall((self.root / RANGE_ALGORITHMS).read_text(encoding="utf-8"))
         self.range_algorithms = {by_macro or by_hand for by_macro, by_hand in definitions}
 
@@ -166,6 +185,10 @@ class House:
         for include in INCLUDE.finditer(code):
             line = code.count("\n", 0, include.start(1)) + 1
             self.check_include(path, line, room, folder, include.group(1), include.group(2))
+        for name, line in shared_types(code):
+            first = self.types.setdefault(name, path)
+            if first != path:
+                self.report(path, line, "one-name", f"{first.relative_to(self.root)} defines {name} too")
         for use in RANGE_USE.finditer(code):
             if use.group(1) not in self.range_algorithms:
                 self.report(path, code.count("\n", 0, use.start()) + 1, "browser",

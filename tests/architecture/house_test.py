@@ -134,6 +134,25 @@ class Planted(unittest.TestCase):
             with self.subTest(file=name, text=text[:60]):
                 self.assertEqual(self.with_text(name, text), [])
 
+    def test_a_type_that_two_files_define_is_named(self):
+        def clashes(first, second):
+            house = House(self.root, COMPILED)
+            house.read_table()
+            for name, text in (("src/tune/one.hpp", first), ("src/check/other.hpp", second)):
+                path = self.root / name
+                path.write_text(text, encoding="utf-8")
+                house.check_code(path, "src")
+                path.unlink()
+            return [v for v in house.found if "[one-name]" in v]
+
+        first = "namespace flatline::study {\nint f() { return 1; }\nstruct Twin {\n  int a;\n};\n}\n"
+        self.assertEqual(clashes(first, "namespace flatline {\nnamespace study {\nclass Twin final : Base {};\n}\n}"),
+                         ["src/check/other.hpp:3: [one-name] src/tune/one.hpp defines flatline::study::Twin too"])
+        for innocent in ("struct Twin;", "namespace {\nstruct Twin {};\n}", "struct Outer {\nstruct Twin {};\n};",
+                         "}\nnamespace flatline::cli {\nstruct Twin {};"):
+            with self.subTest(innocent):
+                self.assertEqual(clashes(first, f"namespace flatline::study {{\n{innocent}\n}}\n"), [])
+
     def test_a_changed_arrow_in_the_table_is_named(self):
         path = self.root / "CMakeLists.txt"
         old = path.read_text(encoding="utf-8")

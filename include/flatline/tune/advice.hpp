@@ -38,7 +38,7 @@ struct NamedValue {
 };
 
 /// A figure, in the unit of its target, and how it stands.
-struct Judged {
+struct JudgedFigure {
   qos::Estimate found;
   Standing standing = Standing::undecided;
 };
@@ -71,7 +71,7 @@ struct Candidate {
   std::optional<double> estimate;  ///< A month of one node, by the tail of a record that is short.
   std::array<std::int64_t, qos::kCauses> by_cause{};  ///< Of the simulated false alarms.
 
-  std::vector<Judged> targets;  ///< As Advice::targets, then as Advice::survives.
+  std::vector<JudgedFigure> targets;  ///< As Advice::targets, then as Advice::survives.
   Standing standing = Standing::met;
 
   /// The kind of machines that `monthly` is of; nothing if it rests on other stops.
