@@ -262,7 +262,7 @@ class Surveyor {
       reading.found = config::find_settings(*reading.texts, manner.way, manner.wanted, names_);
       // The block of a file without a setting is still about that file.
       for (config::Block& block : reading.found.blocks) {
-        if (is_own_program(manner.way) && block.settings.empty())
+        if (is_own_program(manner.way) && block.settings.empty() && block.name.empty())
           block.name = block.file.substr(block.file.rfind('/') + 1);
         if (!stands_alone(manner.way) && block.settings.empty())
           block.file = (*beside_)[sight.file].file();
@@ -270,7 +270,26 @@ class Surveyor {
       if (!reading.found.blocks.empty()) known->claim.readings.push_back(std::move(reading));
       for (const std::size_t file : files) is_used_[file] = true;
     }
+    for (const Sight& sight : sights) {
+      if (sight.sets) add_silent_programs(one, sight, sights, known->claim);
+    }
     if (known->claim.readings.empty()) ranked_.erase(known);
+  }
+
+  // A file that sets something for one program may run another one with the defaults.
+  void add_silent_programs(const Sought& one, const Sight& sight, const std::vector<Sight>& all,
+                           Claim& claim) const {
+    if (is_own_program(one.manners[sight.manner].way)) return;
+    for (const Sought::Manner& manner : one.manners) {
+      if (!is_own_program(manner.way)) continue;
+      const systems::SharedTexts texts = texts_at({sight.file});
+      config::Found found = config::find_settings(*texts, manner.way, manner.wanted, names_);
+      // Only the blocks of programs have names.
+      std::erase_if(found.blocks, [](const config::Block& block) { return block.name.empty(); });
+      if (found.blocks.empty()) continue;
+      claim.readings.push_back({manner.system, manner.way, std::move(found), texts,
+                                own_with(sight, all), beside_, places_});
+    }
   }
 
   // What one member's file says of its store does not hold for another member.
@@ -310,7 +329,7 @@ class Surveyor {
     const bool only_adds = !is_own_program(way) && std::ranges::any_of(all, &Sight::sets) &&
                            std::ranges::none_of(all, sets_beside);
     if (!sight.sets && (!shows_product(sight) || only_adds)) return {};
-    if (!sight.sets && is_own_program(way)) return {sight.file};
+    if (is_own_program(way)) return {sight.file};
     std::set<std::size_t> out;
     for (const Sight& other : all) {
       if (!is_twin(other) && (other.manner == sight.manner || !other.sets)) out.insert(other.file);

@@ -13,6 +13,31 @@
 namespace flatline::config {
 namespace {
 
+constexpr std::string_view kPrompt = "$ ";
+
+bool names_program(std::string_view mention) {
+  return mention.starts_with(kPrompt);
+}
+
+// The words that start the program of "$ name", by any path, in a container's command or arguments.
+std::vector<std::size_t> starts_of(const Text& text, std::string_view mention) {
+  const std::string program = lower_case(mention.substr(kPrompt.size()));
+  const std::vector<Word>& words = text.words();
+  std::vector<std::size_t> out;
+  for (std::size_t at = 0; at < words.size(); ++at) {
+    const Word& word = words[at];
+    if (word.is_prose || std::string_view(word.text).substr(word.text.rfind('/') + 1) != program)
+      continue;
+    const Scope& list = text.scopes()[named_around(text, word.scope)];
+    const bool is_probe = text.scopes()[list.parent].name == "exec";
+    if ((list.name != "command" && list.name != "args") || is_probe) continue;
+    // Behind a launcher or a shell, its flags tell it from a folder of its name.
+    const bool has_flags = at + 1 < list.end && words[at + 1].text.starts_with("--");
+    if (at == list.first || (has_flags && !words[at - 1].assigns)) out.push_back(at);
+  }
+  return out;
+}
+
 // "a & b=x": the file mentions a, and sets b to x and to nothing more.
 bool fulfils(const Text& text, std::string_view condition) {
   const std::size_t equals = condition.find('=');
@@ -28,10 +53,27 @@ bool fulfils(const Text& text, std::string_view condition) {
   });
 }
 
+// The words that mention "a", or that set it as "a=x" says.
+std::vector<std::size_t> words_fulfilling(const Text& text, std::string_view condition) {
+  std::vector<std::size_t> out = text.mentioning(condition);
+  const std::size_t equals = condition.find('=');
+  std::erase_if(out, [&](std::size_t at) {
+    return equals != std::string_view::npos &&
+           (at + 1 == text.words().size() ||
+            text.words()[at + 1].text != condition.substr(equals + 1));
+  });
+  return out;
+}
+
+bool is_about_programs(const Way& way) {
+  return std::ranges::any_of(way.signs, names_program);
+}
+
 bool holds_for(const Text& text, const Way& way) {
   const auto is_met = [&](const std::string& condition) { return fulfils(text, condition); };
-  if (std::ranges::any_of(way.unless, is_met)) return false;
+  if (!is_about_programs(way) && std::ranges::any_of(way.unless, is_met)) return false;
   const auto has = [&](const std::string& need) {
+    if (names_program(need)) return !starts_of(text, need).empty();
     return need.starts_with('/') ? text.file().ends_with(need.substr(1)) : text.mentions(need);
   };
   if (!way.needs.empty() && std::ranges::none_of(way.needs, has)) return false;
@@ -98,6 +140,7 @@ class Search {
       : files_(files), way_(way), wanted_(wanted), gaps_(files, way, wanted, others) {}
 
   void read(const Text& text) {
+    if (is_about_programs(way_)) return read_silent_programs(text);
     const bool has_sign = std::any_of(way_.signs.begin(), way_.signs.end(),
                                       [&](const std::string& sign) { return fulfils(text, sign); });
     found_.has_sign = found_.has_sign || has_sign;
@@ -159,6 +202,60 @@ class Search {
       if (!text.flaw().empty()) block.set(unknown_block(text, text.flaw_line(), text.flaw()));
     }
     add(blocks);
+  }
+
+  // Each container that runs a program of the signs and sets nothing is a block with the defaults.
+  void read_silent_programs(const Text& text) {
+    std::map<std::size_t, std::string> programs;  // by word
+    for (const std::string& sign : way_.signs) {
+      if (!names_program(sign)) continue;
+      for (const std::size_t at : starts_of(text, sign)) programs[at] = sign.substr(kPrompt.size());
+    }
+    if (programs.empty()) return;
+    std::set<std::size_t> telling;
+    for (const Hit& hit : hits_in(text, way_, wanted_)) {
+      if (!hit.is_vague) telling.insert(hit.word);
+    }
+    for (const std::string& condition : way_.unless) {
+      for (const std::size_t at : words_fulfilling(text, condition)) telling.insert(at);
+    }
+    const std::vector<Word>& words = text.words();
+    const std::string file = text.file().substr(text.file().rfind('/') + 1);
+    std::set<std::size_t> containers;
+    for (const auto& [at, program] : programs) {
+      const std::size_t own = text.scopes()[named_around(text, words[at].scope)].parent;
+      const auto told = telling.lower_bound(text.scopes()[own].first);
+      if (told != telling.end() && *told < text.scopes()[own].end) continue;
+      if (!containers.insert(own).second) continue;
+      std::string name = file.find(program) == std::string::npos ? program + " of " : "";
+      found_.blocks.push_back({name.append(file), text.file(), words[at].line, {}});
+      doubt_inserted_flags(text, text.scopes()[own], found_.blocks.back());
+      found_.has_sign = true;
+    }
+    if (containers.empty()) return;
+    for (Given& gap : gaps_.in_file(text, {})) doubts_.push_back(std::move(gap));
+  }
+
+  // A variable in the place of a whole flag, or of all arguments, may bring any setting.
+  void doubt_inserted_flags(const Text& text, const Scope& container, Block& block) const {
+    const std::vector<Word>& words = text.words();
+    const auto is_list = [](const std::string& name) {
+      return name == "command" || name == "args";
+    };
+    for (std::size_t at = container.first + 1; at < container.end; ++at) {
+      const Word &word = words[at], &before = words[at - 1];
+      const bool is_variable =
+          word.text.starts_with('$') || word.text.starts_with("{{") || word.text.starts_with("<%");
+      if (!is_variable || word.is_directive) continue;
+      const bool is_flag =
+          is_list(text.scopes()[named_around(text, word.scope)].name) && !before.assigns;
+      if (!is_flag && !is_list(before.name)) continue;
+      for (const Wanted& setting : wanted_) {
+        if (setting.is_main)
+          fill(block, {setting.name, word.text, text.file(), word.line, true, 0, false,
+                       "may be among the flags that a variable inserts"});
+      }
+    }
   }
 
   static void doubt_bare_numbers(Block& block) {

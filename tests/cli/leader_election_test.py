@@ -61,6 +61,23 @@ class Configurations(GateTest):
                                      "--survives", "20s")
                 self.assertEqual("s.yaml" in answer["sentence"], code == BROKEN)
 
+    def test_a_program_that_sets_nothing_is_judged_however_it_is_started(self):
+        manager, path = pod("kube-controller-manager", *FLAGS), "/usr/local/bin/kube-scheduler"
+        for code, text in ((BROKEN, pod(path)), (BROKEN, pod("sh", "-c", f"exec {path} --v=2")),
+                           (BROKEN, pod("/go-runner", "--also-stdout") + f"    args:\n    - {path}\n"),
+                           (HELD, pod(path) + f"    args: [{', '.join(FLAGS)}]\n"),
+                           (HELD, pod(path, "--config=/etc/a.yaml")),
+                           (HELD, pod("tail", "--dir=/var/log/kube-scheduler", "--follow")),
+                           (BROKEN, pod(path, "--master=$(MASTER)")), (CANNOT_TELL, pod(path, "{{ more_flags }}")),
+                           (CANNOT_TELL, pod("sh", "-c", f"exec {path} --v=2 $MORE")),
+                           (CANNOT_TELL, pod(path) + "    args: {{ toYaml .Values.args }}\n")):
+            for files in ({"m.yaml": manager, "s.yaml": text}, {"all.yaml": manager + "---\n" + text}):
+                with self.subTest(text, files=list(files)):
+                    self.judged(code, *(self.write(*one) for one in files.items()), "--survives", "20s")
+        answer = self.judged(BROKEN, self.write("all.yaml", pod("kube-scheduler") + "---\n" + manager),
+                             "--survives", "20s", "--system", PRODUCT)
+        self.assertEqual((answer["block"], answer["line"]), ("kube-scheduler of all.yaml", 6))
+
     def test_the_files_of_kubernetes_stay_its_own(self):
         for without, added in ((pod("kube-controller-manager", "--node-monitor-period=4s"), f"    - --{LEASE}=20s\n"),
                                (KUBEADM, f"scheduler:\n  extraArgs:\n    {LEASE}: 20s\n")):
