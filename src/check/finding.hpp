@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -59,10 +60,14 @@ bool may_become(const std::string& old_place, const std::string& place, const Co
 /// needless.
 bool counts_leaders(const Record& record);
 
-/// One for each setup. REQUIRES: all arguments outlive the result.
+/// The record, with the doubts that arise if this setting is taken to have written it.
+using RecordOf = std::function<std::shared_ptr<const Record>(const systems::System& ran)>;
+
+/// One for each setup. `record_of` is empty without evidence. REQUIRES: all arguments outlive the
+/// result.
 std::vector<Finding> findings_of(const CheckRequest& request, const Configuration& now,
                                  const std::optional<Configuration>& before,
-                                 const std::shared_ptr<const Record>& record);
+                                 const RecordOf& record_of);
 
 /// The one that decides. REQUIRES: there is one.
 const Finding& weakest_of(const std::vector<Finding>& findings);

@@ -147,12 +147,21 @@ std::shared_ptr<const Observed> observed_evidence(const EvidenceInput& input,
   return out;
 }
 
-std::vector<systems::System> what_ran(const JudgedProduct& one) {
-  std::vector<systems::System> out;
-  for (const Setup& setup : (one.before ? *one.before : one.now).setups) {
-    if (setup.unknown.empty()) out.push_back(setup.system);
-  }
-  return out;
+// Lines that name a setting may be those of another block, so each block has its own doubts.
+void judge_with_evidence(JudgedProduct& one) {
+  const EvidenceInput& evidence = one.request.evidence;
+  const systems::System& product = one.now.product;
+  const std::shared_ptr<const Observed> observed = observed_evidence(evidence, product);
+  const SaidExtent said{evidence.time, evidence.nodes, nodes_as_set(one.request.set)};
+  one.record = std::make_shared<const Record>(observed, product, said);
+  const bool names_dial =
+      observed->kind() == trace::Kind::alarms && !observed->alarms().dials.empty();
+  const RecordOf record_of = [&](const systems::System& ran) {
+    return names_dial ? std::make_shared<const Record>(observed, product, said, std::vector{ran})
+                      : one.record;
+  };
+  one.findings = findings_of(one.request, one.now, one.before, record_of);
+  if (const auto& advice = one.weakest().now.advice) one.record = advice->record;
 }
 
 // The product whose log it is; nothing if the file does not show that.
@@ -255,12 +264,11 @@ void judge_products(const CheckRequest& request, Gate& gate) {
     share_evidence(request.evidence, gate);
   choose_for_rules(gate);
   for (JudgedProduct& one : gate.products) {
-    const EvidenceInput& evidence = one.request.evidence;
-    if (!evidence.files.empty())
-      one.record = std::make_shared<const Record>(
-          observed_evidence(evidence, one.now.product), one.now.product,
-          SaidExtent{evidence.time, evidence.nodes, nodes_as_set(one.request.set)}, what_ran(one));
-    one.findings = findings_of(one.request, one.now, one.before, one.record);
+    if (one.request.evidence.files.empty()) {
+      one.findings = findings_of(one.request, one.now, one.before, {});
+    } else {
+      judge_with_evidence(one);
+    }
   }
 }
 

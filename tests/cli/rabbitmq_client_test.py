@@ -256,6 +256,17 @@ class Logs(ProductTest):
                                  self.write("rabbit.log", text), "--at-most", "100/day")
             self.assertEqual(done.code, CANNOT_TELL if is_doubted else HELD, done)
 
+    def test_alarms_are_not_charged_to_a_client_with_another_timeout(self):
+        files = [self.write(f"{name}.yml", SPRING.format(value)) for name, value in (("a", 10), ("b", 60))]
+        for logged, limit, verdicts in (("60s", "1/month", ["cannot_tell", "broken"]),
+                                        ("10s", "100/day", ["held", "cannot_tell"])):
+            evidence = self.write("rabbit.log", log(blocks(12)).replace("60s", logged))
+            answer = json.loads(self.flatline("check", *files, "--evidence", evidence, "--at-most", limit, "--on", "1",
+                                              "--format", "json").out)
+            self.assertEqual([one["verdict"] for one in answer["blocks"]], verdicts)
+            self.assertEqual(answer["file"], "b.yml")
+            self.assertEqual("The lines name" in " ".join(answer["doubts"]), logged == "10s")
+
     def test_a_quiet_log(self):
         read = self.read(log([(0, accepted("10.0.0.5")), (9000, closed("10.0.0.5", ""))]))
         self.assertEqual((read["alarms"], read["doubts"]), (0, []))
