@@ -120,6 +120,26 @@ std::vector<config::Block> different(const std::vector<config::Block>& blocks) {
   return out;
 }
 
+// A connection that sets nothing takes the value of each server that is read along with it.
+std::vector<config::Block> blocks_of(const Reading& reading, const std::vector<Reading>& all) {
+  std::vector<config::Block> out;
+  for (const config::Block& block : reading.found.blocks) {
+    const std::size_t before = out.size();
+    const bool is_silent = reading.way.by_line && block.settings.empty() && !block.name.empty();
+    for (const Reading& other : all) {
+      if (!is_silent || other.way.guessed != config::Guessed::along ||
+          other.beside != reading.beside)
+        continue;
+      for (const config::Block& server : other.found.blocks) {
+        if (const config::Given* dial = server.find(reading.system.dial().name))
+          out.emplace_back(block).set(*dial);
+      }
+    }
+    if (out.size() == before) out.push_back(block);
+  }
+  return different(out);
+}
+
 void note_includes(const std::vector<config::Text>& texts, std::vector<std::string>& notes) {
   for (const config::Text& text : texts) {
     for (const char* keyword : {"include", "!include", "!includedir"}) {
@@ -195,7 +215,7 @@ Configuration configuration_of(const Claim& claim, const std::vector<std::string
   for (std::size_t r = 0; r < out.readings.size(); ++r) {
     const Reading& reading = out.readings[r];
     SetupMaker maker(reading, set, out);
-    for (const config::Block& block : different(reading.found.blocks)) {
+    for (const config::Block& block : blocks_of(reading, out.readings)) {
       const auto is_it = [&](const Setup& known) {
         return known.block.file == block.file && known.block.line == block.line &&
                are_alike(known.block, block);

@@ -264,7 +264,7 @@ class Surveyor {
       for (config::Block& block : reading.found.blocks) {
         if (is_own_program(manner.way) && block.settings.empty() && block.name.empty())
           block.name = block.file.substr(block.file.rfind('/') + 1);
-        if (!stands_alone(manner.way) && block.settings.empty())
+        if (!stands_alone(manner.way) && block.settings.empty() && block.name.empty())
           block.file = (*beside_)[sight.file].file();
       }
       if (!reading.found.blocks.empty()) known->claim.readings.push_back(std::move(reading));

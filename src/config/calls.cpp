@@ -1,31 +1,107 @@
 #include "config/calls.hpp"
 
-namespace flatline::config {
+#include <algorithm>
+#include <cctype>
 
-Calls calls_in(std::string_view code, std::string_view function) {
-  Calls out;
-  int line = 1, depth = 0;
-  char until = 0;  // ends the string or the comment; no string goes on in the next line
-  for (std::size_t at = 0; at < code.size(); ++at) {
+#include "flatline/base/words.hpp"
+
+namespace flatline::config {
+namespace {
+
+bool is_in_name(char c) {
+  return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
+}
+
+// The end of the string or the comment that begins here. Neither goes on in the next line.
+std::size_t end_of_aside(std::string_view code, std::size_t at) {
+  const char until = code[at] == '#' ? '\n' : code[at];
+  for (++at; at < code.size() && code[at] != '\n'; ++at) {
+    if (code[at] == until && code[at - 1] != '\\') return at;
+  }
+  return at - 1;
+}
+
+void add_argument(std::string_view code, int line, Call& call) {
+  const auto size = static_cast<std::size_t>(
+      std::find_if_not(code.begin(), code.end(), is_in_name) - code.begin());
+  const std::string_view rest =
+      code.substr(std::min(code.size(), code.find_first_not_of(' ', size)));
+  if (code.starts_with('*')) {
+    call.unpacks = true;
+  } else if (rest.starts_with(':') || (rest.starts_with('=') && !rest.starts_with("=="))) {
+    call.named.emplace(lower_case(code.substr(0, size)), line);
+  } else {
+    ++call.unnamed;
+  }
+}
+
+// From the opening parenthesis to the closing one, whose place is returned.
+std::size_t read_arguments(std::string_view code, std::size_t at, Call& call) {
+  bool begins = true;
+  for (int depth = 1; ++at < code.size();) {
     const char c = code[at];
-    if (c == '\n') {
-      until = 0;
+    if (c == '\n') ++call.last_line;
+    if (c == '#') at = end_of_aside(code, at);
+    if (c == '#' || std::isspace(static_cast<unsigned char>(c)) != 0) continue;
+    if ((c == ')' || c == ']' || c == '}') && --depth == 0) break;
+    if (begins) add_argument(code.substr(at), call.last_line, call);
+    begins = depth == 1 && c == ',';
+    if (c == '(' || c == '[' || c == '{') ++depth;
+    if (c == '"' || c == '\'') at = end_of_aside(code, at);
+    call.has_variable = call.has_variable || is_in_name(c);
+  }
+  return at;
+}
+
+}  // namespace
+
+std::vector<Call> calls_in(const Text& text, std::string_view function) {
+  const std::string_view code = text.content();
+  const std::vector<Word>& words = text.words();
+  std::vector<Call> out;
+  int line = 1;
+  std::size_t word = 0;
+  bool is_in_long_string = false;
+  for (std::size_t at = 0; at < code.size(); ++at) {
+    if (code[at] == '\n') {
       ++line;
-      if (depth > 0) out.lines.insert(line);
-    } else if (until != 0) {
-      if (c == until && code[at - 1] != '\\') until = 0;
-    } else if (c == '#' || (depth > 0 && (c == '"' || c == '\''))) {
-      until = c == '#' ? '\n' : c;
-    } else if (c == '(' && (depth > 0 || code.substr(0, at).ends_with(function))) {
-      ++depth;
-      out.lines.insert(line);
-    } else if (c == ')' && depth > 0) {
-      --depth;
-    } else if (depth == 1 && code.substr(at).starts_with("**")) {
-      out.unpack = true;
+    } else if (code.substr(at, 3) == R"(""")" || code.substr(at, 3) == "'''") {
+      is_in_long_string = !is_in_long_string;
+      at += 2;
+    } else if (code[at] == '#' && !is_in_long_string) {
+      at = end_of_aside(code, at);
+    } else if (code[at] == '(' && code.substr(0, at).ends_with(function)) {
+      Call call{0, line, line};
+      at = read_arguments(code, at, call);
+      line = call.last_line;
+      while (word < words.size() && words[word].line <= call.line &&
+             (words[word].line < call.line || !words[word].text.ends_with(function)))
+        ++word;
+      if (word == words.size() || words[word].line != call.line) continue;
+      call.is_quoted = is_in_long_string || words[word].is_quoted;
+      call.word = word++;
+      out.push_back(std::move(call));
     }
   }
   return out;
+}
+
+std::string assigned_at(const Text& text, std::size_t word) {
+  constexpr std::size_t kNear = 200;
+  const std::vector<Word>& words = text.words();
+  // A line goes on behind an opening parenthesis and behind a comma.
+  std::size_t first = word;
+  while (first > 0 && word - first < kNear) {
+    const Word& before = words[first - 1];
+    if (before.behind == ';' ||
+        (before.row != words[first].row && before.behind != '(' && before.behind != ','))
+      break;
+    --first;
+  }
+  for (; first < word && words[first].behind != '('; ++first) {
+    if (words[first].behind == '=') return words[first].text;
+  }
+  return "";
 }
 
 }  // namespace flatline::config

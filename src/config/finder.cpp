@@ -186,9 +186,14 @@ class Search {
     found_.has_sign = found_.has_sign || (way_.syntax != Syntax::any && !found_.blocks.empty());
     for (Block& block : found_.blocks) {
       for (const Given& doubt : doubts_) fill(block, doubt);
-      found_.has_setting = found_.has_setting || !block.settings.empty();
+      const bool was_set = !block.settings.empty();
+      found_.has_setting = found_.has_setting || was_set;
       for (const Given& given : surroundings_.settings) block.set(given);
       std::erase_if(block.settings, [&](const Given& given) { return is_unset(given); });
+      // Only its place tells of a connection that leaves the value to the other side.
+      if (way_.by_line && was_set && block.settings.empty() && found_.blocks.size() > 1)
+        block.name =
+            block.file.substr(block.file.rfind('/') + 1) + ":" + std::to_string(block.line);
       if (way_.units == Units::needed) doubt_bare_numbers(block);
       if (way_.lacks_defaults && (block.find("version") == nullptr || has_two_releases_))
         doubt_what_lacks(block);
@@ -301,6 +306,7 @@ class Search {
   }
 
   [[nodiscard]] bool is_unset(const Given& given) const {
+    if (way_.by_line && given.value.empty() && !given.is_variable) return true;
     return std::count(way_.unset.begin(), way_.unset.end(), std::pair(given.name, given.value)) > 0;
   }
 
@@ -340,9 +346,9 @@ class Search {
     // A string beside a key does not replace it.
     const std::string kind = text.words()[hit.word].holds == Holds::unparsed ? "\n" : "\n:";
     const std::size_t scope = way_.apart && is_in_bare_list(text, hit) ? 0 : hit.outer;
-    const std::string line = way_.by_line && text.is_code() ? std::to_string(hit.given.line) : "";
+    const std::string word = way_.by_line && text.is_code() ? std::to_string(hit.word) : "";
     const auto [known, is_new] = numbers_.try_emplace(
-        place_of(text, scope) + (way_.apart ? "" : kind) + line, places_.size());
+        place_of(text, scope) + (way_.apart ? "" : kind) + word, places_.size());
     if (is_new) places_.push_back({"", text.file(), hit.given.line, {}});
     return known->second;
   }

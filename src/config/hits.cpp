@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "config/calls.hpp"
+#include "config/connections.hpp"
 #include "config/spelling.hpp"
 #include "config/value.hpp"
 #include "flatline/base/text.hpp"
@@ -60,16 +61,17 @@ class Finder {
     drop_mentions();
     if (way_.refuses_both) refuse_both();
     for (Hit& hit : hits_) mark_unknown(hit);
+    if (way_.by_line && text_.is_code()) follow_connections(text_, way_, hits_);
     return std::move(hits_);
   }
 
  private:
   void look_for(const Wanted& setting, const std::string& name) {
-    if (const std::size_t mark = name.find('?'); mark != std::string::npos)
-      return look_in_uris(setting, name.substr(0, mark), name.substr(mark));
     if (const std::size_t open = name.find('('); open != std::string::npos && name.ends_with(')'))
       return look_in_calls(setting, name.substr(0, open),
                            name.substr(open + 1, name.size() - open - 2));
+    if (const std::size_t mark = name.find('?'); mark != std::string::npos)
+      return look_in_uris(setting, name.substr(0, mark), name.substr(mark));
     const std::size_t first = hits_.size();
     if (name.starts_with('/')) take(setting, name.substr(1), false);
     if (!name.starts_with('/') && way_.under.empty()) take(setting, name, false);
@@ -88,12 +90,24 @@ class Finder {
   }
 
   void look_in_calls(const Wanted& setting, const std::string& function, const std::string& key) {
-    const Calls calls = calls_in(text_.content(), function);
-    for (const Text::Match& match : text_.find(key)) {
+    if (key.find('?') != std::string::npos) return look_for(setting, key);
+    const std::vector<Text::Match> matches = text_.find(key);
+    std::set<std::size_t> arguments;
+    bool unpacks = false;
+    for (const Call& call : calls_in(text_, function)) {
+      const auto named = call.named.find(lower_case(key));
+      unpacks = unpacks || (call.unpacks && named == call.named.end());
+      if (named == call.named.end()) continue;
+      auto match = std::ranges::lower_bound(matches, call.word + 1, {}, &Text::Match::word);
+      while (match != matches.end() && words_[match->word].line < named->second) ++match;
+      if (match != matches.end() && words_[match->word].line == named->second)
+        arguments.insert(match->word);
+    }
+    for (const Text::Match& match : matches) {
       const Word& word = words_[match.word];
-      if (word.assigns && calls.lines.contains(word.line)) {
+      if (arguments.contains(match.word)) {
         take(setting, match, false);
-      } else if (word.assigns && calls.unpack) {
+      } else if (unpacks && (word.assigns || word.is_quoted)) {
         taken_.insert(match.word);
         const Given given{setting.name, word.text,
                           text_.file(), word.line,

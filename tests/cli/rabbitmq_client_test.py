@@ -46,6 +46,13 @@ CONFIGURATIONS = [
     ("worker.py", "import pika\npika.ConnectionParameters(\n  'mq',  # :)\n  name=f(')'),\n  heartbeat=90)\n",
      90, True),
     ("worker.py", "import pika\nparams = pika.URLParameters(url)\nparams.heartbeat = 300\n", 300, True),
+    ("worker.py", PIKA.format(600) + '"""\npika.ConnectionParameters("mq")\n"""\n', 600, True),
+    ("worker.py", "import pika\nparams = pika.URLParameters('amqp://mq/?heartbeat=5')\nparams.heartbeat = 90\n",
+     90, True),
+    ("worker.py", "import pika\nparams = pika.ConnectionParameters(\n  'mq',\n  heartbeat=5)\nparams.heartbeat = 90\n",
+     90, True),
+    ("worker.py", "import pika\nparams = pika.ConnectionParameters('mq')\nparams.heartbeat = 90\n", 90, True),
+    ("celeryconfig.py", "broker_heartbeat = 50\nbroker_heartbeat = 20\n", 20, True),
     ("worker.py", "import pika\nplace = pika.URLParameters('amqp://mq/?heartbeat=600')\n", 600, True),
 ]
 UNKNOWN = [
@@ -55,6 +62,15 @@ UNKNOWN = [
     ("worker.py", PIKA.format(0) + PIKA.format(600), "turns heartbeats off"),
     ("worker.py", PIKA.format(600) + "more = {'heartbeat': 5}\npika.ConnectionParameters(**more)\n", "** gives"),
     ("worker.py", "import pika\npika.ConnectionParameters(heartbeat_interval=5)\n", "not simulated"),
+    ("worker.py", PIKA.format(600) + "more['heartbeat'] = 5\npika.ConnectionParameters(**more)\n", "** gives"),
+    ("worker.py", PIKA.format(600) + "pika.ConnectionParameters(**more)\n", "** gives"),
+    ("worker.py", PIKA.format(600) + "pika.ConnectionParameters(a, b, c, d, e, f, 5)\n", "unnamed"),
+    ("worker.py", PIKA.format(600) + "pika.URLParameters(os.environ['MQ'])\n", "may stand in the URI"),
+    ("worker.py", "import pika\np = pika.ConnectionParameters(heartbeat=5)\np.heartbeat = 90\n", "replaced in line 3"),
+    ("worker.py", "import pika\nurl = 'amqp://mq/?heartbeat=5'\nparams = pika.URLParameters(url)\n"
+     "params.heartbeat = 90\n", "replaced in line 4"),
+    ("celeryconfig.py", "broker_heartbeat = 5\nif slow:\n    broker_heartbeat = 60\n", "replaced in line 3"),
+    ("A.java", "f.setRequestedHeartbeat(5);\nuse(f);\nf.setRequestedHeartbeat(60);\n", "replaced in line 3"),
     ("worker.py", PIKA.format("BEAT"), "decided elsewhere"),
     ("worker.py", "import pika\npika.ConnectionParameters('mq')\nMonitor(heartbeat=5)\n", "does not stand in"),
     ("celeryconfig.py", "broker_heartbeat = 0\n", "turns heartbeats off"),
@@ -166,6 +182,23 @@ class Configurations(ProductTest):
                                      "--format", "json")
                 self.assertEqual(done.code, BROKEN, done)
                 self.assertEqual(sorted((one["file"], one["line"]) for one in json.loads(done.out)["blocks"]), blocks)
+
+    def test_no_connection_hides_another(self):
+        call = "pika.ConnectionParameters('mq', heartbeat={})"
+        renewed = "F f = new F();\nf.setRequestedHeartbeat({});\n"
+        for name, text, line in (("a.py", PIKA.format(600) + "pika.ConnectionParameters('mq')\n", 3),
+                                 ("a.py", PIKA.format(600) + "pika.URLParameters('amqp://mq/')\n", 3),
+                                 ("a.py", f"both = [{call.format(5)}, {call.format(600)}]\n", 1),
+                                 ("a.py", f"params = {call.format(5)}\nuse(params)\nparams = {call.format(90)}\n"
+                                  "params.heartbeat = 600\n", 1),
+                                 ("A.java", renewed.format(5) + renewed.format(60), 2)):
+            with self.subTest(text):
+                done = self.flatline("check", self.write(name, text), "--survives", "200s", "--format", "json")
+                self.assertEqual((done.code, json.loads(done.out)["line"]), (BROKEN, line))
+
+    def test_a_connection_that_sets_nothing_takes_the_value_of_the_server(self):
+        self.succeed("check", self.write("a.py", PIKA.format(600) + "pika.ConnectionParameters('mq')\n"),
+                     self.write("rabbitmq.conf", "heartbeat = 300\n"), "--survives", "200s")
 
     def test_the_client_that_breaks_the_target_is_named(self):
         done = self.flatline("check", self.write("rabbitmq.conf", "heartbeat = 120\n"),
