@@ -7,6 +7,7 @@
 #include "config/gaps.hpp"
 #include "config/hits.hpp"
 #include "config/syntaxes.hpp"
+#include "config/tree.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 
@@ -65,6 +66,15 @@ std::vector<std::size_t> words_fulfilling(const Text& text, std::string_view con
   return out;
 }
 
+// Whether the name of the file, or of what its template makes, ends as "a.conf" or "a*.conf" says.
+bool is_named(const Text& text, const std::string& pattern) {
+  const std::string name = rendered_name(text.file()), wanted = lower_case(pattern);
+  const std::size_t star = wanted.find('*');
+  if (star == std::string::npos) return name.ends_with(wanted);
+  return name.ends_with(wanted.substr(star + 1)) &&
+         name.find(wanted.substr(0, star), name.rfind('/') + 1) != std::string::npos;
+}
+
 bool is_about_programs(const Way& way) {
   return std::ranges::any_of(way.signs, names_program);
 }
@@ -74,7 +84,7 @@ bool holds_for(const Text& text, const Way& way) {
   if (!is_about_programs(way) && std::ranges::any_of(way.unless, is_met)) return false;
   const auto has = [&](const std::string& need) {
     if (names_program(need)) return !starts_of(text, need).empty();
-    return need.starts_with('/') ? text.file().ends_with(need.substr(1)) : text.mentions(need);
+    return need.starts_with('/') ? is_named(text, need.substr(1)) : text.mentions(need);
   };
   if (!way.needs.empty() && std::ranges::none_of(way.needs, has)) return false;
   if (!way.in_yaml.empty() && text.is_yaml() && !is_marked(text, way.in_yaml)) return false;

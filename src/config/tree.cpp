@@ -6,13 +6,18 @@
 
 namespace flatline::config {
 
-bool has_ending(std::string_view file, std::initializer_list<std::string_view> endings) {
+std::string rendered_name(std::string_view file) {
   std::string name = lower_case(file);
   for (const std::string_view wrapper :
        {".j2", ".jinja", ".jinja2", ".erb", ".tpl", ".tmpl", ".gotmpl", ".tftpl", ".template",
         ".in", ".example", ".sample"}) {
     if (name.ends_with(wrapper)) name.erase(name.size() - wrapper.size());
   }
+  return name;
+}
+
+bool has_ending(std::string_view file, std::initializer_list<std::string_view> endings) {
+  const std::string name = rendered_name(file);
   const std::size_t dot = name.rfind('.');
   return dot != std::string::npos &&
          std::find(endings.begin(), endings.end(), name.substr(dot + 1)) != endings.end();

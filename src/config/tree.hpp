@@ -36,6 +36,8 @@ struct Tree {
   [[nodiscard]] bool is_read() const { return !documents.empty(); }
 };
 
+/// In lower case, and without the ending of a template.
+std::string rendered_name(std::string_view file);
 /// Whether the file's name has one of these endings, even with that of a template behind it.
 bool has_ending(std::string_view file, std::initializer_list<std::string_view> endings);
 

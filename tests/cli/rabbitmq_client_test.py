@@ -22,6 +22,8 @@ CONFIGURATIONS = [
     ("rabbitmq.conf", SERVER.format(20), 20, False),
     ("rabbitmq.conf", "default_user = shop\nheartbeat = 200\n", 200, True),
     ("rabbitmq.conf", "heartbeat = 20\n", 20, True),
+    ("rabbitmq.conf.j2", "heartbeat = 20\n", 20, True),
+    ("20-rabbitmq-tuning.conf", "heartbeat = 20\n", 20, True),
     ("10-defaults.conf", "default_user = shop\ndefault_pass = x\nheartbeat = 20\n", 20, True),
     ("rabbitmq.conf", "listeners.tcp.default = 5672\n# heartbeat = 20\n", 60, False),
     ("advanced.config", "[{rabbit, [{tcp_listeners, [5672]},\n  {heartbeat, 20}]}].\n", 20, False),
@@ -166,6 +168,9 @@ class Configurations(ProductTest):
                 self.assert_holds(min(server, client), *files, *TOLD)
                 settings = {one["system"]: one["settings"] for one in self.checked(HELD, *files)["systems"]}
                 self.assertEqual(settings[NAME], {"heartbeat": str(server), "requested_heartbeat": str(client)})
+
+    def test_the_template_of_a_server_is_read_with_a_client(self):
+        self.assert_holds(5, self.write("rabbitmq.conf.j2", "heartbeat = 5\n"), self.write("a.yml", SPRING.format(60)))
 
     def test_the_file_of_another_program_beside_a_client_is_left_alone(self):
         self.assert_holds(20, self.write("application.yml", SPRING.format(20)),
