@@ -140,6 +140,18 @@ std::vector<config::Block> blocks_of(const Reading& reading, const std::vector<R
   return different(out);
 }
 
+// The same lines are the same connection, whichever other files were read with them.
+std::set<std::string> lines_of(const config::Block& block, const Reading& reading) {
+  std::set<std::string> out;
+  for (const config::Given& given : block.settings)
+    out.insert(given.file + ":" + std::to_string(given.line) + " " + given.name + " " +
+               given.value);
+  // One that sets nothing has only its place.
+  if (out.empty() || (reading.way.guessed != config::Guessed::along && !block.name.empty()))
+    out.insert(block.file + ":" + std::to_string(block.line));
+  return out;
+}
+
 void note_includes(const std::vector<config::Text>& texts, std::vector<std::string>& notes) {
   for (const config::Text& text : texts) {
     for (const char* keyword : {"include", "!include", "!includedir"}) {
@@ -212,16 +224,13 @@ void add_extremes(Setup& setup) {
 Configuration configuration_of(const Claim& claim, const std::vector<std::string>& set) {
   Configuration out{claim.product, claim.readings, {}, {}, {}};
   std::set<std::string> scenarios;
+  std::set<std::set<std::string>> connections;
   for (std::size_t r = 0; r < out.readings.size(); ++r) {
     const Reading& reading = out.readings[r];
     SetupMaker maker(reading, set, out);
     for (const config::Block& block : blocks_of(reading, out.readings)) {
-      const auto is_it = [&](const Setup& known) {
-        return known.block.file == block.file && known.block.line == block.line &&
-               are_alike(known.block, block);
-      };
       // A client's file is read together with each file of a server, or of another client.
-      if (reading.way.by_line && std::ranges::any_of(out.setups, is_it)) continue;
+      if (reading.way.by_line && !connections.insert(lines_of(block, reading)).second) continue;
       Setup& setup = out.setups.emplace_back(maker.setup_of(block));
       setup.reading = r;
       const config::Given* const dial = block.find(setup.system.dial().name);

@@ -188,6 +188,12 @@ class Configurations(ProductTest):
                 self.assertEqual(done.code, BROKEN, done)
                 self.assertEqual(sorted((one["file"], one["line"]) for one in json.loads(done.out)["blocks"]), blocks)
 
+    def test_two_clients_of_a_server_are_two_blocks(self):
+        done = self.flatline("check", self.write("rabbitmq.conf", "heartbeat = 60\n"),
+                             self.write("a.yml", SPRING.format(60)), self.write("b.yml", SPRING.format(5)),
+                             "--survives", "20s", "--format", "json")
+        self.assertEqual(sorted(one["verdict"] for one in json.loads(done.out)["blocks"]), ["broken", "held"])
+
     def test_no_connection_hides_another(self):
         call = "pika.ConnectionParameters('mq', heartbeat={})"
         renewed = "F f = new F();\nf.setRequestedHeartbeat({});\n"
