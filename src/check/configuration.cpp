@@ -152,6 +152,19 @@ std::set<std::string> lines_of(const config::Block& block, const Reading& readin
   return out;
 }
 
+// The clients of one server would all be called by the server's line.
+void name_by_client(Setup& setup) {
+  config::Block& block = setup.block;
+  const config::Given* const dial = block.find(setup.system.dial().name);
+  if (!setup.is_connection || dial == nullptr || !block.name.empty()) return;
+  for (const config::Given& given : block.settings) {
+    if (given.file == dial->file) continue;
+    block.name = given.file.substr(given.file.rfind('/') + 1);
+    block.file = given.file;
+    block.line = given.line;
+  }
+}
+
 void note_includes(const std::vector<config::Text>& texts, std::vector<std::string>& notes) {
   for (const config::Text& text : texts) {
     for (const char* keyword : {"include", "!include", "!includedir"}) {
@@ -233,6 +246,7 @@ Configuration configuration_of(const Claim& claim, const std::vector<std::string
       if (reading.way.by_line && !connections.insert(lines_of(block, reading)).second) continue;
       Setup& setup = out.setups.emplace_back(maker.setup_of(block));
       setup.reading = r;
+      setup.is_connection = reading.way.by_line;
       const config::Given* const dial = block.find(setup.system.dial().name);
       setup.place = reading.place_of(dial != nullptr ? dial->file : block.file);
       add_extremes(setup);
@@ -246,6 +260,9 @@ Configuration configuration_of(const Claim& claim, const std::vector<std::string
     if (!reading.texts) continue;
     note_includes(*reading.texts, out.notes);
     note_slips(*reading.texts, reading, out.notes);
+  }
+  for (Setup& setup : out.setups) {
+    if (out.setups.size() > 1) name_by_client(setup);
   }
   std::set<std::string> said;
   std::erase_if(out.notes, [&](const std::string& note) { return !said.insert(note).second; });

@@ -20,6 +20,7 @@ struct Setup {
   std::vector<Setup> extremes = {};
   std::size_t reading = 0;  ///< Among those of its configuration.
   std::string place = {};   ///< What its file is called in another version.
+  bool is_connection = false;  ///< A client and a server may each give a part of its settings.
 };
 
 struct Configuration {

@@ -63,9 +63,12 @@ report::PageTable table_of_blocks(const std::vector<Finding>& findings) {
   for (const Finding* finding : all) {
     const Standings& now = finding->now;
     const config::Given at = line_of(*finding);
+    // What a server proposes is the same for all its clients.
+    const NamedValue value = now.setup->is_connection ? named_value(now.setup->system, dial)
+                                                      : asked_value(*now.setup, dial);
     table.rows.push_back({now.setup->block.name,
                           (at.file + ":").substr(left_out) + std::to_string(at.line),
-                          now.advice ? asked_value(*now.setup, dial).brief : "not known",
+                          now.advice ? value.brief : "not known",
                           now.advice ? survives_text(now.figures().survives_s) : "not known",
                           verdict_word(finding->promise, finding->is_excused)});
   }

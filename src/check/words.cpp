@@ -87,6 +87,16 @@ std::string setting_text(const CheckRequest& request, const Finding& finding,
     const std::string was = finding.before ? asked_value(*finding.before->setup, name).brief : is;
     parts.push_back(fmt::format("{} {}{}{}", name, is, is_set(request, name) ? " (--set)" : "",
                                 was == is || was.empty() ? "" : " (before: " + was + ")"));
+    const config::Given* const given = setup.block.find(name);
+    if (setup.is_connection && given != nullptr)
+      parts.back() += fmt::format(" ({}:{})", given->file, given->line);
+  }
+  if (setup.is_connection) {
+    const bool is_cited = std::ranges::any_of(setup.block.settings, [&](const config::Given& one) {
+      return one.file == setup.block.file && holds(names, one.name);
+    });
+    return joined(parts, " and ") +
+           (is_cited || setup.block.name.empty() ? "" : " for " + setup.block.name);
   }
   // The line is cited only if it has one of the settings that are named.
   const config::Given at = line_of(finding);
@@ -201,6 +211,11 @@ std::vector<std::string> named_settings(const Finding& finding) {
     const bool is_beside = !one.is_setting && given != nullptr;
     // So may what cuts the dial.
     const bool may_cut = given != nullptr && is_cut;
+    // A client's wish that holds stands for the dial, if no server's file gives that.
+    if (setup.is_connection && given != nullptr && !is_cut &&
+        setup.block.find(names.front()) == nullptr &&
+        (one.value == asked_value(setup, names.front()).brief || matters()))
+      return {one.name};
     if (holds(turned, one.name) || (((is_beside && !setup.cases.empty()) || may_cut) && matters()))
       names.push_back(one.name);
   }
@@ -226,6 +241,14 @@ config::Given line_of(const Finding& finding) {
   if (!setup.unknown.empty()) return setup.unknown.front();
   std::vector<std::string> names;
   if (finding.before) names = differences(setup, *finding.before->setup);
+  if (setup.is_connection && names.empty()) {
+    // One of several clients has its own line. A single one has the line whose value holds.
+    for (const config::Given& given : setup.block.settings) {
+      if (!setup.block.name.empty() && given.file == setup.block.file) return given;
+    }
+    if (!setup.block.name.empty()) return {"", "", setup.block.file, setup.block.line, false};
+    names = {named_settings(finding).back()};
+  }
   names.push_back(setup.system.dial().name);
   // Of what is not the dial, the first in the product's list that differs from its default.
   for (const systems::Parameter& one : setup.system.parameters()) {

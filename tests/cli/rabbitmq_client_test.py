@@ -215,7 +215,14 @@ class Configurations(ProductTest):
         done = self.flatline("check", self.write("rabbitmq.conf", "heartbeat = 120\n"),
                              self.write("a.yml", SPRING.format(5)), self.write("b.py", "broker_heartbeat = 90\n"),
                              "--survives", "20s")
-        self.assertIn("requested_heartbeat 5 in a.yml", flowing(done.out).split(". ")[0])
+        self.assertIn("heartbeat 120 (rabbitmq.conf:1) and requested_heartbeat 5 (a.yml:4),", flowing(done.out))
+        self.assertRegex(done.out, r"> a.yml +a.yml:4 +5 .*\n +b.py +b.py:1 +90 ")
+        for files, place in ((["a.yml"], ("a.yml", 4)), (["a.yml", "rabbitmq.conf"], ("a.yml", 4)),
+                             ([self.write("d.py", "broker_heartbeat = 60\n")], ("d.py", 1)),
+                             ([self.write("c.yml", SPRING.format(600)), "rabbitmq.conf"], ("rabbitmq.conf", 1))):
+            answer = self.checked(HELD, *files)
+            self.assertEqual((answer["file"], answer["line"]), place)
+            self.assertIn("({}:{})".format(*place), answer["sentence"])
 
     def test_what_cannot_be_judged_is_unknown(self):
         for name, text, reason in UNKNOWN:
