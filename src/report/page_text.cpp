@@ -61,8 +61,13 @@ std::string plain_answer_table(const PageTable& table, std::size_t width) {
     out += *text;
   } else {
     std::vector<Column> columns = columns_with_group(table);
-    for (const std::size_t row : table.marked) columns.front().values.at(row).insert(0, "> ");
-    out += narrow_table(columns, true, kIndent, width);
+    // No line may break behind the mark. No printable cell has this character.
+    constexpr char kFirmBlank = '\x1f';
+    for (const std::size_t row : table.marked)
+      columns.front().values.at(row).insert(0, std::string{'>', kFirmBlank});
+    std::string narrow = narrow_table(columns, true, kIndent, width);
+    std::replace(narrow.begin(), narrow.end(), kFirmBlank, ' ');
+    out += narrow;
   }
   return out + layout::paragraph(table.note, width, margin);
 }

@@ -91,6 +91,8 @@ class Configurations(GateTest):
         self.write("a.yaml", pod("kube-controller-manager", "--node-monitor-period=4s", *FLAGS))
         self.assertRegex(self.succeed("check", "a.yaml", *LOOSE, COLUMNS="80").out,
                          r"leader-election +lease-duration 60 s .* held")
+        self.write("b.yaml", pod("kube-scheduler", f"--{LEASE}=$(LEASE)"))
+        self.assertRegex(self.flatline("check", "a.yaml", "b.yaml", *LOOSE, COLUMNS="80").out, "> leader-election ")
 
     def test_what_client_go_refuses_is_refused(self):
         for times in (("10s", "10s", "2s"), ("15s", "6s", "5s")):
