@@ -76,7 +76,7 @@ std::int64_t peak_kib() {
 }
 
 // What reading may add to the peak: its buffers of 1.5 MiB, zlib's, and what the allocator rounds
-// up. Less than a fortieth of the smallest file, which would show in full if it were kept.
+// up. About a twelfth of the smallest file, which would show in full if it were kept.
 #ifndef FLATLINE_SANITIZED
 constexpr std::int64_t kMostGrowthKib = 4096;
 #else
