@@ -2,9 +2,10 @@
 // Bad input is a value: a list of every problem found, each saying where it is, what stands there
 // and what was expected. Nothing is thrown for bad input and nothing is printed here.
 
+#include <optional>
 #include <string>
 #include <utility>
-#include <variant>
+#include <variant>  // Programs that were written for earlier releases may rely on it.
 #include <vector>
 
 #include "flatline/base/check.hpp"
@@ -38,36 +39,39 @@ std::string text_of(const Problems& problems);
 template <typename T>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : state_(std::move(value)) {}  // NOLINT: a value converts to its result
-  Result(Problems problems) : state_(std::move(problems)) {  // NOLINT
-    FLATLINE_CHECK(!std::get<Problems>(state_).empty(), "a failed result names its problems");
+  Result(T value)
+      : value_(std::in_place, std::move(value)) {}  // NOLINT: a value converts to its result
+  Result(Problems problems) : problems_(std::move(problems)) {  // NOLINT
+    FLATLINE_CHECK(!problems_.empty(), "a failed result names its problems");
   }
-  Result(Problem problem) : state_(Problems{std::move(problem)}) {}  // NOLINT
+  Result(Problem problem) : problems_{std::move(problem)} {}  // NOLINT
 
-  [[nodiscard]] bool ok() const { return std::holds_alternative<T>(state_); }
+  [[nodiscard]] bool ok() const { return value_.has_value(); }
   explicit operator bool() const { return ok(); }
 
   /// REQUIRES: ok().
   [[nodiscard]] T& value() & {
     FLATLINE_CHECK(ok(), "value() of a failed result");
-    return std::get<T>(state_);
+    return *value_;
   }
   [[nodiscard]] const T& value() const& {
     FLATLINE_CHECK(ok(), "value() of a failed result");
-    return std::get<T>(state_);
+    return *value_;
   }
   [[nodiscard]] T&& value() && {
     FLATLINE_CHECK(ok(), "value() of a failed result");
-    return std::get<T>(std::move(state_));
+    return *std::move(value_);
   }
   /// REQUIRES: !ok().
   [[nodiscard]] const Problems& problems() const {
     FLATLINE_CHECK(!ok(), "problems() of a good result");
-    return std::get<Problems>(state_);
+    return problems_;
   }
 
  private:
-  std::variant<T, Problems> state_;
+  // A std::variant of the two takes longer to compile, and there are hundreds of kinds of results.
+  std::optional<T> value_;
+  Problems problems_;
 };
 
 }  // namespace flatline
