@@ -21,7 +21,8 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 if(PROJECT_IS_TOP_LEVEL)
   find_program(CCACHE_PROGRAM ccache)
   if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE_PROGRAM})
+    # ccache needs the sloppiness for a precompiled header. In its depend mode it reads no source twice.
+    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE_PROGRAM})
   endif()
 endif()
 
@@ -38,6 +39,7 @@ else()
 endif()
 
 include(cmake/FlatlineFlags.cmake)
+include(cmake/FlatlineQuick.cmake)
 include(cmake/FlatlineRoom.cmake)
 
 # The rooms, and beside each the rooms it may include (docs/ARCHITECTURE.md).
@@ -95,16 +97,20 @@ endforeach()
 # A draw is one long chain of steps. g++ interleaves several chains only if it is told to.
 target_compile_options(flatline_random PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-fschedule-insns;-fsched-pressure>")
 # Rooms that read, write and explain take little of any run: optimising them further costs more time than it saves.
-foreach(room IN ITEMS trace fit results sweep)
+foreach(room IN ITEMS oracle trace fit results sweep)
   target_compile_options(flatline_${room} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
 target_compile_options(flatline_rare PRIVATE $<$<CONFIG:Release>:-O2>)
 foreach(room IN ITEMS scenario config systems report live ${question_rooms})
-  target_compile_options(flatline_${room} PRIVATE ${flatline_quick_to_compile})
+  flatline_compile_quickly(flatline_${room})
 endforeach()
 # But these files write or read every number of a table.
 set_source_files_properties(src/results/csv_reader.cpp src/results/sha256_blocks.cpp src/results/table.cpp
-  src/report/rows.cpp src/sweep/tables.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
+  src/report/rows.cpp src/sweep/tables.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>
+  SKIP_PRECOMPILE_HEADERS ON)
+# Boost's numbers of 50 digits settle only the few quantiles that a double leaves in doubt.
+set_source_files_properties(src/random/exact_quantile.cpp PROPERTIES
+  COMPILE_OPTIONS "$<$<CONFIG:Release>:-O1>;$<$<CXX_COMPILER_ID:GNU>:-fno-schedule-insns>")
 
 add_library(flatline_all INTERFACE)
 add_library(flatline::flatline ALIAS flatline_all)

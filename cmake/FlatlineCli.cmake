@@ -5,6 +5,6 @@ if(cli_sources)
   target_include_directories(flatline PRIVATE ${PROJECT_SOURCE_DIR}/src ${PROJECT_BINARY_DIR}/generated)
   target_link_libraries(flatline PRIVATE flatline_all flatline_build_flags Boost::program_options
                                          nlohmann_json::nlohmann_json)
-  target_compile_options(flatline PRIVATE ${flatline_quick_to_compile})
+  flatline_compile_quickly(flatline)
   set_target_properties(flatline PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 endif()

@@ -11,6 +11,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(flatline_build_flags INTERFACE -Wno-pedantic -Wno-restrict)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_UNITY_BUILD AND CMAKE_BUILD_TYPE STREQUAL "Release")
+  set(flatline_is_unity_release ON)
   # g++ collects its own garbage less often. That takes a quarter more memory, and makes the same code sooner.
   target_compile_options(flatline_build_flags INTERFACE --param=ggc-min-heapsize=1048576)
 endif()
