@@ -129,12 +129,15 @@ class CauseFinder {
     const bool is_telling =
         stands_out(count, all_, 1.0 / static_cast<double>(std::max<std::int64_t>(log_.nodes, 2)));
     json_["node"] = {{"name", node}, {"alarms", count}, {"stands_out", is_telling}};
-    blames_a_node_ = is_telling &&
+    blames_a_node_ = is_telling && !log_.is_of_lease &&
                      is_to_blame(static_cast<double>(count), static_cast<double>(all_), log_.nodes);
-    if (is_telling)
-      sentences_.push_back(of_all(count, all_) + (blames_a_node_ ? " false alarms" : "") +
-                           " are of " + node_text(log_, node) +
-                           ". Mend or replace that node first: its CPU, disk and network.");
+    if (!is_telling) return;
+    const char* const advice =
+        log_.is_of_lease
+            ? "Only the holder can lose a lease, so look at both its node and the API server."
+            : "Mend or replace that node first: its CPU, disk and network.";
+    sentences_.push_back(of_all(count, all_) + (blames_a_node_ ? " false alarms" : "") +
+                         " are of " + node_text(log_, node) + ". " + advice);
   }
 
   void by_pauses(const std::vector<trace::HostPauses>& pauses) {

@@ -161,6 +161,15 @@ class Logs(GateTest):
         manager = self.write("m.yaml", pod("kube-controller-manager", "--node-monitor-period=4s"))
         self.judged(HELD, manager, "--evidence", "a.log", "--in", "300d", "--on", "10", "--at-most", "1/day")
 
+    def test_the_holder_is_not_blamed_for_having_all_losses(self):
+        lines = [f"I0302 {hour}:00:18.100000 1 leaderelection.go:260] successfully acquired lease op/a\n"
+                 f"I0302 {hour}:59:55.430000 1 leaderelection.go:285] failed to renew lease op/a: "
+                 "timed out waiting for the condition\n" for hour in range(10, 16)]
+        self.assertEqual(self.inspect(lines)[1], 6)
+        text = flowing(self.succeed("inspect", "a.log").out)
+        self.assertIn("look at both its node and the API server", text)
+        self.assertNotIn("Mend or replace", text)
+
     def test_the_order_of_lines_tells_a_loss_from_a_stop(self):
         leads = "I0302 09:00:18.100000 1 leaderelection.go:260] successfully acquired lease op/a\n"
         loses = ("I0302 10:00:00.430000 1 leaderelection.go:285] failed to renew lease op/a: "

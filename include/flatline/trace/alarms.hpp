@@ -89,6 +89,7 @@ struct AlarmLog {
   std::vector<Doubt> doubts;
   /// What lines say of the setting that tune turns, and of the release. Each value stands once.
   std::vector<std::string> dials{}, releases{};
+  bool is_of_lease = false;  ///< Its alarms are losses of a lease, which only a holder can have.
 
   [[nodiscard]] std::int64_t count(Fate fate) const;
   /// How long each false alarm took, in nanoseconds, by beginning. Those without a length are left

@@ -290,6 +290,7 @@ void tell_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
   signs.habits.shows_restarts = shows_restarts(signs, is_named);
   doubt_shared_addresses(alarms, signs, log);
   const std::vector<SeenAlarm> of_leases = alarms_of_leases(signs, log);
+  log.is_of_lease = alarms.empty() && !of_leases.empty();
   alarms.insert(alarms.end(), of_leases.begin(), of_leases.end());
   std::erase_if(signs.all, [](const NodeSign& sign) { return sign.sign != Sign::symptom; });
   signs.all.shrink_to_fit();
