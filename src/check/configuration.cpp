@@ -159,7 +159,7 @@ void name_by_client(Setup& setup) {
   if (!setup.is_connection || dial == nullptr || !block.name.empty()) return;
   for (const config::Given& given : block.settings) {
     if (given.file == dial->file) continue;
-    block.name = given.file.substr(given.file.rfind('/') + 1);
+    block.name = config::without_folders(given.file);
     block.file = given.file;
     block.line = given.line;
   }

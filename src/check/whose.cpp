@@ -89,7 +89,7 @@ Sureness sureness_of(const config::Text& text, const Sought::Manner& manner,
   if (found.blocks.empty()) return Sureness::none;
   // Clients and scripts mention a product too.
   const std::string& name = manner.system.name();
-  const std::string file = lower_case(text.file().substr(text.file().rfind('/') + 1));
+  const std::string file = lower_case(config::without_folders(text.file()));
   const auto is_own_block = [&](const std::string& sign) {
     const auto lies_in_it = [&](const std::string& under) { return under.starts_with(sign); };
     return std::ranges::any_of(way.under, lies_in_it) && text.mentions(sign);
@@ -136,7 +136,7 @@ bool are_twins(const config::Text& a, const config::Text& b) {
   std::set_intersection(one.begin(), one.end(), other.begin(), other.end(),
                         std::back_inserter(shared));
   const auto name_of = [](const config::Text& text) {
-    std::string name = text.file().substr(text.file().rfind('/') + 1);
+    std::string name = config::without_folders(text.file());
     std::erase_if(name, is_digit);
     return name;
   };
@@ -263,7 +263,7 @@ class Surveyor {
       // The block of a file without a setting is still about that file.
       for (config::Block& block : reading.found.blocks) {
         if (is_own_program(manner.way) && block.settings.empty() && block.name.empty())
-          block.name = block.file.substr(block.file.rfind('/') + 1);
+          block.name = config::without_folders(block.file);
         if (!stands_alone(manner.way) && block.settings.empty() && block.name.empty())
           block.file = (*beside_)[sight.file].file();
       }

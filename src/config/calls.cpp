@@ -55,6 +55,12 @@ std::size_t read_arguments(std::string_view code, std::size_t at, Call& call) {
 
 }  // namespace
 
+std::optional<Argument> argument_named(const std::string& name) {
+  const std::size_t open = name.find('(');
+  if (open == std::string::npos || !name.ends_with(')')) return std::nullopt;
+  return Argument{name.substr(0, open), name.substr(open + 1, name.size() - open - 2)};
+}
+
 std::vector<Call> calls_in(const Text& text, std::string_view function) {
   const std::string_view code = text.content();
   const std::vector<Word>& words = text.words();

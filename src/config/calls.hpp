@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,6 +21,14 @@ struct Call {
   bool has_variable = false;  ///< Not all that it is given stands in plain strings.
   bool is_quoted = false;     ///< It stands in a string, such as an example in a docstring.
 };
+
+/// A setting that is an argument of a call.
+struct Argument {
+  std::string function, key;
+};
+
+/// Reads a name that a product's file writes as "Function(key)"; nothing for any other name.
+std::optional<Argument> argument_named(const std::string& name);
 
 /// All calls of a function whose name ends so, in the order of the file.
 std::vector<Call> calls_in(const Text& text, std::string_view function);

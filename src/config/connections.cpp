@@ -35,10 +35,10 @@ class Connections {
     std::map<std::string, std::set<std::string>> keys;  // by function
     std::map<std::string, std::string> settings;
     for (const auto& [setting, name] : way_.names) {
-      const std::size_t open = name.find('(');
-      if (open == std::string::npos || !name.ends_with(')')) continue;
-      keys[name.substr(0, open)].insert(lower_case(name.substr(open + 1, name.size() - open - 2)));
-      settings[name.substr(0, open)] = setting;
+      const auto argument = argument_named(name);
+      if (!argument) continue;
+      keys[argument->function].insert(lower_case(argument->key));
+      settings[argument->function] = setting;
     }
     std::set<std::size_t> uris;
     for (const Hit& hit : hits_) {
@@ -69,6 +69,8 @@ class Connections {
       const auto is_named = [&](const std::string& key) { return call.named.contains(key); };
       const bool is_it = word.text == function || word.text.ends_with("." + function);
       if (!is_it || call.is_quoted || std::ranges::any_of(keys, is_named)) continue;
+      // "Function()" stands for a call without any argument.
+      if (keys.contains("") && (call.unnamed > 0 || call.unpacks || !call.named.empty())) continue;
       const auto uri = uris.upper_bound(call.word);
       const bool has_uri = uri != uris.end() && words_[*uri].line <= call.last_line &&
                            (c + 1 == calls.size() || *uri < calls[c + 1].word);

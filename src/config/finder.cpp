@@ -20,6 +20,10 @@ bool names_program(std::string_view mention) {
   return mention.starts_with(kPrompt);
 }
 
+bool holds_flags(const std::string& key) {
+  return key == "command" || key == "args";
+}
+
 // The words that start the program of "$ name", by any path, in a container's command or arguments.
 std::vector<std::size_t> starts_of(const Text& text, std::string_view mention) {
   const std::string program = lower_case(mention.substr(kPrompt.size()));
@@ -31,7 +35,7 @@ std::vector<std::size_t> starts_of(const Text& text, std::string_view mention) {
       continue;
     const Scope& list = text.scopes()[named_around(text, word.scope)];
     const bool is_probe = text.scopes()[list.parent].name == "exec";
-    if ((list.name != "command" && list.name != "args") || is_probe) continue;
+    if (!holds_flags(list.name) || is_probe) continue;
     // Behind a launcher or a shell, its flags tell it from a folder of its name.
     const bool has_flags = at + 1 < list.end && words[at + 1].text.starts_with("--");
     if (at == list.first || (has_flags && !words[at - 1].assigns)) out.push_back(at);
@@ -136,7 +140,7 @@ std::vector<Block> merged(const std::vector<Block>& places, const Way& way) {
         continue;
       place.set(given);
       // The clients of one server would all be called by the server's line.
-      if (way.by_line) place.name = place.file.substr(place.file.rfind('/') + 1);
+      if (way.by_line) place.name = without_folders(place.file);
     }
     out.push_back(std::move(place));
   }
@@ -202,8 +206,7 @@ class Search {
       std::erase_if(block.settings, [&](const Given& given) { return is_unset(given); });
       // Only its place tells of a connection that leaves the value to the other side.
       if (way_.by_line && was_set && block.settings.empty() && found_.blocks.size() > 1)
-        block.name =
-            block.file.substr(block.file.rfind('/') + 1) + ":" + std::to_string(block.line);
+        block.name = without_folders(block.file) + ":" + std::to_string(block.line);
       if (way_.units == Units::needed) doubt_bare_numbers(block);
       if (way_.lacks_defaults && (block.find("version") == nullptr || has_two_releases_))
         doubt_what_lacks(block);
@@ -235,7 +238,7 @@ class Search {
       for (const std::size_t at : words_fulfilling(text, condition)) telling.insert(at);
     }
     const std::vector<Word>& words = text.words();
-    const std::string file = text.file().substr(text.file().rfind('/') + 1);
+    const std::string file = without_folders(text.file());
     std::set<std::size_t> containers;
     for (const auto& [at, program] : programs) {
       const std::size_t own = text.scopes()[named_around(text, words[at].scope)].parent;
@@ -254,17 +257,14 @@ class Search {
   // A variable in the place of a whole flag, or of all arguments, may bring any setting.
   void doubt_inserted_flags(const Text& text, const Scope& container, Block& block) const {
     const std::vector<Word>& words = text.words();
-    const auto is_list = [](const std::string& name) {
-      return name == "command" || name == "args";
-    };
     for (std::size_t at = container.first + 1; at < container.end; ++at) {
       const Word &word = words[at], &before = words[at - 1];
       const bool is_variable =
           word.text.starts_with('$') || word.text.starts_with("{{") || word.text.starts_with("<%");
       if (!is_variable || word.is_directive) continue;
       const bool is_flag =
-          is_list(text.scopes()[named_around(text, word.scope)].name) && !before.assigns;
-      if (!is_flag && !is_list(before.name)) continue;
+          holds_flags(text.scopes()[named_around(text, word.scope)].name) && !before.assigns;
+      if (!is_flag && !holds_flags(before.name)) continue;
       for (const Wanted& setting : wanted_) {
         if (setting.is_main)
           fill(block, {setting.name, word.text, text.file(), word.line, true, 0, false,
@@ -398,7 +398,7 @@ const Given* Block::find(const std::string& setting) const {
 }
 
 bool is_marked(const Text& text, const Paths& words) {
-  const std::string name = lower_case(text.file().substr(text.file().rfind('/') + 1));
+  const std::string name = lower_case(without_folders(text.file()));
   const auto is_in_name = [&](const std::string& word) {
     return name.find(word) != std::string::npos;
   };

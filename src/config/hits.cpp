@@ -8,6 +8,7 @@
 #include "config/calls.hpp"
 #include "config/connections.hpp"
 #include "config/spelling.hpp"
+#include "config/uris.hpp"
 #include "config/value.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
@@ -31,13 +32,6 @@ std::size_t owner_of(const Text& text, const Word& word) {
   const std::string& name = text.scopes()[list].name;
   const bool is_list = name.starts_with("env") || name == "args" || name == "command";
   return is_list ? text.scopes()[list].parent : word.scope;
-}
-
-// The key as a condition names it: the last part of a path, or "?name" in a URI.
-std::string last_key(const Word& word) {
-  const std::size_t mark = word.name.find_last_of(".?&");
-  if (mark == std::string::npos) return word.name;
-  return (word.name[mark] == '.' ? "" : "?") + word.name.substr(mark + 1);
 }
 
 class Finder {
@@ -67,9 +61,8 @@ class Finder {
 
  private:
   void look_for(const Wanted& setting, const std::string& name) {
-    if (const std::size_t open = name.find('('); open != std::string::npos && name.ends_with(')'))
-      return look_in_calls(setting, name.substr(0, open),
-                           name.substr(open + 1, name.size() - open - 2));
+    if (const auto argument = argument_named(name))
+      return look_in_calls(setting, argument->function, argument->key);
     if (const std::size_t mark = name.find('?'); mark != std::string::npos)
       return look_in_uris(setting, name.substr(0, mark), name.substr(mark));
     const std::size_t first = hits_.size();
@@ -90,7 +83,11 @@ class Finder {
   }
 
   void look_in_calls(const Wanted& setting, const std::string& function, const std::string& key) {
-    if (key.find('?') != std::string::npos) return look_for(setting, key);
+    if (key.empty()) return;
+    if (const std::size_t mark = key.find('?'); mark != std::string::npos) {
+      look_for(setting, key);
+      return look_in_added_queries(setting, function, key.substr(mark));
+    }
     const std::vector<Text::Match> matches = text_.find(key);
     std::set<std::size_t> arguments;
     bool unpacks = false;
@@ -121,19 +118,14 @@ class Finder {
   // A parameter of a URI. Its scheme is another word of the same row.
   void look_in_uris(const Wanted& setting, const std::string& scheme, const std::string& key) {
     const std::size_t first = hits_.size();
-    bool is_in_uri = false;
-    for (std::size_t at = 1; at + 1 < words_.size(); ++at) {
-      const Word &word = words_[at], &before = words_[at - 1], &next = words_[at + 1];
-      if (word.row != before.row) is_in_uri = false;
-      if (word.text.starts_with("//") && before.behind == ':')
-        is_in_uri = before.name.ends_with(scheme) || before.name.ends_with(scheme + "s");
-      if (!is_in_uri || word.is_prose || word.behind != '=' || last_key(word) != key) continue;
-      const std::string value =
-          next.row == word.row ? next.text.substr(0, next.text.find('&')) : "";
-      Given given{setting.name, value, text_.file(), word.line, !parse_number(value).ok()};
-      if (given.is_variable) given.why_unknown = "is filled into a URI";
-      taken_.insert(at);
-      hits_.push_back({given, at, word.scope, word.scope, word.arm, false, true, false});
+    for (const Parameter& found : parameters_named(text_, key)) {
+      if (!found.scheme) continue;
+      const std::string& name = words_[*found.scheme].name;
+      if (!name.ends_with(scheme) && !name.ends_with(scheme + "s")) continue;
+      take_parameter(setting, found.word,
+                     is_fallback(text_, *found.scheme)
+                         ? "stands in a URI that holds only if no other URI is given"
+                         : "");
     }
     // A later URI does not replace an earlier one.
     const auto differs = [&](const Hit& hit) {
@@ -145,6 +137,31 @@ class Finder {
       hits_[i].given.is_variable = true;
       hits_[i].given.why_unknown = "differs between the URIs of the file";
     }
+  }
+
+  // url + "?heartbeat=5" is sure to be meant for the function only if it stands in the call.
+  void look_in_added_queries(const Wanted& setting, const std::string& function,
+                             const std::string& key) {
+    const std::vector<Call> calls = calls_in(text_, function);
+    if (calls.empty()) return;
+    for (const Parameter& found : parameters_named(text_, key)) {
+      if (found.scheme) continue;
+      const auto next = std::ranges::lower_bound(calls, found.word + 1, {}, &Call::word);
+      const bool is_in_call =
+          next != calls.begin() && words_[found.word].line <= std::prev(next)->last_line;
+      take_parameter(setting, found.word,
+                     is_in_call ? "" : "may be added to the URI that " + function + " is given");
+    }
+  }
+
+  void take_parameter(const Wanted& setting, std::size_t at, const std::string& why_unknown) {
+    const Word &word = words_[at], &next = words_[at + 1];
+    const std::string value = next.row == word.row ? next.text.substr(0, next.text.find('&')) : "";
+    Given given{setting.name, value, text_.file(), word.line};
+    given.why_unknown = parse_number(value).ok() ? why_unknown : "is filled into a URI";
+    given.is_variable = !given.why_unknown.empty();
+    taken_.insert(at);
+    hits_.push_back({given, at, word.scope, word.scope, word.arm, false, true, false});
   }
 
   void mark_unknown(Hit& hit) const {

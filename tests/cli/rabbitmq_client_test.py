@@ -199,6 +199,8 @@ class Configurations(ProductTest):
         renewed = "F f = new F();\nf.setRequestedHeartbeat({});\n"
         for name, text, line in (("a.py", PIKA.format(600) + "pika.ConnectionParameters('mq')\n", 3),
                                  ("a.py", PIKA.format(600) + "pika.URLParameters('amqp://mq/')\n", 3),
+                                 ("a.py", PIKA.format(600) + "pika.BlockingConnection()\n", 3),
+                                 ("a.py", PIKA.format(600) + "pika.URLParameters(url + '?heartbeat=5')\n", 3),
                                  ("a.py", f"both = [{call.format(5)}, {call.format(600)}]\n", 1),
                                  ("a.py", f"params = {call.format(5)}\nuse(params)\nparams = {call.format(90)}\n"
                                   "params.heartbeat = 600\n", 1),
@@ -210,6 +212,27 @@ class Configurations(ProductTest):
     def test_a_connection_that_sets_nothing_takes_the_value_of_the_server(self):
         self.succeed("check", self.write("a.py", PIKA.format(600) + "pika.ConnectionParameters('mq')\n"),
                      self.write("rabbitmq.conf", "heartbeat = 300\n"), "--survives", "200s")
+
+    def test_a_query_that_is_added_to_a_uri_beats_the_server(self):
+        client = self.write("a.py", "import pika\npika.URLParameters(url + '?heartbeat=600')\n")
+        done = self.flatline("check", client, self.write("rabbitmq.conf", "heartbeat = 30\n"), "--within", "10m")
+        self.assertEqual(done.code, BROKEN, done)
+        self.assertIn("a.py:2", done.out)
+
+    def test_a_uri_that_may_not_be_the_one_in_use_is_unknown(self):
+        uri = "'amqp://mq/%2F?heartbeat=30'"
+        for value, reason in ((f"os.getenv('URL', {uri})", "no other URI"),
+                              (f"os.environ.get(\n    'URL',\n    {uri},\n)", "no other URI"),
+                              (f"os.getenv('URL', f{uri})", "no other URI"),
+                              (f"config('URL', default={uri})", "no other URI"),
+                              (f"os.getenv('URL') or {uri}", "no other URI"),
+                              ("'{}?heartbeat=30'.format(base)", "may be added"),
+                              ("f'{base}?heartbeat=30'", "may be added")):
+            with self.subTest(value):
+                client = self.write("a.py", f"import pika\nurl = {value}\npika.URLParameters(url)\n")
+                self.assertIn(reason, self.checked(CANNOT_TELL, client, *TOLD)["sentence"])
+        self.succeed("check", self.write("a.py", f"import pika\nurl = {uri}\npika.URLParameters(url)\n"),
+                     "--within", "10m")
 
     def test_the_client_that_breaks_the_target_is_named(self):
         done = self.flatline("check", self.write("rabbitmq.conf", "heartbeat = 120\n"),

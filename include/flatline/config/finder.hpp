@@ -67,7 +67,8 @@ struct Way {
   bool has_release_zero = false;  ///< Its first releases begin with "0.".
   /// Values that cannot be judged, as "key=0" or "key>60", each with the reason.
   Pairs unknown = {};
-  /// In code, no line replaces an earlier one, because each connection has its own value.
+  /// Each connection has its own value. In code, a line replaces an earlier one only if both set
+  /// the same object, and a connection that sets nothing is a block too.
   bool by_line = false;
 };
 

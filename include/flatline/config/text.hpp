@@ -134,4 +134,7 @@ class Text {
   int flaw_line_ = 0;
 };
 
+/// "a.conf" of "etc/a.conf".
+std::string without_folders(std::string_view path);
+
 }  // namespace flatline::config

@@ -1,0 +1,27 @@
+#pragma once
+// Parameters of URIs. The marks of a URI cut it into several words.
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/config/text.hpp"
+
+namespace flatline::config {
+
+/// The key as a condition names it: the last part of a path, or "?name" in a URI.
+std::string last_key(const Word& word);
+
+struct Parameter {
+  std::size_t word = 0;               ///< Its key. A word follows.
+  std::optional<std::size_t> scheme;  ///< The word of the last scheme before it in its row.
+};
+
+/// Where "?name" is set, in the order of the file.
+std::vector<Parameter> parameters_named(const Text& text, const std::string& key);
+
+/// Whether code takes the URI of this scheme only if nothing else gives one: getenv("URL", "a://").
+bool is_fallback(const Text& text, std::size_t scheme);
+
+}  // namespace flatline::config
