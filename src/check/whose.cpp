@@ -14,7 +14,7 @@ namespace flatline::study {
 namespace {
 
 using systems::System;
-using Texts = std::vector<config::Text>;
+using FileTexts = std::vector<config::Text>;
 
 // How surely a file is a product's. `last_resort` is what stands in the files of many products.
 // `beside` takes no file away from another product.
@@ -58,7 +58,7 @@ Sought sought(System product, const std::vector<std::string>& set, bool guesses)
 }
 
 // What one file shows of one product.
-struct Sight {
+struct FileSight {
   std::size_t file = 0, manner = 0;
   Sureness sureness = Sureness::none;
   bool sets = false;  // It has a setting, or a block that stands for itself.
@@ -103,16 +103,16 @@ Sureness sureness_of(const config::Text& text, const Sought::Manner& manner,
 
 // By the first way in which the file sets something, else by the first in which it has a sign.
 // `is_known`: the user or a file has shown that the product is there.
-std::optional<Sight> sight_of(const Texts& alone, std::size_t file, const Sought& one,
-                              const config::Paths& beside, bool is_known) {
-  std::optional<Sight> by_sign;
+std::optional<FileSight> sight_of(const FileTexts& alone, std::size_t file, const Sought& one,
+                                  const config::Paths& beside, bool is_known) {
+  std::optional<FileSight> by_sign;
   for (std::size_t m = 0; m < one.manners.size(); ++m) {
     const Sought::Manner& manner = one.manners[m];
     if (!is_known && manner.way.guessed == config::Guessed::along) continue;
     const config::Found found = config::find_settings(alone, manner.way, manner.wanted, beside);
     const bool has_own_blocks = manner.way.each || manner.way.syntax != config::Syntax::any;
-    Sight sight{file, m, sureness_of(alone.front(), manner, found),
-                found.has_setting || (has_own_blocks && !found.blocks.empty())};
+    FileSight sight{file, m, sureness_of(alone.front(), manner, found),
+                    found.has_setting || (has_own_blocks && !found.blocks.empty())};
     if (!found.blocks.empty()) sight.settings = found.blocks.front().settings.size();
     sight.has_sign = found.has_sign;
     if (sight.sets) return sight;
@@ -136,7 +136,7 @@ bool are_twins(const config::Text& a, const config::Text& b) {
   std::set_intersection(one.begin(), one.end(), other.begin(), other.end(),
                         std::back_inserter(shared));
   const auto name_of = [](const config::Text& text) {
-    std::string name = config::without_folders(text.file());
+    std::string name(config::without_folders(text.file()));
     std::erase_if(name, is_digit);
     return name;
   };
@@ -155,7 +155,7 @@ class Surveyor {
   }
 
   void take(Neighbours neighbours) {
-    beside_ = std::make_shared<const Texts>(std::move(neighbours.texts));
+    beside_ = std::make_shared<const FileTexts>(std::move(neighbours.texts));
     places_ = std::move(neighbours.places);
     names_.clear();
     for (const config::Text& text : *beside_) names_.push_back(text.file());
@@ -164,18 +164,18 @@ class Surveyor {
     best_.assign(beside_->size(), Sureness::none);
     is_used_.assign(beside_->size(), false);
     for (std::size_t file = 0; file < beside_->size(); ++file) {
-      const Texts alone{(*beside_)[file]};
+      const FileTexts alone{(*beside_)[file]};
       if (places_[file].ends_with(".cfg") && alone.front().mentions("defaults"))
         with_defaults_.push_back(alone.front());
       for (std::size_t p = 0; p < sought_.size(); ++p) {
-        const std::optional<Sight> sight = sight_of(alone, file, sought_[p], names_, is_told_);
+        const std::optional<FileSight> sight = sight_of(alone, file, sought_[p], names_, is_told_);
         if (!sight) continue;
         sights_[p].push_back(*sight);
         best_[file] = std::max(best_[file], sight->sureness);
       }
     }
     for (std::size_t p = 0; p < sought_.size(); ++p) {
-      if (std::ranges::any_of(sights_[p], [&](const Sight& one) { return shows_product(one); }))
+      if (std::ranges::any_of(sights_[p], [&](const FileSight& one) { return shows_product(one); }))
         claim(sought_[p], with_others(sought_[p], sights_[p]));
     }
     for (std::size_t file = 0; are_named_ && file < beside_->size(); ++file) {
@@ -197,7 +197,7 @@ class Surveyor {
     std::pair<Sureness, std::size_t> rank;
   };
 
-  [[nodiscard]] bool shows_product(const Sight& sight) const {
+  [[nodiscard]] bool shows_product(const FileSight& sight) const {
     if (is_told_ && are_named_) return true;
     // A weak sign counts only in a file that was named, and that shows nothing better.
     if (sight.sureness == Sureness::weak_sign)
@@ -206,15 +206,16 @@ class Surveyor {
   }
 
   // Some files have shown the product, so its further ways count too.
-  [[nodiscard]] std::vector<Sight> with_others(const Sought& one, std::vector<Sight> sights) const {
+  [[nodiscard]] std::vector<FileSight> with_others(const Sought& one,
+                                                   std::vector<FileSight> sights) const {
     const auto is_along = [](const Sought::Manner& manner) {
       return manner.way.guessed == config::Guessed::along;
     };
     if (is_told_ || std::ranges::none_of(one.manners, is_along)) return sights;
     for (std::size_t file = 0; file < beside_->size(); ++file) {
-      const std::optional<Sight> sight = sight_of({(*beside_)[file]}, file, one, names_, true);
+      const std::optional<FileSight> sight = sight_of({(*beside_)[file]}, file, one, names_, true);
       if (!sight || !is_along(one.manners[sight->manner])) continue;
-      const auto known = std::ranges::lower_bound(sights, file, {}, &Sight::file);
+      const auto known = std::ranges::lower_bound(sights, file, {}, &FileSight::file);
       if (known != sights.end() && known->file == file && shows_product(*known)) {
         known->manner = sight->manner;
       } else if (sight->has_sign) {
@@ -226,10 +227,10 @@ class Surveyor {
 
   // A product that builds on this one, if the files show that they are its.
   [[nodiscard]] std::optional<System> relative_of(const System& product,
-                                                  const std::vector<Sight>& sights) const {
+                                                  const std::vector<FileSight>& sights) const {
     for (std::size_t i = 0; !is_told_ && i < System::names().size(); ++i) {
       System other = System::find(System::names()[i]).value();
-      const auto shows_it = [&](const Sight& sight) {
+      const auto shows_it = [&](const FileSight& sight) {
         return config::is_marked((*beside_)[sight.file], other.known_by());
       };
       if (other.like() == product.name() && std::ranges::any_of(sights, shows_it)) return other;
@@ -237,9 +238,9 @@ class Surveyor {
     return std::nullopt;
   }
 
-  void claim(const Sought& first, std::vector<Sight> sights) {
+  void claim(const Sought& first, std::vector<FileSight> sights) {
     // A file that is no other product's may add a setting with a common name.
-    std::erase_if(sights, [&](const Sight& one) {
+    std::erase_if(sights, [&](const FileSight& one) {
       return !shows_product(one) && best_[one.file] > Sureness::last_resort;
     });
     const std::optional<System> relative = relative_of(first.product, sights);
@@ -249,10 +250,10 @@ class Surveyor {
       return some.claim.product.name() == one.product.name();
     });
     if (known == ranked_.end()) known = ranked_.insert(known, {{one.product, {}}, {}});
-    for (const Sight& sight : sights)
+    for (const FileSight& sight : sights)
       known->rank = std::max(known->rank, std::pair(sight.sureness, sight.settings));
     std::set<std::pair<std::size_t, std::set<std::size_t>>> seen;
-    for (const Sight& sight : sights) {
+    for (const FileSight& sight : sights) {
       const Sought::Manner& manner = one.manners[sight.manner];
       const std::set<std::size_t> files = read_with(sight, sights, manner.way);
       if (files.empty() || !seen.emplace(sight.manner, files).second) continue;
@@ -270,15 +271,15 @@ class Surveyor {
       if (!reading.found.blocks.empty()) known->claim.readings.push_back(std::move(reading));
       for (const std::size_t file : files) is_used_[file] = true;
     }
-    for (const Sight& sight : sights) {
+    for (const FileSight& sight : sights) {
       if (sight.sets) add_silent_programs(one, sight, sights, known->claim);
     }
     if (known->claim.readings.empty()) ranked_.erase(known);
   }
 
   // A file that sets something for one program may run another one with the defaults.
-  void add_silent_programs(const Sought& one, const Sight& sight, const std::vector<Sight>& all,
-                           Claim& claim) const {
+  void add_silent_programs(const Sought& one, const FileSight& sight,
+                           const std::vector<FileSight>& all, Claim& claim) const {
     if (is_own_program(one.manners[sight.manner].way)) return;
     for (const Sought::Manner& manner : one.manners) {
       if (!is_own_program(manner.way)) continue;
@@ -293,10 +294,10 @@ class Surveyor {
   }
 
   // What one member's file says of its store does not hold for another member.
-  [[nodiscard]] systems::SharedTexts own_with(const Sight& sight,
-                                              const std::vector<Sight>& all) const {
+  [[nodiscard]] systems::SharedTexts own_with(const FileSight& sight,
+                                              const std::vector<FileSight>& all) const {
     std::set<std::size_t> out;
-    for (const Sight& other : all) {
+    for (const FileSight& other : all) {
       if (other.file == sight.file || !are_twins((*beside_)[sight.file], (*beside_)[other.file]))
         out.insert(other.file);
     }
@@ -313,25 +314,26 @@ class Surveyor {
     };
     const auto above = std::find_if(with_defaults_.rbegin(), with_defaults_.rend(), lies_above);
     if (above == with_defaults_.rend()) return;
-    Texts all{*above};
+    FileTexts all{*above};
     all.insert(all.end(), reading.texts->begin(), reading.texts->end());
-    reading.texts = std::make_shared<const Texts>(std::move(all));
+    reading.texts = std::make_shared<const FileTexts>(std::move(all));
   }
 
   // The files that make one configuration with this one; none if it only adds to others.
-  [[nodiscard]] std::set<std::size_t> read_with(const Sight& sight, const std::vector<Sight>& all,
+  [[nodiscard]] std::set<std::size_t> read_with(const FileSight& sight,
+                                                const std::vector<FileSight>& all,
                                                 const config::Way& way) const {
-    const auto is_twin = [&](const Sight& other) {
+    const auto is_twin = [&](const FileSight& other) {
       return other.file != sight.file && !stands_alone(way) &&
              are_twins((*beside_)[sight.file], (*beside_)[other.file]);
     };
-    const auto sets_beside = [&](const Sight& other) { return other.sets && is_twin(other); };
-    const bool only_adds = !is_own_program(way) && std::ranges::any_of(all, &Sight::sets) &&
+    const auto sets_beside = [&](const FileSight& other) { return other.sets && is_twin(other); };
+    const bool only_adds = !is_own_program(way) && std::ranges::any_of(all, &FileSight::sets) &&
                            std::ranges::none_of(all, sets_beside);
     if (!sight.sets && (!shows_product(sight) || only_adds)) return {};
     if (is_own_program(way)) return {sight.file};
     std::set<std::size_t> out;
-    for (const Sight& other : all) {
+    for (const FileSight& other : all) {
       if (!is_twin(other) && (other.manner == sight.manner || !other.sets)) out.insert(other.file);
     }
     // HAProxy reads all its files as one, and the first may have nothing but timeouts.
@@ -346,9 +348,9 @@ class Surveyor {
 
   [[nodiscard]] systems::SharedTexts texts_at(const std::set<std::size_t>& files) const {
     if (files.size() == beside_->size()) return beside_;
-    Texts out;
+    FileTexts out;
     for (const std::size_t file : files) out.push_back((*beside_)[file]);
-    return std::make_shared<const Texts>(std::move(out));
+    return std::make_shared<const FileTexts>(std::move(out));
   }
 
   const std::vector<std::string>& set_;
@@ -356,13 +358,13 @@ class Surveyor {
   std::vector<Sought> sought_;
   std::vector<Ranked> ranked_;
   Survey out_;
-  Texts with_defaults_;  // of all folders so far
+  FileTexts with_defaults_;  // of all folders so far
 
   // Of the files that are being taken.
   systems::SharedTexts beside_;
   std::vector<std::string> names_, places_;
   bool are_named_ = false;
-  std::vector<std::vector<Sight>> sights_;  // by product
+  std::vector<std::vector<FileSight>> sights_;  // by product
   std::vector<Sureness> best_;              // by file
   std::vector<bool> is_used_;
 };

@@ -31,8 +31,7 @@ std::vector<std::size_t> starts_of(const Text& text, std::string_view mention) {
   std::vector<std::size_t> out;
   for (std::size_t at = 0; at < words.size(); ++at) {
     const Word& word = words[at];
-    if (word.is_prose || std::string_view(word.text).substr(word.text.rfind('/') + 1) != program)
-      continue;
+    if (word.is_prose || without_folders(word.text) != program) continue;
     const Scope& list = text.scopes()[named_around(text, word.scope)];
     const bool is_probe = text.scopes()[list.parent].name == "exec";
     if (!holds_flags(list.name) || is_probe) continue;
@@ -206,7 +205,7 @@ class Search {
       std::erase_if(block.settings, [&](const Given& given) { return is_unset(given); });
       // Only its place tells of a connection that leaves the value to the other side.
       if (way_.by_line && was_set && block.settings.empty() && found_.blocks.size() > 1)
-        block.name = without_folders(block.file) + ":" + std::to_string(block.line);
+        block.name = std::string(without_folders(block.file)) + ":" + std::to_string(block.line);
       if (way_.units == Units::needed) doubt_bare_numbers(block);
       if (way_.lacks_defaults && (block.find("version") == nullptr || has_two_releases_))
         doubt_what_lacks(block);
@@ -238,7 +237,7 @@ class Search {
       for (const std::size_t at : words_fulfilling(text, condition)) telling.insert(at);
     }
     const std::vector<Word>& words = text.words();
-    const std::string file = without_folders(text.file());
+    const std::string file(without_folders(text.file()));
     std::set<std::size_t> containers;
     for (const auto& [at, program] : programs) {
       const std::size_t own = text.scopes()[named_around(text, words[at].scope)].parent;

@@ -14,7 +14,7 @@ namespace {
 
 std::string_view base_name(std::string_view path) {
   while (path.ends_with('/')) path.remove_suffix(1);
-  return path.substr(path.rfind('/') + 1);
+  return without_folders(path);
 }
 
 // Whether the name of an included file or of a variable says that it is about something else.

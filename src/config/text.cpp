@@ -211,8 +211,8 @@ std::vector<std::size_t> Text::blocks(std::string_view path) const {
   return out;
 }
 
-std::string without_folders(std::string_view path) {
-  return std::string(path.substr(path.rfind('/') + 1));
+std::string_view without_folders(std::string_view path) {
+  return path.substr(path.rfind('/') + 1);
 }
 
 }  // namespace flatline::config

@@ -14,6 +14,13 @@ bool looks_up(std::string_view function) {
                              [&](std::string_view ending) { return function.ends_with(ending); });
 }
 
+// Whether the word stands between two values, of which the program takes only one.
+bool is_joint(const Word& word) {
+  constexpr std::array<std::string_view, 6> kJoints{"or", "?", "??", "else", "default", "fallback"};
+  if (word.is_quoted) return false;
+  return std::ranges::find(kJoints, word.name) != kJoints.end() || word.name.ends_with(".orelse");
+}
+
 }  // namespace
 
 std::string last_key(const Word& word) {
@@ -41,9 +48,9 @@ bool is_fallback(const Text& text, std::size_t scheme) {
   // The f of f"a://{host}" is a word of its own.
   const std::size_t first = scheme > 1 && words[scheme - 1].text == "f" ? scheme - 1 : scheme;
   const Word& before = words[first - 1];
-  constexpr std::array<std::string_view, 6> kJoints{"or",   "||",      "??",
-                                                    "else", "default", "fallback"};
-  if (!before.is_quoted && std::ranges::find(kJoints, before.name) != kJoints.end()) return true;
+  if (words[first].follows_or || is_joint(before)) return true;
+  // The last part of `a ? b : c`.
+  if (first > 1 && before.assigns && words[first - 2].text == "?") return true;
   const bool is_key = before.is_quoted || before.behind == ',';
   return first > 1 && is_key && words[first - 2].behind == '(' && looks_up(words[first - 2].name);
 }

@@ -260,6 +260,7 @@ Given value_at(const Text& text, std::size_t at, const std::string& name) {
                          stands_in_code(text, first) ||
                          !std::all_of(first.text.begin(), first.text.end(), is_small);
     out.is_variable = has_variable(first.text) || (!is_literal(first.text) && is_name);
+    if (out.is_variable && first.behind == '(' && text.is_code()) out.value += "(...)";
   }
   if (next == words.size() || words[next].row != first.row || words[next].begins) return out;
   const Word& behind = words[next];

@@ -74,6 +74,7 @@ UNKNOWN = [
     ("celeryconfig.py", "broker_heartbeat = 5\nif slow:\n    broker_heartbeat = 60\n", "replaced in line 3"),
     ("A.java", "f.setRequestedHeartbeat(5);\nuse(f);\nf.setRequestedHeartbeat(60);\n", "replaced in line 3"),
     ("worker.py", PIKA.format("BEAT"), "decided elsewhere"),
+    ("worker.py", PIKA.format("int(os.getenv('BEAT', 30))"), "is int(...)"),
     ("worker.py", "import pika\npika.ConnectionParameters('mq')\nMonitor(heartbeat=5)\n", "does not stand in"),
     ("celeryconfig.py", "broker_heartbeat = 0\n", "turns heartbeats off"),
     ("nova.conf", "[oslo_messaging_rabbit]\nheartbeat_timeout_threshold = 0\n", "turns heartbeats off"),
@@ -233,6 +234,17 @@ class Configurations(ProductTest):
                 self.assertIn(reason, self.checked(CANNOT_TELL, client, *TOLD)["sentence"])
         self.succeed("check", self.write("a.py", f"import pika\nurl = {uri}\npika.URLParameters(url)\n"),
                      "--within", "10m")
+
+    def test_a_fallback_in_another_language_is_unknown(self):
+        uri = '"amqp://mq/?heartbeat=30"'
+        for name, value in (("a.js", f"process.env.URL || {uri}"), ("a.js", f"process.env['URL'] ||\n  {uri}"),
+                            ("a.js", f"process.env.URL\n  || {uri}"), ("a.js", f"process.env.URL ?? {uri}"),
+                            ("a.js", f"given ? given : {uri}"), ("a.js", f"isLocal ? {uri} : given"),
+                            ("A.java", f'Optional.ofNullable(System.getenv("URL")).orElse({uri})')):
+            with self.subTest(value):
+                client = self.write(name, f"var url = {value};\nconnect(url);\n")
+                self.assertIn("no other URI", self.checked(CANNOT_TELL, client, *TOLD)["sentence"])
+        self.succeed("check", self.write("a.js", f"var port = given || 1;\nvar url = {uri};\n"), "--within", "10m")
 
     def test_the_client_that_breaks_the_target_is_named(self):
         done = self.flatline("check", self.write("rabbitmq.conf", "heartbeat = 120\n"),
