@@ -21,6 +21,12 @@ Key key_of(const KeyInfo& info, std::string preset) {
   return key;
 }
 
+/// `written` is an object with the key's default as its only member, or with no member.
+void add_key(std::vector<Key>& keys, const KeyInfo& info, const Node& written) {
+  keys.push_back(
+      key_of(info, written.members.empty() ? "" : json_of(written.members.front().value)));
+}
+
 /// The default of a key is what its member is where nobody has set it.
 template <typename Type>
 struct KeyMaker {
@@ -34,8 +40,7 @@ struct KeyMaker {
   void operator()(const Field<Access>& field) {
     Node node = object_node();
     if (!field.info.required) RowWriter<Type>{{}, untouched, node}(field);
-    keys.push_back(
-        key_of(field.info, node.members.empty() ? "" : json_of(node.members.front().value)));
+    add_key(keys, field.info, node);
   }
   void operator()(const Rule<Type>&) {}
 };
@@ -45,20 +50,12 @@ class Table {
  public:
   template <typename Type, typename... Rows>
   void add(const Shape<Type, Rows...>& shape, const Type& untouched = {}) {
-    const auto is_same = [&](const Object& each) {
-      return each.heading.name == shape.heading.name;
-    };
-    if (std::any_of(objects_.begin(), objects_.end(), is_same)) return;
-    Object object{shape.heading, {}};
-    KeyMaker<Type> maker{untouched, object.keys};
-    std::apply([&](const auto&... row) { (maker(row), ...); }, shape.rows);
-    objects_.push_back(std::move(object));
-    std::apply([&](const auto&... row) { (add_inner(row), ...); }, shape.rows);
+    if (!begin(shape.heading)) return;
+    KeyMaker<Type> maker{untouched, objects_.back().keys};
+    std::apply([&](const Rows&... row) { (maker(row), ...); }, shape.rows);
+    (add_inner(std::type_identity<Rows>()), ...);
   }
-  template <typename... Shapes>
-  void add(const std::tuple<Shapes...>& shapes) {
-    std::apply([&](const auto&... shape) { (add(shape), ...); }, shapes);
-  }
+  void add_each(const auto&... shapes) { (add(shapes), ...); }
   template <typename... Settings>
   void add(std::type_identity<std::variant<Settings...>>) {
     (add(kShape<Settings>), ...);
@@ -67,13 +64,21 @@ class Table {
   std::vector<Object> take() { return std::move(objects_); }
 
  private:
-  void add_inner(const auto&) {}
+  /// Adds an object without keys, unless one of that name is there.
+  bool begin(const Heading& heading) {
+    const auto is_same = [&](const Object& each) { return each.heading.name == heading.name; };
+    if (std::any_of(objects_.begin(), objects_.end(), is_same)) return false;
+    objects_.push_back({heading, {}});
+    return true;
+  }
+
+  void add_inner(auto) {}
   template <typename Type, typename Value>
-  void add_inner(const Field<Value Type::*>&) {
+  void add_inner(std::type_identity<Field<Value Type::*>>) {
     add_type<typename detail::Inner<Value>::Type>();
   }
   template <typename Type, typename Value>
-  void add_inner(const Field<Accessors<Type, Value>>&) {
+  void add_inner(std::type_identity<Field<Accessors<Type, Value>>>) {
     add_type<typename detail::Inner<Value>::Type>();
   }
   template <typename Type>
@@ -87,15 +92,15 @@ class Table {
 std::vector<Object> make_objects() {
   Table table;
   table.add(kScenario);
-  table.add(std::tuple(kNodeGroup, kPlace, kShape<ZoneSource>, kShape<world::ClockRule>,
-                       kShape<world::Reconnect>));
+  table.add_each(kNodeGroup, kPlace, kShape<ZoneSource>, kShape<world::ClockRule>,
+                 kShape<world::Reconnect>);
   table.add(kLink, standard_link());
-  table.add(std::tuple(kShape<world::LinkRule>, kLoss, kGilbertElliott, kAlternating, kWatch));
+  table.add_each(kShape<world::LinkRule>, kLoss, kGilbertElliott, kAlternating, kWatch);
   table.add(std::type_identity<protocol::Protocol>());
   table.add(kFault);
-  table.add(kFaults);
-  table.add(std::tuple(kShape<world::Diurnal>, kShape<world::Bursty>, kShape<DetectorEntry>, kSweep,
-                       kAxis, kLaw));
+  std::apply([&](const auto&... fault) { table.add_each(fault...); }, kFaults);
+  table.add_each(kShape<world::Diurnal>, kShape<world::Bursty>, kShape<DetectorEntry>, kSweep,
+                 kAxis, kLaw);
   std::apply([&](const auto&... law) { (table.add(law.shape), ...); }, kLaws);
   table.add(kShape<Distribution::Component>);
   return table.take();

@@ -39,8 +39,8 @@ std::string text_of(const Problems& problems);
 template <typename T>
 class [[nodiscard]] Result {
  public:
-  Result(T value)
-      : value_(std::in_place, std::move(value)) {}  // NOLINT: a value converts to its result
+  // NOLINTNEXTLINE: a value converts to its result
+  Result(T value) : value_(std::in_place, std::move(value)) {}
   Result(Problems problems) : problems_(std::move(problems)) {  // NOLINT
     FLATLINE_CHECK(!problems_.empty(), "a failed result names its problems");
   }

@@ -245,23 +245,26 @@ template <typename... Rows>
 constexpr std::tuple<Rows...> as_rows(std::tuple<Rows...> rows) {
   return rows;
 }
-constexpr const KeyInfo& info_of(const KeyInfo& row) {
-  return row;
+template <typename Row>
+inline constexpr bool kIsTuple = false;
+template <typename... Rows>
+inline constexpr bool kIsTuple<std::tuple<Rows...>> = true;
+
+constexpr void add_key(KeyInfo*& next, const KeyInfo& row) {
+  *next++ = row;
 }
 template <typename Access>
-constexpr const KeyInfo& info_of(const Field<Access>& row) {
-  return row.info;
+constexpr void add_key(KeyInfo*& next, const Field<Access>& row) {
+  *next++ = row.info;
 }
+template <typename Object>
+constexpr void add_key(KeyInfo*&, const Rule<Object>&) {}
 
 template <typename Object, typename... Rows>
-constexpr Shape<Object, Rows...> shape_of(Heading heading, std::tuple<Rows...> rows) {
-  Shape<Object, Rows...> shape{heading, rows, {}};
-  std::size_t i = 0;
-  const auto add = [&](const auto& row) {
-    if constexpr (!std::is_same_v<std::remove_cvref_t<decltype(row)>, Rule<Object>>)
-      shape.keys.at(i++) = info_of(row);
-  };
-  std::apply([&](const auto&... row) { (add(row), ...); }, rows);
+constexpr Shape<Object, Rows...> shape_of(Heading heading, Rows... rows) {
+  Shape<Object, Rows...> shape{heading, std::tuple<Rows...>(rows...), {}};
+  [[maybe_unused]] KeyInfo* next = shape.keys.data();
+  (add_key(next, rows), ...);
   return shape;
 }
 
@@ -291,7 +294,13 @@ constexpr KeyInfo row(std::string_view name, Takes takes, std::string_view help,
 /// The shape of `Object`. Rows that several shapes share may come as a tuple.
 template <typename Object, typename... Rows>
 constexpr auto shape(Heading heading, Rows... rows) {
-  return detail::shape_of<Object>(heading, std::tuple_cat(detail::as_rows(rows)...));
+  // std::tuple_cat is slow to compile, and few shapes need it.
+  if constexpr ((detail::kIsTuple<Rows> || ...)) {
+    return std::apply([&](auto... each) { return detail::shape_of<Object>(heading, each...); },
+                      std::tuple_cat(detail::as_rows(rows)...));
+  } else {
+    return detail::shape_of<Object>(heading, rows...);
+  }
 }
 
 /// The row of an object that is one of several kinds: named as its shape is, after this prefix,
