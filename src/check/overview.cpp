@@ -71,7 +71,7 @@ std::string last_words(std::string name, std::size_t longest) {
 }
 
 // "cluster.fault_detection.follower_check.timeout" is too long for its column.
-std::string short_name(std::string name) {
+std::string name_for_column(std::string name) {
   constexpr std::size_t kLongest = 26;
   while (name.size() > kLongest && name.find('.') != std::string::npos)
     name.erase(0, name.find('.') + 1);
@@ -93,7 +93,7 @@ report::PageTable table_of_products(const Gate& gate, const Ruling& ruling) {
       table.marked = {table.rows.size()};
     table.rows.push_back(
         {last_words(product.now.product.name(), kLongestProduct),
-         short_name(dial) +
+         name_for_column(dial) +
              (is_known && now.advice ? " " + asked_value(*now.setup, dial).brief : ""),
          now.advice ? time_text(*now.advice, now.figures().detection_p99.mean) : "not known",
          now.advice ? survives_text(now.figures().survives_s) : "not known",

@@ -23,7 +23,7 @@
 namespace flatline::study {
 namespace {
 
-constexpr std::size_t kRowsAtOnce = 4096;
+constexpr std::size_t kRowsOfLot = 4096;
 
 using report::Measure;
 
@@ -90,7 +90,7 @@ Listed mistakes_listed(const std::string& folder) {
     return std::monostate{};
   };
   // They sharpen the comparison; without them the intervals of cells.csv have to do.
-  (void)results::read_csv_lots(path, kRowsAtOnce, use);
+  (void)results::read_csv_lots(path, kRowsOfLot, use);
   return out;
 }
 
@@ -161,7 +161,7 @@ Side stored(const std::string& folder) {
     side.trace_digest = replayed_in(folder);
   }
   report::RowsReader reader({});
-  value_or_fail(results::read_csv_lots(folder + "/cells.csv", kRowsAtOnce,
+  value_or_fail(results::read_csv_lots(folder + "/cells.csv", kRowsOfLot,
                                        [&](const results::Table& lot) { return reader.add(lot); }),
                 kInvalid);
   const report::Rows all = reader.take();

@@ -68,7 +68,7 @@ std::vector<sweep::Plan> plans_of(const Loaded& loaded,
 }
 
 // Puts the worlds of one plan together in the order of their cells.
-results::Table joined(std::vector<std::pair<std::size_t, results::Table>> pieces) {
+results::Table put_together(std::vector<std::pair<std::size_t, results::Table>> pieces) {
   std::sort(pieces.begin(), pieces.end(),
             [](const auto& a, const auto& b) { return a.first < b.first; });
   results::Table out = std::move(pieces.front().second);
@@ -90,7 +90,7 @@ std::vector<results::Table> simulate(const std::vector<sweep::Plan>& plans,
   if (done.outcome == sweep::Outcome::interrupted)
     fail(kInterrupted, "interrupted; nothing is kept, the same command starts anew");
   std::vector<results::Table> tables;
-  for (auto& piece : pieces) tables.push_back(joined(std::move(piece)));
+  for (auto& piece : pieces) tables.push_back(put_together(std::move(piece)));
   return tables;
 }
 

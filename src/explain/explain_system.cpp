@@ -70,7 +70,7 @@ std::vector<std::string> shipped_values(const systems::System& system) {
   return out;
 }
 
-std::string shipped_text(const systems::System& system) {
+std::string shipped_sentence(const systems::System& system) {
   const auto shipped = system.shipped();
   if (!shipped) return "";
   const std::string& basis = shipped->basis;
@@ -98,7 +98,8 @@ report::ChartPage page_about(const systems::System& system, const Noticed& notic
                       " on average and " + most + ", with the settings below on a quiet network.",
                   survives_said(system, survives), assumptions(system, changes_of(system))};
   for (std::string& sentence : cure_of(system)) page.summary.push_back(std::move(sentence));
-  for (const std::string& sentence : {shipped_text(system), system.fixed(), rollout_of(system)}) {
+  for (const std::string& sentence :
+       {shipped_sentence(system), system.fixed(), rollout_of(system)}) {
     if (!sentence.empty()) page.summary.push_back(sentence);
   }
   add_lines_to_paste(system, {}, page);

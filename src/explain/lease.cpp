@@ -25,7 +25,7 @@ double rounded_up_to_tenth(double seconds) {
   const double step = std::pow(10, std::floor(std::log10(seconds)) - 1);
   return std::ceil(seconds / step - 1e-6) * step;
 }
-std::string said(double seconds) {
+std::string as_set(double seconds) {
   return report::exact_time(seconds, 5);
 }
 std::string about(double seconds) {
@@ -115,20 +115,20 @@ std::string verdict_of(const Lease& lease) {
 }
 
 std::string verdict_said(const Lease& lease) {
-  const std::string would_do = "A ttl of " + said(lease.needed) + " would be enough";
+  const std::string would_do = "A ttl of " + as_set(lease.needed) + " would be enough";
   if (!lease.is_safe()) {
     return "This lease is not safe: two may hold it at once, for up to " + about(-lease.margin) +
            ". " + would_do + ", or a holder that gives up after " +
-           said(rounded_down(lease.latest)) + " at most.";
+           as_set(rounded_down(lease.latest)) + " at most.";
   }
   if (!lease.can_be_kept()) {
-    return "This lease cannot be kept: it ends " + said(lease.holding) +
+    return "This lease cannot be kept: it ends " + as_set(lease.holding) +
            " after a renewal was sent, and the next one is answered only after " +
-           said(lease.renewed()) + ". " + would_do + ", or more frequent renewals.";
+           as_set(lease.renewed()) + ". " + would_do + ", or more frequent renewals.";
   }
-  return "The holder must stop " + said(lease.holding) +
+  return "The holder must stop " + as_set(lease.holding) +
          " after it sent its last granted request, by its own clock. Another may begin " +
-         said(lease.ttl) +
+         as_set(lease.ttl) +
          " after that request was granted, by the clock of the node that grants it.";
 }
 
@@ -139,8 +139,8 @@ std::string margin_said(const Lease& lease) {
   }
   return "At least " + about(lease.margin) +
          " remain between the two, however the clocks drift: time to finish running work. " +
-         "Without any margin, the holder could continue until " + said(rounded_down(lease.latest)) +
-         ".";
+         "Without any margin, the holder could continue until " +
+         as_set(rounded_down(lease.latest)) + ".";
 }
 
 std::string crash_said(const Lease& lease) {
@@ -173,8 +173,8 @@ std::vector<std::string> pause_said(const Lease& lease, const LeaseRequest::Paus
   std::vector<std::string> out{two};
   if (lease.bears_pause()) return out;
   out.push_back("A pause of " + length + " can cost a live holder its lease. A ttl of " +
-                said(lease.needed) + " would be long enough, if the holder gives up after " +
-                said(lease.advice().holding) + ".");
+                as_set(lease.needed) + " would be long enough, if the holder gives up after " +
+                as_set(lease.advice().holding) + ".");
   return out;
 }
 
@@ -211,9 +211,10 @@ report::PageTable settings_of(const Lease& lease) {
   table.columns = {"setting", "value", "why"};
   const LeaseSetting set = lease.advice();
   table.rows = {
-      {"ttl", said(set.ttl), "afterwards another node may begin"},
-      {"renew every", said(set.renew_every), "sent whether or not the last one was answered"},
-      {"give up after", said(set.holding), "by the holder's clock, from when it sent the request"}};
+      {"ttl", as_set(set.ttl), "afterwards another node may begin"},
+      {"renew every", as_set(set.renew_every), "sent whether or not the last one was answered"},
+      {"give up after", as_set(set.holding),
+       "by the holder's clock, from when it sent the request"}};
   return table;
 }
 
@@ -249,7 +250,7 @@ Answer explain_lease(const LeaseRequest& request) {
   Answer answer;
   answer.page.kind = "flatline explain";
   answer.page.version = FLATLINE_VERSION;
-  answer.page.title = "A lease of " + said(lease.ttl);
+  answer.page.title = "A lease of " + as_set(lease.ttl);
   answer.page.summary = sentences_of(request, lease);
   answer.page.tables = {settings_of(lease)};
   nlohmann::ordered_json json{{"verdict", verdict_of(lease)}};

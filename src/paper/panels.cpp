@@ -24,14 +24,14 @@ constexpr std::size_t kFewLines = 7;
 // TeX has memory for some thousand points.
 constexpr std::size_t kPointsOfFigure = 2400;
 
-struct Measured {
+struct PanelMeasure {
   const char* name;
   report::Estimate PaperPoint::*value;
   double Formula::*formula;
 };
-constexpr Measured kMistakeRate{"mistake rate \u03bb_M (1/s)", &PaperPoint::rate,
-                                &Formula::mistake_rate};
-constexpr Measured kInaccuracy{"1 \u2212 P_A", &PaperPoint::inaccuracy, &Formula::inaccuracy};
+constexpr PanelMeasure kMistakeRate{"mistake rate \u03bb_M (1/s)", &PaperPoint::rate,
+                                    &Formula::mistake_rate};
+constexpr PanelMeasure kInaccuracy{"1 \u2212 P_A", &PaperPoint::inaccuracy, &Formula::inaccuracy};
 
 // The parameter that takes the most values moves a point along its line.
 std::string dial_among(const PointList& points) {
@@ -136,8 +136,8 @@ class PanelMaker {
     return request_.time_from == TimeFrom::crash ? point.from_crash.mean : point.from_heartbeat;
   }
 
-  report::FigureLine line_of(std::size_t series, std::size_t condition, const Measured& measured,
-                             std::size_t most) {
+  report::FigureLine line_of(std::size_t series, std::size_t condition,
+                             const PanelMeasure& measured, std::size_t most) {
     report::FigureLine line{series, {}};
     for (const PaperPoint* point : series_[series].points) {
       if (point->condition != condition) continue;
@@ -217,7 +217,7 @@ class PanelMaker {
     const std::size_t most = kPointsOfFigure / (2 * (end - first) * series_.size());
     joins_best_ = is_thinned_ = has_bounds_ = false;
     for (std::size_t condition = first; condition < end; ++condition) {
-      for (const Measured& measured : {kMistakeRate, kInaccuracy}) {
+      for (const PanelMeasure& measured : {kMistakeRate, kInaccuracy}) {
         report::FigurePanel& panel = figure.panels.emplace_back();
         const bool is_narrow = !figure.is_wide && figure.across > 1;
         panel.title = all_.conditions[condition];

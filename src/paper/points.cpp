@@ -22,7 +22,6 @@
 namespace flatline::study {
 namespace {
 
-using report::Estimate;
 using report::kAbsent;
 using report::Measure;
 
@@ -35,7 +34,7 @@ struct PaperFolder {
   report::Rows rows;
   std::string subject;  // equal where the same scenario or the same traces were judged
   std::map<std::int64_t, double> from_heartbeat;   // by cell, of a replay
-  std::map<std::int64_t, Estimate> failed_probes;  // by cell, in an hour
+  std::map<std::int64_t, report::Estimate> failed_probes;  // by cell, in an hour
   std::string own_name;
 };
 
@@ -46,7 +45,7 @@ void note_failed_probes(const results::Table& lot, PaperFolder& folder) {
     const auto number = [&](std::size_t at) {
       return results::cell_number(row[at]).value_or(kAbsent);
     };
-    const Estimate rate{number(*column), number(*column + 1), number(*column + 2)};
+    const report::Estimate rate{number(*column), number(*column + 1), number(*column + 2)};
     if (rate.has_hi()) folder.failed_probes.emplace(std::llround(number(0)), rate);
   }
 }
@@ -86,11 +85,11 @@ PaperFolder read_paper_folder(const std::string& path) {
 }
 
 // What was not seen has no mean, only a bound.
-Estimate per_second(const Estimate& hourly) {
+report::Estimate per_second(const report::Estimate& hourly) {
   return {hourly.mean > 0 ? hourly.mean / kHour : kAbsent, hourly.lo / kHour, hourly.hi / kHour};
 }
 
-Estimate inaccuracy_of(const Estimate& accuracy) {
+report::Estimate inaccuracy_of(const report::Estimate& accuracy) {
   return {accuracy.mean < 1 ? 1 - accuracy.mean : kAbsent, 1 - accuracy.hi, 1 - accuracy.lo};
 }
 

@@ -95,7 +95,7 @@ Duration times(Duration interval, std::int64_t n) {
 }
 
 // Two digits are enough for a setting to start from.
-Duration rounded(Duration d, std::int64_t below = 100) {
+Duration to_few_digits(Duration d, std::int64_t below = 100) {
   std::int64_t step = 1;
   while (d.ns / step >= below) step *= 10;
   return {std::min(kLongestTime.ns, (d.ns + step / 2) / step * step)};
@@ -137,14 +137,15 @@ class Writer {
   void write_size() {
     const double seconds = std::min(fit_.observed_s * 100 / kSenders, 7 * 86400.0);
     const Duration duration{std::max<std::int64_t>(std::llround(seconds * 1e9), fit_.interval.ns)};
-    add("  \"duration\": " + quoted(rounded(duration)) + ",");
+    add("  \"duration\": " + quoted(to_few_digits(duration)) + ",");
     const bool pauses = fit_.received == 0;
     add("  // " +
         limits_text(pauses ? "the log" : "heartbeats", fit_.observed_s,
                     pauses ? "pauses" : "silences") +
         " Everything else that is simulated is marked as assumed.");
     const auto time = [](double length_s) {
-      return quoted(rounded({std::max<std::int64_t>(1, std::llround(length_s * 1e9))}, 10'000));
+      return quoted(
+          to_few_digits({std::max<std::int64_t>(1, std::llround(length_s * 1e9))}, 10'000));
     };
     std::string evidence = "\"record\": " + time(fit_.observed_s);
     // How much slow times make rates stray is itself known from this one record only. Measured on
@@ -258,7 +259,7 @@ class Writer {
       law = stalls.length.families.front().law;
       text += "; " + parameters_text(stalls.length.families.front().parameters);
     } else if (lengths.back() - lengths.front() <= middle / 50) {
-      law.value = rounded(Duration{middle}, 1000);
+      law.value = to_few_digits(Duration{middle}, 1000);
     } else {
       law.family = Family::empirical;
       law.file = file;
@@ -290,22 +291,23 @@ class Writer {
 
   void write_detectors() {
     add("  \"detectors\": [");
-    add("    {\"fixed_timeout\": {\"timeout\": " + quoted(rounded(times(fit_.interval, 5))) +
+    add("    {\"fixed_timeout\": {\"timeout\": " + quoted(to_few_digits(times(fit_.interval, 5))) +
         "}},");
-    add("    {\"nfd_e\": {\"safety_margin\": " + quoted(rounded(times(fit_.interval, 4))) +
+    add("    {\"nfd_e\": {\"safety_margin\": " + quoted(to_few_digits(times(fit_.interval, 4))) +
         ", \"window\": 100}},");
     add("    {\"phi_normal\": {\"threshold\": 8, \"window\": 500, \"min_deviation\": " +
-        quoted(rounded(fit_.interval)) + "}}");
+        quoted(to_few_digits(fit_.interval)) + "}}");
     add("  ],");
   }
 
   void write_sweep() {
     add("  \"sweep\": {");
-    add("    \"timeout\": {\"from\": " + quoted(rounded(times(fit_.interval, 3) / 2)) +
-        ", \"to\": " + quoted(rounded(times(fit_.interval, 60))) +
+    add("    \"timeout\": {\"from\": " + quoted(to_few_digits(times(fit_.interval, 3) / 2)) +
+        ", \"to\": " + quoted(to_few_digits(times(fit_.interval, 60))) +
         ", \"points\": 16, \"scale\": \"log\"},");
-    add("    \"safety_margin\": {\"from\": " + quoted(rounded(fit_.interval / 2)) + ", \"to\": " +
-        quoted(rounded(times(fit_.interval, 60))) + ", \"points\": 12, \"scale\": \"log\"},");
+    add("    \"safety_margin\": {\"from\": " + quoted(to_few_digits(fit_.interval / 2)) +
+        ", \"to\": " + quoted(to_few_digits(times(fit_.interval, 60))) +
+        ", \"points\": 12, \"scale\": \"log\"},");
     add("    \"threshold\": [1, 2, 4, 8, 12, 16, 32, 64, 128]");
     add("  }");
   }

@@ -12,6 +12,8 @@
 namespace flatline::study {
 namespace {
 
+using Json = nlohmann::ordered_json;
+
 std::string fate_text(const trace::Alarm& alarm) {
   switch (alarm.fate) {
     case trace::Fate::alive:
@@ -85,7 +87,6 @@ std::int64_t changes_of_leader(const trace::AlarmLog& log) {
 }
 
 nlohmann::ordered_json numbers_of_alarms(const trace::AlarmLog& log) {
-  using Json = nlohmann::ordered_json;
   const auto told = [](bool is_known, Json value) {
     return is_known ? std::move(value) : Json(nullptr);
   };

@@ -15,7 +15,7 @@
 namespace flatline::study {
 namespace {
 
-constexpr std::int64_t kMostLooks = 200'000'000;
+constexpr std::int64_t kMostLooksOfQuery = 200'000'000;
 // Within it no sum of an instant, a silence and a deadline leaves 64 bits.
 constexpr std::int64_t kFarthestFromZero = std::int64_t{1} << 61;
 
@@ -105,9 +105,9 @@ void check_reach(const Query& query, const trace::Times& times, LocalInstant fir
   const auto [low, high] = std::minmax_element(times.at.begin(), times.at.end());
   const std::int64_t looks =
       (std::max(last, *high) - std::min(first, *low)).ns / query.judged.check_every->ns;
-  if (looks > kMostLooks)
+  if (looks > kMostLooksOfQuery)
     fail(kUsage, "check_every: " + std::to_string(looks) + " checks from first to last; expected " +
-                     std::to_string(kMostLooks) + " at most, so a longer one");
+                     std::to_string(kMostLooksOfQuery) + " at most, so a longer one");
 }
 
 struct Beat {
@@ -195,10 +195,10 @@ std::string level_text(double level) {
   return detect::format_value(level);
 }
 
-using Row = std::array<std::string, 4>;
+using ReplyRow = std::array<std::string, 4>;
 
 // As a JSON object; what is empty is null, what is no number is in quotes.
-std::string object_text(const Row& names, const Row& row, bool finite) {
+std::string object_text(const ReplyRow& names, const ReplyRow& row, bool finite) {
   std::string out = "{";
   for (std::size_t c = 0; c < row.size(); ++c) {
     const bool quoted = c == 1 && !row[c].empty() && !finite;
@@ -208,9 +208,9 @@ std::string object_text(const Row& names, const Row& row, bool finite) {
   return out + "}";
 }
 
-std::vector<Row> rows_of(const std::vector<Reply>& given, const Query& query, int digits) {
+std::vector<ReplyRow> rows_of(const std::vector<Reply>& given, const Query& query, int digits) {
   const bool levels = detect::has_level(*query.judged.info, query.judged.setting);
-  std::vector<Row> rows;
+  std::vector<ReplyRow> rows;
   rows.reserve(given.size());
   for (const Reply& reply : given) {
     const bool none =
@@ -223,8 +223,8 @@ std::vector<Row> rows_of(const std::vector<Reply>& given, const Query& query, in
 }
 
 Answer answer_of(const std::vector<Reply>& given, const Query& query, const std::string& unit) {
-  const Row names{"time_" + unit, "level", "suspected", "deadline_" + unit};
-  const std::vector<Row> rows = rows_of(given, query, digits_of(unit));
+  const ReplyRow names{"time_" + unit, "level", "suspected", "deadline_" + unit};
+  const std::vector<ReplyRow> rows = rows_of(given, query, digits_of(unit));
   Answer answer;
   report::PageTable table;
   table.columns.assign(names.begin(), names.end());

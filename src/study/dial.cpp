@@ -15,7 +15,7 @@ using detect::Value;
 
 // Beyond the samples that a detector wants to see first.
 constexpr std::int64_t kJudgedBeats = 300;
-constexpr int kDigits = 3;
+constexpr int kDialDigits = 3;
 // Where a parameter has no limits, and nothing says which values make sense.
 constexpr double kSmallest = 0.01;
 constexpr double kLargest = 100'000;
@@ -38,7 +38,7 @@ double place_of(const ParameterInfo& parameter, const Value& value) {
 }
 
 double with_digits(double size) {
-  return parse_number(format_number(size, kDigits)).value();
+  return parse_number(format_number(size, kDialDigits)).value();
 }
 
 Value value_of(const ParameterInfo& parameter, double size) {

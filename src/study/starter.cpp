@@ -80,7 +80,7 @@ constexpr std::int64_t kUsualMisses = 3, kMostMisses = 1000;
 constexpr std::int64_t kMostBeatsTried = 50;
 
 // The times that people choose, in ascending order.
-const Times& round_times() {
+const Times& usual_times() {
   static const Times all = [] {
     Times out;
     for (const int us : {500, 1000, 1500}) out.push_back(Duration{us * std::int64_t{1000}});
@@ -102,14 +102,14 @@ double ratio_between(Duration a, Duration b) {
 }
 
 Duration round_near(Duration time) {
-  return *std::min_element(round_times().begin(), round_times().end(), [&](Duration a, Duration b) {
+  return *std::min_element(usual_times().begin(), usual_times().end(), [&](Duration a, Duration b) {
     return ratio_between(a, time) < ratio_between(b, time);
   });
 }
 
 Duration round_above(Duration time) {
-  const auto found = std::lower_bound(round_times().begin(), round_times().end(), time);
-  return found == round_times().end() ? round_times().back() : *found;
+  const auto found = std::lower_bound(usual_times().begin(), usual_times().end(), time);
+  return found == usual_times().end() ? usual_times().back() : *found;
 }
 
 // `kept`, and round times from `least` to `most`. Where there are too many, those go first that
@@ -118,7 +118,7 @@ Times axis_between(Duration least, Duration most, const Times& kept) {
   constexpr std::size_t kMostValues = 10;
   constexpr double kTooClose = 1.15;
   Times out = kept;
-  for (const Duration time : round_times()) {
+  for (const Duration time : usual_times()) {
     const auto is_close = [&](Duration other) { return ratio_between(time, other) < kTooClose; };
     if (time >= least && time <= most && std::none_of(kept.begin(), kept.end(), is_close))
       out.push_back(time);

@@ -23,7 +23,7 @@ using Cells = std::vector<std::pair<std::string, Cell>>;
 
 // Ten digits, as in tables. The last digits depend on the machine's mathematical library, and a
 // browser has another one.
-Json number(const std::optional<double>& value) {
+Json sure_number(const std::optional<double>& value) {
   constexpr int kSureDigits = 10;
   if (!value || !std::isfinite(*value)) return nullptr;
   const auto rounded = parse_number(format_number(*value, kSureDigits));
@@ -35,14 +35,14 @@ Json json_of_cells(const Cells& cells) {
   for (const auto& [name, cell] : cells) {
     if (const auto* text = std::get_if<std::string>(&cell)) out[name] = *text;
     if (const auto* count = std::get_if<std::int64_t>(&cell)) out[name] = *count;
-    if (const auto* plain = std::get_if<double>(&cell)) out[name] = number(*plain);
+    if (const auto* plain = std::get_if<double>(&cell)) out[name] = sure_number(*plain);
     if (std::holds_alternative<std::monostate>(cell)) out[name] = nullptr;
   }
   return out;
 }
 
 Json estimate_json(const qos::Estimate& e) {
-  return {{"value", number(e.mean)}, {"lo", number(e.lo)}, {"hi", number(e.hi)}};
+  return {{"value", sure_number(e.mean)}, {"lo", sure_number(e.lo)}, {"hi", sure_number(e.hi)}};
 }
 
 bool has_alarm_log(const Advice& advice) {
@@ -153,13 +153,13 @@ Cells row_of(const Advice& advice, const Candidate& one) {
 }
 
 void add_rates(const Advice& advice, const Candidate& one, Json& out) {
-  out["survives_s"] = number(one.survives_s);
+  out["survives_s"] = sure_number(one.survives_s);
   out["false_alarms_per_node_month"] = estimate_json(one.monthly);
-  if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = number(one.estimate);
+  if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = sure_number(one.estimate);
   for (const systems::Machines kind : systems::kAllMachines) {
     if (one.on_machines)
       out["on_machines"][name_of(kind)] =
-          number(one.on_machines->at(static_cast<std::size_t>(kind)));
+          sure_number(one.on_machines->at(static_cast<std::size_t>(kind)));
   }
   if (has_alarm_log(advice))
     out.update(json_of_cells({{"false_alarms", alarms_left_by(advice, one)}}));
@@ -167,8 +167,8 @@ void add_rates(const Advice& advice, const Candidate& one, Json& out) {
 
 Json neighbour_json(const Advice& advice, const Candidate& one) {
   Json out{{"setting", json_of_cells(one.setting)},
-           {"detection_time_mean_s", number(one.detection_mean.mean)},
-           {"detection_time_p99_s", number(one.detection_p99.mean)}};
+           {"detection_time_mean_s", sure_number(one.detection_mean.mean)},
+           {"detection_time_p99_s", sure_number(one.detection_p99.mean)}};
   add_rates(advice, one, out);
   return out;
 }
@@ -229,7 +229,7 @@ void add_alarms(const Advice& advice, Json& out) {
       {"remaining", remaining}};
   const AlarmExtent& extent = advice.record->extent();
   out["evidence"] = {
-      {"record_s", number(extent.seconds)},
+      {"record_s", sure_number(extent.seconds)},
       {"form", log.form},
       {"nodes", !extent.knows_nodes
                     ? Json(nullptr)
@@ -246,11 +246,11 @@ void add_evidence(const Advice& advice, Json& out) {
   } else {
     const double record_s =
         advice.evidence ? advice.evidence->record.seconds() : *advice.node_months * kMonth;
-    out["evidence"] = {{"record_s", number(record_s)},
-                       {"rarest_per_node_month", number(kNoneSeen / record_s * kMonth)}};
+    out["evidence"] = {{"record_s", sure_number(record_s)},
+                       {"rarest_per_node_month", sure_number(kNoneSeen / record_s * kMonth)}};
   }
   if (const auto wanted = wanted_record_s(advice))
-    out["evidence"]["wanted_record_s"] = number(wanted);
+    out["evidence"]["wanted_record_s"] = sure_number(wanted);
   out["doubts"] = texts_of(advice.origin.doubts);
 }
 
@@ -339,8 +339,8 @@ std::string json_of(const Advice& advice, const std::vector<std::string>& senten
   if (advice.is_today_told) out["now"] = neighbour_json(advice, *advice.now());
   out["snippet"] = nullptr;
   if (one.system) add_product(advice, out);
-  out["detection_time_s"] = {{"mean", number(one.detection_mean.mean)},
-                             {"p99", number(one.detection_p99.mean)}};
+  out["detection_time_s"] = {{"mean", sure_number(one.detection_mean.mean)},
+                             {"p99", sure_number(one.detection_p99.mean)}};
   add_rates(advice, one, out);
   out["silences"] = {
       {"survived", Json::array()},
@@ -348,7 +348,7 @@ std::string json_of(const Advice& advice, const std::vector<std::string>& senten
   for (const systems::Silence& silence : advice.survival.survived)
     out["silences"]["survived"].push_back(silence.name);
   add_evidence(advice, out);
-  out["simulated_node_seconds"] = number(worth_of(one.monthly));
+  out["simulated_node_seconds"] = sure_number(worth_of(one.monthly));
   out["sentences"] = sentences;
   return out.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
 }

@@ -28,7 +28,7 @@ report::Estimate drawn(const Advice& advice, const Candidate& one) {
 }
 
 // A label in a chart has room for "timeout" of "cluster.fault_detection.follower_check.timeout".
-std::string short_name(const std::string& name) {
+std::string name_for_label(const std::string& name) {
   constexpr std::size_t kLongest = 30;
   return name.size() > kLongest ? name.substr(name.rfind('.') + 1) : name;
 }
@@ -85,7 +85,7 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
     for (const std::size_t v : varied)
       parts.push_back(varied.size() == 1
                           ? one->values[v].full
-                          : short_name(one->values[v].name) + " " + one->values[v].brief);
+                          : name_for_label(one->values[v].name) + " " + one->values[v].brief);
     const std::string name = fmt::format("{}", fmt::join(parts, ", "));
     const std::string whose = one->is_now               ? ", now"
                               : one->default_of.empty() ? ""

@@ -20,7 +20,7 @@
 namespace flatline::study {
 namespace {
 
-using Rows = std::vector<const Candidate*>;
+using Candidates = std::vector<const Candidate*>;
 
 std::string text_of_value(const NamedValue& value, const std::string& text) {
   return value.name.empty() ? text : value.name + " " + text;
@@ -28,7 +28,7 @@ std::string text_of_value(const NamedValue& value, const std::string& text) {
 
 // A column for each value in which the rows differ. Long names share one column, and so do rows
 // whose names differ.
-void add_setting_columns(const Rows& rows, report::PageTable& table) {
+void add_setting_columns(const Candidates& rows, report::PageTable& table) {
   constexpr std::size_t kWidestNames = 32;
   const std::vector<NamedValue>& first = rows.front()->values;
   const bool are_alike = std::ranges::all_of(rows, [&](const Candidate* one) {
@@ -61,12 +61,12 @@ void add_setting_columns(const Rows& rows, report::PageTable& table) {
 }
 
 template <typename Cell>
-void add_column(const Rows& rows, std::string heading, report::PageTable& table, Cell cell) {
+void add_column(const Candidates& rows, std::string heading, report::PageTable& table, Cell cell) {
   table.columns.push_back(std::move(heading));
   for (std::size_t r = 0; r < rows.size(); ++r) table.rows[r].push_back(cell(*rows[r]));
 }
 
-void add_counted_columns(const Advice& advice, const Rows& rows, report::PageTable& table) {
+void add_counted_columns(const Advice& advice, const Candidates& rows, report::PageTable& table) {
   const RateWords rates(advice);
   table.group = rates.alarms();
   add_column(rows, advice.basis == Basis::alarms ? "in the log" : "in the record", table,
@@ -81,7 +81,7 @@ void add_counted_columns(const Advice& advice, const Rows& rows, report::PageTab
   });
 }
 
-void add_rate_columns(const Advice& advice, const Rows& rows, report::PageTable& table) {
+void add_rate_columns(const Advice& advice, const Candidates& rows, report::PageTable& table) {
   const RateWords rates(advice);
   table.grouped_from = table.columns.size();
   if (advice.basis == Basis::alarms || advice.basis == Basis::recording)
@@ -292,7 +292,7 @@ std::string shipped_text(const systems::System& system) {
 report::PageTable table_of(const Advice& advice, int rank) {
   report::PageTable table;
   table.is_early = true;
-  Rows rows;
+  Candidates rows;
   for (const Candidate& one : advice.candidates) {
     if (one.rank <= rank) rows.push_back(&one);
   }

@@ -26,7 +26,7 @@ constexpr double kOfLastBand = 2;
 constexpr std::size_t kLengths = 1000;       // of a band
 constexpr std::size_t kShortLengths = 4096;  // of what stays
 constexpr double kFarRarer = 30;
-constexpr Duration kNever = kLongestTime / 4;
+constexpr Duration kBeyondAnyRun = kLongestTime / 4;
 constexpr Duration kLongestGap = kLongestTime / 64;  // on average, so that all samples are times
 
 random::Sampler compiled(const Distribution& law) {
@@ -206,7 +206,7 @@ class TakingApart {
       if (!push.hearers.empty()) push.hearers = {push.hearers[*struck.sender]};
     }
     for (auto& crashes : out.scenario.world.faults.random_crashes)
-      crashes.variation = {Distribution::constant(kNever), {}, {}};
+      crashes.variation = {Distribution::constant(kBeyondAnyRun), {}, {}};
     out.scenario.duration = lasts;
     const double worlds = std::ceil(scope_.strikes / static_cast<double>(struck.at_once));
     out.scenario.replications =

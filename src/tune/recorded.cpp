@@ -87,13 +87,13 @@ std::string detectors_json(const std::vector<std::string>& names) {
 }
 
 // --set nodes=60: so many has the cluster, whoever was recorded.
-constexpr std::string_view kNodes = "nodes=";
+constexpr std::string_view kSetsNodes = "nodes=";
 
 std::optional<std::size_t> cluster_in(const std::vector<std::string>& set) {
   std::optional<std::size_t> cluster;
   for (const std::string& text : set) {
-    if (!text.starts_with(kNodes)) continue;
-    const auto count = parse_count(std::string_view(text).substr(kNodes.size()));
+    if (!text.starts_with(kSetsNodes)) continue;
+    const auto count = parse_count(std::string_view(text).substr(kSetsNodes.size()));
     if (!count.ok() || count.value() < 1)
       fail(kUsage, "--set " + text + ": expected the number of nodes in your cluster");
     cluster = static_cast<std::size_t>(count.value());
@@ -240,7 +240,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
     }
     std::erase(overrides.axes, "");
   } else {
-    std::erase_if(overrides.set, [](const auto& text) { return text.starts_with(kNodes); });
+    std::erase_if(overrides.set, [](const auto& text) { return text.starts_with(kSetsNodes); });
     overrides.set.insert(overrides.set.begin(), "/detectors=" + detectors_json(detectors));
   }
   Duration longest{};  // pause
