@@ -184,6 +184,7 @@ class Conflicts(GateTest):
                     self.assertNotRegex(one["text"], "[{}@]")
                     self.assertTrue((self.folder / one["file"]).is_file())
 
+    @thorough
     def test_the_gate_is_red_where_real_leaders_of_kubernetes_exited(self):
         for number, case in enumerate(case for case in OUTAGES if case["outage"] == "election"):
             with self.subTest(election=case["election-timeout"], **case["settings"]):
