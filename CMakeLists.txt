@@ -6,6 +6,7 @@ option(FLATLINE_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(FLATLINE_BENCH "Build the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(FLATLINE_INSTALL "Create the install rules" ${PROJECT_IS_TOP_LEVEL})
 option(FLATLINE_DEVELOPER "Treat warnings as errors" OFF)
+option(FLATLINE_ONE_UNIT "In a unity build, compile the upper rooms as one unit: quicker on few cores" OFF)
 option(FLATLINE_FUZZ "Make the programs of tests/fuzz with libFuzzer (clang)" OFF)
 set(FLATLINE_SANITIZE "" CACHE STRING "Sanitizers to build with, for example address,undefined")
 
@@ -22,7 +23,10 @@ if(PROJECT_IS_TOP_LEVEL)
   find_program(CCACHE_PROGRAM ccache)
   if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     # ccache needs the sloppiness for a precompiled header. In its depend mode it reads no source twice.
-    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE_PROGRAM})
+    execute_process(COMMAND ${CCACHE_PROGRAM} --get-config sloppiness OUTPUT_VARIABLE users_sloppiness)
+    string(REGEX MATCHALL "[a-z_]+" sloppiness "${users_sloppiness} pch_defines time_macros")
+    list(JOIN sloppiness , sloppiness)
+    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=${sloppiness} ${CCACHE_PROGRAM})
   endif()
 endif()
 
@@ -44,6 +48,7 @@ include(cmake/FlatlineRoom.cmake)
 
 # The rooms, and beside each the rooms it may include (docs/ARCHITECTURE.md).
 # tests/architecture checks the same table against every #include.
+# Ninja compiles the rooms in this order. Small ones come late, so that no core waits long for the other.
 flatline_room(base)
 include(cmake/FlatlineBuiltIn.cmake)
 flatline_room(random   USES base                                    PRIVATE Boost::headers)
@@ -56,19 +61,19 @@ target_compile_options(flatline_world PRIVATE -fno-math-errno -fno-trapping-math
 target_compile_options(flatline_detect PRIVATE -fno-math-errno)
 flatline_room(protocol USES base detect                             PRIVATE Boost::headers)
 flatline_room(qos      USES base                                    PRIVATE Boost::headers)
-flatline_room(oracle   USES base                                    PRIVATE Boost::headers Eigen3::Eigen)
 flatline_room(scenario USES base random detect world protocol       PRIVATE nlohmann_json::nlohmann_json)
-flatline_room(config   USES base                                    PRIVATE yaml::yaml nlohmann_json::nlohmann_json)
-flatline_room(systems  USES base detect scenario config             PRIVATE fmt::fmt-header-only)
-include(cmake/FlatlineSystems.cmake)
 flatline_room(trace    USES base random                             PRIVATE ZLIB::ZLIB nlohmann_json::nlohmann_json)
 include(cmake/FlatlineWords.cmake)
 flatline_room(fit      USES base random world qos trace             PRIVATE Boost::headers Eigen3::Eigen)
-flatline_room(live     USES base trace)
-flatline_room(results  USES base                                    PRIVATE nlohmann_json::nlohmann_json)
 flatline_room(sim      USES base random detect engine world protocol qos scenario
               PRIVATE Boost::headers)
 flatline_room(rare     USES base random detect world protocol qos scenario sim)
+flatline_room(config   USES base                                    PRIVATE yaml::yaml nlohmann_json::nlohmann_json)
+flatline_room(oracle   USES base                                    PRIVATE Boost::headers Eigen3::Eigen)
+flatline_room(live     USES base trace)
+flatline_room(results  USES base                                    PRIVATE nlohmann_json::nlohmann_json)
+flatline_room(systems  USES base detect scenario config             PRIVATE fmt::fmt-header-only)
+include(cmake/FlatlineSystems.cmake)
 flatline_room(sweep    USES base random detect engine world protocol qos scenario sim rare results
               PRIVATE nlohmann_json::nlohmann_json Threads::Threads)
 flatline_room(report   USES base qos results                        PRIVATE nlohmann_json::nlohmann_json)
@@ -97,17 +102,21 @@ endforeach()
 # A draw is one long chain of steps. g++ interleaves several chains only if it is told to.
 target_compile_options(flatline_random PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-fschedule-insns;-fsched-pressure>")
 # Rooms that read, write and explain take little of any run: optimising them further costs more time than it saves.
-foreach(room IN ITEMS oracle trace fit results sweep)
+foreach(room IN ITEMS oracle trace fit)
   target_compile_options(flatline_${room} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
 target_compile_options(flatline_rare PRIVATE $<$<CONFIG:Release>:-O2>)
-foreach(room IN ITEMS scenario config systems report live ${question_rooms})
+set(upper_rooms results systems sweep report ${question_rooms})
+foreach(room IN ITEMS scenario config live ${upper_rooms})
   flatline_compile_quickly(flatline_${room})
 endforeach()
 # But these files write or read every number of a table.
 set_source_files_properties(src/results/csv_reader.cpp src/results/sha256_blocks.cpp src/results/table.cpp
   src/report/rows.cpp src/sweep/tables.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>
-  SKIP_PRECOMPILE_HEADERS ON)
+  SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+if(FLATLINE_ONE_UNIT)
+  flatline_compile_as_one(${upper_rooms})
+endif()
 # Boost's numbers of 50 digits settle only the few quantiles that a double leaves in doubt.
 set_source_files_properties(src/random/exact_quantile.cpp PROPERTIES
   COMPILE_OPTIONS "$<$<CONFIG:Release>:-O1>;$<$<CXX_COMPILER_ID:GNU>:-fno-schedule-insns>")

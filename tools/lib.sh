@@ -102,6 +102,15 @@ prepare() {
 # How many cores this process may use.
 cores() { nproc 2>/dev/null || echo 1; }
 
+# one_unit PRESET: ON if the upper rooms should be compiled as one unit. That saves CPU time, but the unit takes a third
+# of it and 3.5 GB. So it suits few cores with enough memory. FLATLINE_ONE_UNIT=ON or OFF decides instead.
+one_unit() {
+  local memory_kb wish=OFF
+  memory_kb=$(awk '/^MemTotal:/ { print $2 }' /proc/meminfo 2>/dev/null)
+  if [ "$1" = release ] && [ "$(cores)" -le 3 ] && [ "${memory_kb:-0}" -ge 6000000 ]; then wish=ON; fi
+  say "${FLATLINE_ONE_UNIT:-$wish}"
+}
+
 # build PRESET COMPILER [TARGET]: configures and builds; sets build_folder. Benchmarks only with FLATLINE_BENCH=ON.
 # Several sources at once (a unity build) are quicker from nothing.
 build() {
@@ -112,7 +121,7 @@ build() {
   (
     cd "$root" || exit
     cmake --preset "$preset" -B "$build_folder" -DCMAKE_CXX_COMPILER="$compiler" \
-      -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=0 \
+      -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=0 -DFLATLINE_ONE_UNIT="$(one_unit "$preset")" \
       -DFLATLINE_BENCH="${FLATLINE_BENCH:-OFF}" || exit
     cmake --build "$build_folder" --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-$(cores)}" --target "$target"
   )
