@@ -114,7 +114,7 @@ endforeach()
 set_source_files_properties(src/results/csv_reader.cpp src/results/sha256_blocks.cpp src/results/table.cpp
   src/report/rows.cpp src/sweep/tables.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>
   SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
-if(FLATLINE_ONE_UNIT)
+if(TARGET flatline_one_unit)
   flatline_compile_as_one(${upper_rooms})
 endif()
 # Boost's numbers of 50 digits settle only the few quantiles that a double leaves in doubt.

@@ -25,7 +25,7 @@ function(flatline_compile_quickly target)
   endif()
 endfunction()
 
-if(FLATLINE_ONE_UNIT)
+if(FLATLINE_ONE_UNIT AND CMAKE_UNITY_BUILD AND NOT EMSCRIPTEN)
   # Ninja starts this long unit early, because it is made before the rooms and waits for none of them.
   add_library(flatline_one_unit OBJECT)
   flatline_compile_quickly(flatline_one_unit)

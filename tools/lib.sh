@@ -102,12 +102,18 @@ prepare() {
 # How many cores this process may use.
 cores() { nproc 2>/dev/null || echo 1; }
 
+# How much memory this process may use: that of the machine, or the limit of its container.
+memory_gb() {
+  cat /proc/meminfo /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null |
+    awk '/^MemTotal:/ { bytes = $2 * 1024 } /^[0-9]+$/ && $1 < bytes { bytes = $1 }
+         END { print int(bytes / 1e9) }' || true
+}
+
 # one_unit PRESET: ON if the upper rooms should be compiled as one unit. That saves CPU time, but the unit takes a third
 # of it and 3.5 GB. So it suits few cores with enough memory. FLATLINE_ONE_UNIT=ON or OFF decides instead.
 one_unit() {
-  local memory_kb wish=OFF
-  memory_kb=$(awk '/^MemTotal:/ { print $2 }' /proc/meminfo 2>/dev/null)
-  if [ "$1" = release ] && [ "$(cores)" -le 3 ] && [ "${memory_kb:-0}" -ge 6000000 ]; then wish=ON; fi
+  local wish=OFF
+  if [ "$1" = release ] && [ "$(cores)" -le 3 ] && [ "$(memory_gb)" -ge 6 ]; then wish=ON; fi
   say "${FLATLINE_ONE_UNIT:-$wish}"
 }
 

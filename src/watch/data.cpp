@@ -87,13 +87,13 @@ void add_of_senders(MetricsText& out, const Scoreboard& board,
     out.begin(name, help);
     for (std::size_t i = 0; i < names.size(); ++i) out.add(names[i], value_of(board.senders()[i]));
   };
-  using Seen = const Scoreboard::Sender&;
+  using SenderRef = const Scoreboard::Sender&;
   each("heartbeats_total", "Heartbeats that have arrived.",
-       [](Seen one) { return std::to_string(one.arrived); });
+       [](SenderRef one) { return std::to_string(one.arrived); });
   each("judged_seconds_total", "Time in which false alarms were counted.",
-       [](Seen one) { return seconds_text(one.judged); });
+       [](SenderRef one) { return seconds_text(one.judged); });
   each("longest_silence_seconds", "The longest time between two heartbeats.",
-       [](Seen one) { return seconds_text(one.longest_silence); });
+       [](SenderRef one) { return seconds_text(one.longest_silence); });
   out.begin("false_alarms_total", "How often a setting would have suspected a sender that lived.");
   for (std::size_t i = 0; i < names.size(); ++i) {
     const std::vector<std::int64_t> alarms = board.alarms_of(i);
