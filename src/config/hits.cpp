@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "config/calls.hpp"
+#include "config/choices.hpp"
 #include "config/connections.hpp"
 #include "config/spelling.hpp"
 #include "config/uris.hpp"
@@ -118,12 +119,15 @@ class Finder {
   // A parameter of a URI. Its scheme is another word of the same row.
   void look_in_uris(const Wanted& setting, const std::string& scheme, const std::string& key) {
     const std::size_t first = hits_.size();
-    for (const Parameter& found : parameters_named(text_, key)) {
+    const std::vector<Parameter> parameters = parameters_named(text_, key);
+    if (parameters.empty()) return;
+    const Choices choices(text_, key.substr(1) + "=");
+    for (const Parameter& found : parameters) {
       if (!found.scheme) continue;
       const std::string& name = words_[*found.scheme].name;
       if (!name.ends_with(scheme) && !name.ends_with(scheme + "s")) continue;
       take_parameter(setting, found.word,
-                     is_fallback(text_, *found.scheme)
+                     choices.may_pass_over(words_[found.word].line)
                          ? "stands in a URI that holds only if no other URI is given"
                          : "");
     }
@@ -142,13 +146,13 @@ class Finder {
   // url + "?heartbeat=5" is sure to be meant for the function only if it stands in the call.
   void look_in_added_queries(const Wanted& setting, const std::string& function,
                              const std::string& key) {
-    const std::vector<Call> calls = calls_in(text_, function);
-    if (calls.empty()) return;
-    for (const Parameter& found : parameters_named(text_, key)) {
+    if (calls_in(text_, function).empty()) return;
+    const std::vector<Parameter> parameters = parameters_named(text_, key);
+    if (parameters.empty()) return;
+    const Choices choices(text_, key.substr(1) + "=");
+    for (const Parameter& found : parameters) {
       if (found.scheme) continue;
-      const auto next = std::ranges::lower_bound(calls, found.word + 1, {}, &Call::word);
-      const bool is_in_call =
-          next != calls.begin() && words_[found.word].line <= std::prev(next)->last_line;
+      const bool is_in_call = choices.receiver_in(words_[found.word].line).ends_with(function);
       take_parameter(setting, found.word,
                      is_in_call ? "" : "may be added to the URI that " + function + " is given");
     }
@@ -156,7 +160,8 @@ class Finder {
 
   void take_parameter(const Wanted& setting, std::size_t at, const std::string& why_unknown) {
     const Word &word = words_[at], &next = words_[at + 1];
-    const std::string value = next.row == word.row ? next.text.substr(0, next.text.find('&')) : "";
+    const std::string value =
+        next.row == word.row ? next.text.substr(0, next.text.find_first_of("&`")) : "";
     Given given{setting.name, value, text_.file(), word.line};
     given.why_unknown = parse_number(value).ok() ? why_unknown : "is filled into a URI";
     given.is_variable = !given.why_unknown.empty();

@@ -304,7 +304,6 @@ class Scanner {
 
   void mark(char c) {
     note_behind(c);
-    if (c == '|' && peek(1) == '|' && quote_ == 0) follows_or_ = true;
     if (std::string_view("\"';{}|").find(c) != kNowhere || (c == '\\' && peek(1) == 'n'))
       end_phrase();
     if (c == '"' || (c == '\'' && quote_ != '"')) {
@@ -429,7 +428,6 @@ class Scanner {
     word.row = static_cast<std::size_t>(line_);
     word.scope = open_.back().scope;
     word.is_quoted = quote_ != 0;
-    word.follows_or = std::exchange(follows_or_, false);
     word.is_prose = prose_line_ == line_ || (text_ && text_->is_prose);
     line_ += static_cast<int>(std::count(text.begin(), text.end(), '\n'));
     return word;
@@ -448,7 +446,7 @@ class Scanner {
               last_head_ = kNowhere;  // first words of this statement and the last
   std::size_t line_head_ = kNowhere;  // first word of the last line with indentation
   int line_indent_ = 0;
-  bool joined_ = false, follows_or_ = false;
+  bool joined_ = false;
   char quote_ = 0;
   std::size_t open_at_quote_ = 0;
   std::optional<InnerText> text_;

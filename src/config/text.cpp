@@ -100,9 +100,9 @@ void Text::index() {
 }
 
 bool Text::is_code() const {
-  return has_ending(file_,
-                    {"go", "rs", "java", "kt",  "scala", "groovy", "cs",   "fs",  "py", "rb",
-                     "js", "ts", "ex",   "exs", "erl",   "config", "toml", "cpp", "cc", "php"});
+  return has_ending(file_, {"go",  "rs",  "java",   "kt",   "scala", "groovy", "cs",  "fs",  "py",
+                            "rb",  "js",  "mjs",    "cjs",  "jsx",   "ts",     "tsx", "kts", "ex",
+                            "exs", "erl", "config", "toml", "cpp",   "cc",     "php"});
 }
 
 bool Text::lies_in(std::size_t inner, std::size_t outer) const {

@@ -21,7 +21,4 @@ struct Parameter {
 /// Where "?name" is set, in the order of the file.
 std::vector<Parameter> parameters_named(const Text& text, const std::string& key);
 
-/// Whether code takes the URI of this scheme only if nothing else gives one: getenv("URL", "a://").
-bool is_fallback(const Text& text, std::size_t scheme);
-
 }  // namespace flatline::config

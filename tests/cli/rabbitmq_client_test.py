@@ -57,6 +57,40 @@ CONFIGURATIONS = [
     ("celeryconfig.py", "broker_heartbeat = 50\nbroker_heartbeat = 20\n", 20, True),
     ("worker.py", "import pika\nplace = pika.URLParameters('amqp://mq/?heartbeat=600')\n", 600, True),
 ]
+URI = '"amqp://mq/?heartbeat=30"'
+OPTIONAL_URIS = [
+    ("a.mjs", "amqp.connect(process.env.URL || URI);"),
+    ("a.js", "const url = process.env['URL'] ||\n  URI;"),
+    ("a.js", "const url = process.env.URL\n  ?? URI;"),
+    ("a.js", "const url = given\n  ? process.env['URL']\n  : URI;"),
+    ("a.js", "const url = isLocal ? URI : given;"),
+    ("a.js", "const DEFAULT_URL = URI;\namqp.connect(process.env.URL || DEFAULT_URL);"),
+    ("a.js", "const { URL = URI } = process.env;"),
+    ("a.js", "function open(url = URI) { return amqp.connect(url); }"),
+    ("a.ts", "const url = config.get<string>('URL', URI);"),
+    ("A.java", 'String url = Optional.ofNullable(System.getenv("URL")).orElse(URI);'),
+    ("a.cs", 'var url = Read("URL") ?? $"amqp://{host}/?heartbeat=30";'),
+    ("a.go", 'url := os.Getenv("URL")\nif url == "" {\n\turl = URI\n}\n'),
+    ("a.go", 'var url = flag.String("uri", URI, "the broker")'),
+    ("a.rb", "url ||= URI"),
+    ("a.rb", 'url = ENV.fetch("URL") { URI }'),
+    ("a.py", "url = os.getenv('URL')\nif not url:\n    url = URI\n"),
+    ("a.py", "url = URI if local else os.environ['URL']"),
+    ("a.py", "url = URI\nurl = os.getenv('URL', url)"),
+    ("a.py", "def connect(url=URI):\n    pass"),
+    ("a.py", "pika.URLParameters(os.getenv('URL', base + '?heartbeat=30'))"),
+    ("a.py", "pika.URLParameters(url + ('?heartbeat=30' if fast else ''))"),
+    ("a.py", "pika.URLParameters(os.getenv('URL',\n    'amqp://mq/'\n    '?heartbeat=30'))"),
+]
+SURE_URIS = [
+    ("a.js", "const port = given || 1;\nconst url = URI; // or another\nif (url || port) amqp.connect(url);"),
+    ("a.js", "const url = URI\nconst port = given ? 1 : 2\namqp.connect(url, given || {})"),
+    ("a.js", "amqp.connect(`amqp://${host}/?heartbeat=30`);"),
+    ("a.go", "if conn, err := amqp.Dial(URI); err != nil {\n}\n"),
+    ("A.java", 'String url = null;\nurl = URI;\nurl = url + "&a=1";\nfactory.setUri(url);'),
+    ("a.py", "DEFAULT = URI\nif fast:\n    pika.URLParameters(DEFAULT)\n"),
+    ("a.py", "pika.URLParameters(os.getenv('URL', 'amqp://mq/') + '?heartbeat=30')"),
+]
 UNKNOWN = [
     ("rabbitmq.conf", SERVER.format(0), "leaves it to each client"),
     ("rabbitmq.conf", SERVER.format("{{ beat }}"), "decided elsewhere"),
@@ -235,16 +269,16 @@ class Configurations(ProductTest):
         self.succeed("check", self.write("a.py", f"import pika\nurl = {uri}\npika.URLParameters(url)\n"),
                      "--within", "10m")
 
-    def test_a_fallback_in_another_language_is_unknown(self):
-        uri = '"amqp://mq/?heartbeat=30"'
-        for name, value in (("a.js", f"process.env.URL || {uri}"), ("a.js", f"process.env['URL'] ||\n  {uri}"),
-                            ("a.js", f"process.env.URL\n  || {uri}"), ("a.js", f"process.env.URL ?? {uri}"),
-                            ("a.js", f"given ? given : {uri}"), ("a.js", f"isLocal ? {uri} : given"),
-                            ("A.java", f'Optional.ofNullable(System.getenv("URL")).orElse({uri})')):
-            with self.subTest(value):
-                client = self.write(name, f"var url = {value};\nconnect(url);\n")
-                self.assertIn("no other URI", self.checked(CANNOT_TELL, client, *TOLD)["sentence"])
-        self.succeed("check", self.write("a.js", f"var port = given || 1;\nvar url = {uri};\n"), "--within", "10m")
+    def test_a_uri_that_the_code_may_pass_over_is_unknown(self):
+        for name, code in OPTIONAL_URIS:
+            with self.subTest(code):
+                client = self.write(name, code.replace("URI", URI))
+                self.assertRegex(self.checked(CANNOT_TELL, client, *TOLD)["sentence"], "no other URI|may be added")
+
+    def test_a_uri_is_sure_beside_choices_of_other_things(self):
+        for name, code in SURE_URIS:
+            with self.subTest(code):
+                self.succeed("check", self.write(name, code.replace("URI", URI)), "--within", "10m")
 
     def test_the_client_that_breaks_the_target_is_named(self):
         done = self.flatline("check", self.write("rabbitmq.conf", "heartbeat = 120\n"),

@@ -42,7 +42,6 @@ struct Word {
   std::size_t row = 0;
   std::size_t arm = 0;      ///< Among Text::arms().
   std::string scalar = {};  ///< The beginning of the text that a key holds.
-  bool follows_or = false;  ///< || stands between it and the word before.
 };
 
 /// One branch of a condition or a loop, in a template or a script. The first is the whole file.
