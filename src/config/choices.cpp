@@ -26,11 +26,20 @@ bool ends_as_any_of(std::string_view name, Spellings endings) {
 
 // It stands between two values, of which the program takes only one.
 bool chooses(std::string_view text) {
-  return is_any_of(text, {"or", "||", "??", "?", "if", "else", "unless", "||=", "?\?="});
+  return is_any_of(text, {"or", "||", "??", "?", "else", "||=", "?\?="});
 }
 
 bool assigns(std::string_view text) {
   return text == "=" || text == ":=";
+}
+
+bool is_empty_value(std::string_view text) {
+  return is_any_of(text, {"None", "null", "nil", "\"\"", "''"});
+}
+
+// "url" of "self.url".
+std::string_view last_name(std::string_view name) {
+  return name.substr(name.rfind('.') + 1);
 }
 
 // Its first argument is a key, and a later one holds if the key has no value.
@@ -46,15 +55,15 @@ bool falls_back(std::string_view function) {
 
 // Its result holds its arguments. Parentheses without a name do that too.
 bool passes_on(std::string_view function) {
-  return function.empty() || is_any_of(function, {"str", "String", "return"}) ||
-         chooses(function) || ends_as_any_of(function, {"format", "sprintf", "concat"});
+  return function.empty() || chooses(function) ||
+         is_any_of(function, {"str", "String", "return", "Uri", "URI", "URL", "URI.create"}) ||
+         ends_as_any_of(function, {"format", "sprintf", "concat"});
 }
 
 }  // namespace
 
 Choices::Choices(const Text& text, std::string part) : part_(std::move(part)) {
   if (text.is_code()) tokens_ = tokens_of(text);
-  std::map<std::string_view, std::vector<int>> lines_of_variable;
   for (std::size_t at = 0; at < tokens_.size(); ++at) {
     const Token& token = tokens_[at];
     if (token.kind != Token::Kind::string || token.text.find(part_) == std::string_view::npos)
@@ -62,16 +71,34 @@ Choices::Choices(const Text& text, std::string part) : part_(std::move(part)) {
     const Course course = course_of(at);
     for (int line = token.line; line <= token.last_line; ++line) {
       if (course.is_optional) optional_lines_.insert(line);
-      if (!course.variable.empty()) lines_of_variable[course.variable].push_back(line);
+      if (!course.variable.empty()) variables_[course.variable].insert(line);
       std::string_view& receiver = receivers_.emplace(line, course.function).first->second;
       if (receiver != course.function) receiver = {};
     }
   }
+  follow_variables();
+}
+
+void Choices::follow_variables() {
+  const auto is_variable = [&](std::size_t at) {
+    return tokens_[at].kind == Token::Kind::name && variables_.contains(last_name(text_at(at)));
+  };
+  // After `a = b`, a holds what b holds. A doubt of a goes back to b.
+  std::map<std::string_view, std::set<std::string_view>> sources;
   for (std::size_t at = 0; at < tokens_.size(); ++at) {
-    const auto variable = lines_of_variable.find(tokens_[at].text);
-    if (variable == lines_of_variable.end() || !puts_in_doubt(at)) continue;
-    optional_lines_.insert(variable->second.begin(), variable->second.end());
-    lines_of_variable.erase(variable);
+    if (!is_variable(at) || !assigns(text_at(at - 1))) continue;
+    const std::string_view copy = course_of(at).variable;
+    if (!copy.empty()) sources[copy].insert(last_name(text_at(at)));
+  }
+  for (const auto& copy : sources) variables_[copy.first];
+  std::set<std::string_view> doubted;
+  for (std::size_t at = 0; at < tokens_.size(); ++at) {
+    if (is_variable(at) && puts_in_doubt(at)) doubted.insert(last_name(text_at(at)));
+  }
+  for (const std::string_view variable : doubted) {
+    optional_lines_.merge(variables_[variable]);
+    for (const std::string_view source : sources[variable])
+      optional_lines_.merge(variables_[source]);
   }
 }
 
@@ -84,6 +111,7 @@ std::string_view Choices::receiver_in(int line) const {
   return found == receivers_.end() ? std::string_view() : found->second;
 }
 
+// Empty for a place outside the code, which includes one "before 0".
 std::string_view Choices::text_at(std::size_t at) const {
   return at < tokens_.size() ? tokens_[at].text : std::string_view();
 }
@@ -127,12 +155,13 @@ std::string_view Choices::callee_of(std::size_t opener) const {
   return name < tokens_.size() && tokens_[name].kind == Token::Kind::name ? text_at(name) : "";
 }
 
-// Whether `a = b` in this bracket gives a default: to a parameter, or in `{a = b} = c`.
-bool Choices::declares(std::size_t opener) const {
+// Whether a value in this bracket is a default: of a parameter, or in `{a = b} = c`.
+bool Choices::gives_default(std::size_t opener, bool is_assigned) const {
   const std::size_t closer = tokens_[opener].partner;
   const std::string_view behind = closer == Token::kNone ? "" : text_at(closer + 1);
-  if (text_at(opener) != "(") return behind == "=";
-  return is_any_of(text_at(opener - 2), {"def", "fun"}) || is_any_of(behind, {"{", "=>"});
+  if (text_at(opener) != "(") return is_assigned && behind == "=";
+  return is_assigned && (is_any_of(text_at(opener - 2), {"def", "fun", "class"}) ||
+                         is_any_of(behind, {"{", "=>", ":"}));
 }
 
 // As in `ENV.fetch("URL") { a }` and `b.getOrElse { a }`.
@@ -143,47 +172,77 @@ bool Choices::is_fallback_block(std::size_t opener) const {
   return looks_up(function) || falls_back(function);
 }
 
+// The name that gets the value at this token: a of `a = b`, of `a: T = b` and of `a: b`.
+std::string_view Choices::target_in(const Phrase& phrase, std::size_t at) const {
+  const bool is_steered = is_any_of(text_at(phrase[0]), {"if", "elif", "else"});
+  std::string_view target;
+  bool has_type = false;
+  for (std::size_t i = 1; i < phrase.size() && phrase[i] < at; ++i) {
+    const bool is_colon = text_at(phrase[i]) == ":" && !is_steered;
+    if (has_type || (!is_colon && !assigns(text_at(phrase[i])))) continue;
+    if (tokens_[phrase[i - 1]].kind == Token::Kind::name)
+      target = last_name(text_at(phrase[i - 1]));
+    has_type = is_colon;
+  }
+  return target;
+}
+
+// Whether the value at this token is one of several. An `if` that assigns nothing, or that stands
+// in front, only steers a statement.
+bool Choices::is_one_of_several(const Phrase& phrase, std::size_t at) const {
+  bool is_assigned = false, has_choice = false;
+  for (std::size_t i = 1; i < phrase.size(); ++i) {
+    const std::string_view text = text_at(phrase[i]);
+    if (assigns(text)) {
+      if (phrase[i] > at && !is_assigned) return false;  // The token is a target, and no value.
+      is_assigned = true;
+      has_choice = false;
+    }
+    has_choice = has_choice || chooses(text) || (is_assigned && is_any_of(text, {"if", "unless"}));
+  }
+  return has_choice;
+}
+
 Choices::Course Choices::course_of(std::size_t at) const {
+  std::string_view receiver;
   for (std::size_t depth = 0; depth < kDeepestNest; ++depth) {
     const Phrase phrase = phrase_around(at);
-    // The value begins behind the last assignment before it. An `if` in front steers a statement.
-    std::size_t value = 1;
-    std::string_view target;
-    for (std::size_t i = 1; i < phrase.size() && phrase[i] < at; ++i) {
-      if (!assigns(text_at(phrase[i]))) continue;
-      value = i + 1;
-      const bool has_type = i >= 3 && text_at(phrase[i - 2]) == ":" && !chooses(text_at(phrase[0]));
-      target = text_at(phrase[i - (has_type ? 3 : 1)]);
-    }
-    for (std::size_t i = value; i < phrase.size(); ++i) {
-      if (chooses(text_at(phrase[i]))) return {true};
-    }
+    if (is_one_of_several(phrase, at)) return {true};
+    const std::string_view target = target_in(phrase, at);
+    const Course ends_here{false, receiver, receiver.empty() ? target : ""};
     const std::size_t opener = tokens_[at].opener;
-    if (opener == Token::kNone) return {false, {}, target};
+    if (opener == Token::kNone) return ends_here;
     const bool is_named_default =
         phrase[0] != at && is_any_of(text_at(phrase[0]), {"default", "fallback"});
-    if (is_named_default || (!target.empty() && declares(opener))) return {true};
-    if (text_at(opener) != "(") return {is_fallback_block(opener), {}, target};
+    if (is_named_default || gives_default(opener, !target.empty()) || is_fallback_block(opener))
+      return {true};
+    if (text_at(opener) != "(") return ends_here;
     const std::string_view function = callee_of(opener);
     if (falls_back(function) || (looks_up(function) && phrase[0] != opener + 1)) return {true};
-    if (!passes_on(function)) return {false, function};
+    // The call that gets the value may itself be one of several.
+    if (receiver.empty() && !passes_on(function)) receiver = function;
     at = opener;
   }
   return {true};
 }
 
 // Whether a statement sets the variable at this token to something that lacks the text. An empty
-// value is no choice, and neither is one that builds on the variable itself.
+// value is no choice, and neither is one that builds on a variable which holds the text.
 bool Choices::sets_another_value(std::size_t at) const {
   if (text_at(tokens_[at].opener) == "(") return false;
-  const std::size_t mark = at + (text_at(at + 1) == ":" ? 3 : 1);
-  if (!assigns(text_at(mark))) return false;
-  if (is_any_of(text_at(mark + 1), {"None", "null", "nil", "\"\"", "''"})) return false;
-  const std::size_t last = phrase_around(mark).back();
+  // Go sets two at once: `a, ok := b`.
+  const Phrase phrase =
+      phrase_around(text_at(at + 1) == "," && assigns(text_at(at + 3)) ? at + 3 : at);
+  const auto mark =
+      std::ranges::find_if(phrase, [&](std::size_t i) { return i > at && assigns(text_at(i)); });
+  if (mark == phrase.end() || (*mark != at + 1 && !is_any_of(text_at(at + 1), {":", ","})))
+    return false;
+  if (is_empty_value(text_at(*mark + 1))) return false;
+  const std::size_t last = phrase.back();
   const std::size_t end = tokens_[last].partner == Token::kNone ? last : tokens_[last].partner;
-  for (std::size_t i = mark + 1; i <= end; ++i) {
+  for (std::size_t i = *mark + 1; i <= end; ++i) {
     const std::string_view text = text_at(i);
-    if (text.find(part_) != std::string_view::npos ||
+    if (text.find(part_) != std::string_view::npos || variables_.contains(text) ||
         text.substr(0, text.rfind('.')) == text_at(at) || text == text_at(at))
       return false;
   }
@@ -192,8 +251,10 @@ bool Choices::sets_another_value(std::size_t at) const {
 
 // Whether this mention of a variable shows that another value may take its place.
 bool Choices::puts_in_doubt(std::size_t at) const {
-  if (sets_another_value(at)) return true;
-  // A test of the variable, as in `if (!url || a)`, does not choose a value.
+  const bool may_be_empty =
+      is_any_of(text_at(at + 1), {"==", "is"}) && is_empty_value(text_at(at + 2));
+  if (may_be_empty || sets_another_value(at)) return true;
+  // Another test of the variable, as in `if (url || a)`, does not choose a value.
   const std::size_t opener = tokens_[at].opener;
   const bool is_tested = is_any_of(text_at(phrase_around(at)[0]), {"if", "elif", "while"}) ||
                          (text_at(opener) == "(" && callee_of(opener) == "if");

@@ -34,12 +34,15 @@ class Choices {
     std::string_view function = {}, variable = {};
   };
 
+  void follow_variables();
   [[nodiscard]] std::string_view text_at(std::size_t at) const;
   [[nodiscard]] bool is_cut_before(std::size_t at, bool by_lines) const;
   [[nodiscard]] Phrase phrase_around(std::size_t at) const;
   [[nodiscard]] std::string_view callee_of(std::size_t opener) const;
-  [[nodiscard]] bool declares(std::size_t opener) const;
+  [[nodiscard]] bool gives_default(std::size_t opener, bool is_assigned) const;
   [[nodiscard]] bool is_fallback_block(std::size_t opener) const;
+  [[nodiscard]] std::string_view target_in(const Phrase& phrase, std::size_t at) const;
+  [[nodiscard]] bool is_one_of_several(const Phrase& phrase, std::size_t at) const;
   [[nodiscard]] Course course_of(std::size_t at) const;
   [[nodiscard]] bool sets_another_value(std::size_t at) const;
   [[nodiscard]] bool puts_in_doubt(std::size_t at) const;
@@ -47,6 +50,7 @@ class Choices {
   std::string part_;
   std::vector<Token> tokens_;
   std::set<int> optional_lines_;
+  std::map<std::string_view, std::set<int>> variables_;  // the lines of the strings that each holds
   std::map<int, std::string_view> receivers_;  // by line
 };
 

@@ -24,7 +24,9 @@ std::size_t size_of_comment(std::string_view code, bool is_by_hash) {
 std::size_t size_of_string(std::string_view code) {
   if (code.starts_with(R"(""")") || code.starts_with("'''"))
     return size_through(code, code.substr(0, 3), 3);
-  if (code.starts_with('`')) return size_through(code, "`", 1);
+  if (const std::size_t end = code.starts_with('`') ? code.find('`', 1) : 0;
+      end != 0 && end != std::string_view::npos)
+    return end + 1;
   std::size_t at = 1;
   while (at < code.size() && code[at] != code[0] && code[at] != '\n')
     at += code[at] == '\\' ? 2U : 1U;
@@ -76,7 +78,9 @@ std::vector<Token> tokens_of(const Text& text) {
                            : size_of_comment(code, is_by_hash);
     const bool is_token = size == 0;
     if (is_token) {
-      out.push_back(token_at(code));
+      // A backtick behind a slash belongs to a regular expression.
+      const bool is_pattern = code[0] == '`' && !out.empty() && out.back().text == "/";
+      out.push_back(is_pattern ? Token{Token::Kind::mark, code.substr(0, 1)} : token_at(code));
       out.back().line = line;
       size = out.back().text.size();
     }
