@@ -45,6 +45,8 @@ endif()
 include(cmake/FlatlineFlags.cmake)
 include(cmake/FlatlineQuick.cmake)
 include(cmake/FlatlineRoom.cmake)
+# The program comes before the rooms, because Ninja would otherwise compile its large unit last, on one core.
+include(cmake/FlatlineCli.cmake)
 
 # The rooms, and beside each the rooms it may include (docs/ARCHITECTURE.md).
 # tests/architecture checks the same table against every #include.
@@ -130,7 +132,6 @@ foreach(room IN LISTS flatline_rooms)
   target_link_libraries(flatline_all INTERFACE flatline_${room})
 endforeach()
 
-include(cmake/FlatlineCli.cmake)
 if(EMSCRIPTEN)
   flatline_for_the_web()
 elseif(PROJECT_IS_TOP_LEVEL)
