@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "config/calls.hpp"
-#include "config/choices.hpp"
 #include "config/connections.hpp"
 #include "config/spelling.hpp"
+#include "config/uri_uses.hpp"
 #include "config/uris.hpp"
 #include "config/value.hpp"
 #include "flatline/base/text.hpp"
@@ -121,15 +121,15 @@ class Finder {
     const std::size_t first = hits_.size();
     const std::vector<Parameter> parameters = parameters_named(text_, key);
     if (parameters.empty()) return;
-    const Choices choices(text_, key.substr(1) + "=");
+    const UriUses uses(text_, key.substr(1) + "=");
     for (const Parameter& found : parameters) {
       if (!found.scheme) continue;
       const std::string& name = words_[*found.scheme].name;
       if (!name.ends_with(scheme) && !name.ends_with(scheme + "s")) continue;
       take_parameter(setting, found.word,
-                     choices.may_pass_over(words_[found.word].line)
-                         ? "stands in a URI that holds only if no other URI is given"
-                         : "");
+                     uses.is_sure(words_[found.word].line)
+                         ? ""
+                         : "stands in a URI that may not be the one in use");
     }
     // A later URI does not replace an earlier one.
     const auto differs = [&](const Hit& hit) {
@@ -149,10 +149,10 @@ class Finder {
     if (calls_in(text_, function).empty()) return;
     const std::vector<Parameter> parameters = parameters_named(text_, key);
     if (parameters.empty()) return;
-    const Choices choices(text_, key.substr(1) + "=");
+    const UriUses uses(text_, key.substr(1) + "=");
     for (const Parameter& found : parameters) {
       if (found.scheme) continue;
-      const bool is_in_call = choices.receiver_in(words_[found.word].line).ends_with(function);
+      const bool is_in_call = uses.receiver_in(words_[found.word].line).ends_with(function);
       take_parameter(setting, found.word,
                      is_in_call ? "" : "may be added to the URI that " + function + " is given");
     }

@@ -53,6 +53,10 @@ bool inserts_block(std::string_view text) {
                                     line.find("include ") != std::string_view::npos);
 }
 
+std::string_view last_part(std::string_view path) {
+  return path.substr(path.rfind('.') + 1);
+}
+
 std::string letters_of(std::string_view name) {
   std::string out = lower_case(name);
   std::erase_if(out, [](char c) { return c == '.' || c == '-' || c == '_'; });

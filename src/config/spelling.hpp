@@ -12,6 +12,9 @@ namespace flatline::config {
 /// As Word::name.
 std::string name_of(std::string_view word);
 
+/// "url" of "self.url".
+std::string_view last_part(std::string_view path);
+
 /// The same for "tickTime", "tick-time" and "TICK_TIME".
 std::string letters_of(std::string_view name);
 

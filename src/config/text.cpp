@@ -8,15 +8,12 @@
 #include "config/arms.hpp"
 #include "config/layout.hpp"
 #include "config/scanner.hpp"
+#include "config/spelling.hpp"
 #include "config/tree.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {
-
-std::string_view last_part(std::string_view path) {
-  return path.substr(path.rfind('.') + 1);
-}
 
 // The parts of "a & b", each as it stands in a list of paths.
 std::vector<std::string> parts_of(std::string_view path) {

@@ -44,8 +44,9 @@ Token token_at(std::string_view code) {
   const auto name = std::find_if_not(code.begin(), code.end(), is_of_name) - code.begin();
   if (name > 0) return {Token::Kind::name, code.substr(0, static_cast<std::size_t>(name))};
   // Two question marks and an equals sign would be a trigraph.
-  constexpr std::array<std::string_view, 12> kLongMarks{
-      "||=", "?\?=", "||", "??", "?.", ":=", "==", "!=", "<=", ">=", "=>", "+="};
+  constexpr std::array<std::string_view, 15> kLongMarks{
+      "::", "===", "!==", "||=", "?\?=", "||", "??", "?.",
+      ":=", "==",  "!=",  "<=",  ">=",   "=>", "+="};
   for (const std::string_view mark : kLongMarks) {
     if (code.starts_with(mark)) return {Token::Kind::mark, code.substr(0, mark.size())};
   }
@@ -72,6 +73,7 @@ std::vector<Token> tokens_of(const Text& text) {
   const bool is_by_hash = has_ending(text.file(), {"py", "rb", "ex", "exs", "toml"});
   std::vector<Token> out;
   int line = 1;
+  bool is_at_margin = true;
   for (std::string_view code = text.content(); !code.empty();) {
     std::size_t size = std::isspace(static_cast<unsigned char>(code[0])) != 0
                            ? 1
@@ -82,10 +84,12 @@ std::vector<Token> tokens_of(const Text& text) {
       const bool is_pattern = code[0] == '`' && !out.empty() && out.back().text == "/";
       out.push_back(is_pattern ? Token{Token::Kind::mark, code.substr(0, 1)} : token_at(code));
       out.back().line = line;
+      out.back().is_at_margin = is_at_margin;
       size = out.back().text.size();
     }
     line += static_cast<int>(std::ranges::count(code.substr(0, size), '\n'));
     if (is_token) out.back().last_line = line;
+    is_at_margin = code[size - 1] == '\n';
     code.remove_prefix(size);
   }
   pair_brackets(out);

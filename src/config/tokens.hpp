@@ -17,6 +17,7 @@ struct Token {
   Kind kind = Kind::mark;
   std::string_view text;  ///< A name has its dots: "os.environ.get".
   int line = 1, last_line = 1;
+  bool is_at_margin = false;    ///< It begins its line, without an indent.
   std::size_t opener = kNone;   ///< The bracket around it.
   std::size_t partner = kNone;  ///< Of a bracket: the other one of its pair.
 };

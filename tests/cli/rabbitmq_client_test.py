@@ -92,8 +92,47 @@ OPTIONAL_URIS = [
     ("a.py", "pika.URLParameters(os.getenv('URL', base + '?heartbeat=30'))"),
     ("a.py", "pika.URLParameters(url + ('?heartbeat=30' if fast else ''))"),
     ("a.py", "pika.URLParameters(os.getenv('URL',\n    'amqp://mq/'\n    '?heartbeat=30'))"),
+    ("a.py", "def connect(url=None):\n    if not url:\n        url = URI\n    pika.URLParameters(url)"),
+    ("a.js", "function open(url) {\n  if (url === undefined) url = URI;\n  amqp.connect(url);\n}"),
+    ("a.js", "if (!process.env.URL) {\n  process.env.URL = URI;\n}\namqp.connect(process.env.URL);"),
+    ("a.js", "const urls = options.urls || [URI];\namqp.connect(urls);"),
+    ("a.js", "const usual = { url: URI };\nconst all = { ...usual, ...given };\namqp.connect(all.url);"),
+    ("a.js", "class A {\n  constructor(url) {\n    this.url = URI;\n    if (url) this.url = url;\n"
+     "    amqp.connect(this.url);\n  }\n}"),
+    ("a.js", "const LOCAL = URI;\nfunction url() {\n  if (given) return given;\n  return LOCAL;\n}"),
+    ("a.js", "const LOCAL = URI;\namqp.connect(`${given || LOCAL}`);"),
+    ("a.py", "class Settings(BaseSettings):\n    url: str = URI\nconnect_robust(Settings().url)"),
+    ("a.py", "if url:\n    connect_robust(url)\nelse:\n    connect_robust(URI)"),
+    ("a.py", "url = getattr(settings, 'URL', URI)\nconnect_robust(url)"),
+    ("a.py", "url = URI\nif live:\n    url = '' + given\nconnect_robust(url)"),
+    ("a.py", "if DEBUG:\n    BROKER = URI"),
+    ("a.go", 'url := URI\nflag.StringVar(&url, "url", url, "the broker")\namqp.Dial(url)\n'),
+    ("A.java", "String usual = URI;\nfactory.setUri(Objects.requireNonNullElse(given, usual));"),
+    ("a.js", "const url = URI;\nfunction open(url) { return amqp.connect(url); }"),
+    ("a.js", "let url = URI;\ngiven && (url = given);\namqp.connect(url);"),
+    ("a.js", "let url = URI;\n({ url } = config);\namqp.connect(url);"),
+    ("a.py", "url = URI\nfor url in urls:\n    pika.URLParameters(url)"),
+    ("a.py", "URL = URI\ntry:\n    from local import URL\nexcept ImportError:\n    pass\nconnect_robust(URL)"),
+    ("a.py", "def open(to=None):\n    if to is None:\n        to = pika.URLParameters(URI)\n    use(to)"),
+    ("a.py", "LOCAL = URI\nBROKER = os.getenv('URL', f'{LOCAL}')"),
+    ("a.go", "if safe {\n\tamqp.DialTLS(given, keys)\n} else {\n\tamqp.Dial(URI)\n}\n"),
+    ("a.cs", "class Options {\n  public string Uri = URI;\n}"),
 ]
 SURE_URIS = [
+    ("a.go", 'const (\n\tqueue = "a"\n\turl = URI\n)\nfunc main() { conn, err := amqp.Dial(url) }\n'),
+    ("a.go", "var url string = URI\nfunc main() { conn, err := amqp.Dial(url) }\n"),
+    ("a.ts", "class A {\n  private readonly url = URI;\n  open() { return amqp.connect(this.url); }\n}"),
+    ("a.js", "const BROKER = URI;\nmodule.exports = { BROKER };"),
+    ("a.rs", "let link = Connection::connect(URI, ConnectionProperties::default()).await?;"),
+    ("a.py", "place = pika.URLParameters(URI)\nlink = pika.BlockingConnection(place)"),
+    ("settings.py", "CELERY_BROKER_URL = URI"),
+    ("a.py", "app = Celery('shop', broker=URI)"),
+    ("a.py", "app = Celery('shop')\napp.conf.broker_url = URI"),
+    ("a.py", "url = URI\nasync def main():\n    print(url)\n    return await aio_pika.connect_robust(url=url)"),
+    ("a.py", "class A:\n    def open(self):\n        self.url = URI\n        connect_robust(self.url)"),
+    ("a.cs", "var factory = new ConnectionFactory { Uri = new Uri(URI) };\nfactory.CreateConnection();"),
+    ("a.exs", "config :shop,\n  pool: 4,\n  url: URI"),
+    ("a.toml", "[broker]\n  urls = [URI]"),
     ("a.kt", "val uri: String? = URI\nfactory.setUri(uri)"),
     ("a.rb", "url = URI\nputs url if verbose\nBunny.new(url).start"),
     ("a.go", "const usual = URI\nurl := usual\nconn, err := amqp.Dial(url)\n"),
@@ -270,11 +309,11 @@ class Configurations(ProductTest):
 
     def test_a_uri_that_may_not_be_the_one_in_use_is_unknown(self):
         uri = "'amqp://mq/%2F?heartbeat=30'"
-        for value, reason in ((f"os.getenv('URL', {uri})", "no other URI"),
-                              (f"os.environ.get(\n    'URL',\n    {uri},\n)", "no other URI"),
-                              (f"os.getenv('URL', f{uri})", "no other URI"),
-                              (f"config('URL', default={uri})", "no other URI"),
-                              (f"os.getenv('URL') or {uri}", "no other URI"),
+        for value, reason in ((f"os.getenv('URL', {uri})", "the one in use"),
+                              (f"os.environ.get(\n    'URL',\n    {uri},\n)", "the one in use"),
+                              (f"os.getenv('URL', f{uri})", "the one in use"),
+                              (f"config('URL', default={uri})", "the one in use"),
+                              (f"os.getenv('URL') or {uri}", "the one in use"),
                               ("'{}?heartbeat=30'.format(base)", "may be added"),
                               ("f'{base}?heartbeat=30'", "may be added")):
             with self.subTest(value):
@@ -287,7 +326,7 @@ class Configurations(ProductTest):
         for name, code in OPTIONAL_URIS:
             with self.subTest(code):
                 client = self.write(name, code.replace("URI", URI))
-                self.assertRegex(self.checked(CANNOT_TELL, client, *TOLD)["sentence"], "no other URI|may be added")
+                self.assertRegex(self.checked(CANNOT_TELL, client, *TOLD)["sentence"], "the one in use|may be added")
 
     def test_a_uri_is_sure_beside_choices_of_other_things(self):
         for name, code in SURE_URIS:

@@ -1,0 +1,67 @@
+#pragma once
+// Where one statement of code takes a value.
+
+#include <cstddef>
+#include <string_view>
+#include <vector>
+
+#include "config/tokens.hpp"
+
+namespace flatline::config {
+
+struct Course {
+  enum class End {
+    unknown,     ///< in a list, a result, or a function that flatline does not know
+    choice,      ///< as one of several values
+    variable,    ///< `at` is its name
+    connection,  ///< `at` is the name of the function that connects
+  };
+  End end = End::unknown;
+  std::size_t at = Token::kNone;
+  /// The variable that keeps a connection's parameters for a later call: a of `a = Parameters(b)`.
+  std::size_t keeper = Token::kNone;
+};
+
+/// Whether a function of this name opens a connection to the URI that it is given, or prepares one.
+bool connects(std::string_view function);
+
+/// Answers for one token at a time. A place outside the code has an empty text.
+class Courses {
+ public:
+  explicit Courses(const std::vector<Token>& tokens) : tokens_(tokens) {}
+
+  [[nodiscard]] std::string_view text_at(std::size_t at) const;
+  [[nodiscard]] Course course_of(std::size_t at) const;
+  /// The first token of the value that the name at this token gets; kNone if it gets none. The name
+  /// of an argument gets none.
+  [[nodiscard]] std::size_t value_given_to(std::size_t at) const;
+  /// Whether this token is None, null or "", with nothing added to it.
+  [[nodiscard]] bool is_empty_value(std::size_t at) const;
+  /// Whether the statement of this token always runs, because it stands at the file's margin.
+  [[nodiscard]] bool is_at_top(std::size_t at) const;
+  /// Whether this token stands in the condition of an `if`.
+  [[nodiscard]] bool is_tested(std::size_t at) const;
+  /// Whether the name at this token only names an argument: a of `f(a=b)`.
+  [[nodiscard]] bool names_argument(std::size_t at) const;
+  /// Whether the name at this token is only given to a function, as in `print(a)`.
+  [[nodiscard]] bool is_argument(std::size_t at) const;
+  /// Whether the name at this token is only declared or exported.
+  [[nodiscard]] bool is_only_listed(std::size_t at) const;
+
+ private:
+  /// The tokens of one argument, one entry or one statement, outside their inner brackets.
+  using Phrase = std::vector<std::size_t>;
+
+  [[nodiscard]] bool is_cut_before(std::size_t at, bool by_lines) const;
+  [[nodiscard]] Phrase phrase_around(std::size_t at) const;
+  [[nodiscard]] std::string_view callee_of(std::size_t opener) const;
+  [[nodiscard]] bool is_in_parentheses(std::size_t at) const;
+  [[nodiscard]] bool is_in_call(std::size_t at) const;
+  [[nodiscard]] bool gives_default(std::size_t opener) const;
+  [[nodiscard]] std::size_t target_in(const Phrase& phrase, std::size_t at) const;
+  [[nodiscard]] bool is_one_of_several(const Phrase& phrase, std::size_t at) const;
+
+  const std::vector<Token>& tokens_;
+};
+
+}  // namespace flatline::config

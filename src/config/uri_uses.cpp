@@ -1,0 +1,174 @@
+#include "config/uri_uses.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+
+#include "config/spelling.hpp"
+#include "config/tree.hpp"
+
+namespace flatline::config {
+namespace {
+
+// A string that passes through more variables is not sure.
+constexpr std::size_t kMostVariables = 8;
+
+// "amqp.Dial" of "amqp.DialTLS": a program may choose between the functions of a family.
+std::string_view family_of(std::string_view function) {
+  const std::string_view name = last_part(function);
+  for (const std::string_view stem : {"Dial", "connect"}) {
+    if (name.starts_with(stem))
+      return function.substr(0, function.size() - name.size() + stem.size());
+  }
+  return function;
+}
+
+std::string_view without_this(std::string_view name) {
+  constexpr std::string_view kThis = "this.";
+  return name.starts_with(kThis) ? name.substr(kThis.size()) : name;
+}
+
+// The variable that holds the string at the end of this course, if there is one.
+std::size_t holder_of(const Course& course) {
+  return course.end == Course::End::variable ? course.at : course.keeper;
+}
+
+// The names that a string may fill in: a and b of "{a} ${b || c}".
+void add_names_in(std::string_view string, std::set<std::string_view>& names) {
+  const auto is_of_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+  string.remove_prefix(std::min(string.find_first_of("{$"), string.size()));
+  while (!string.empty()) {
+    const auto size = static_cast<std::size_t>(
+        std::find_if_not(string.begin(), string.end(), is_of_name) - string.begin());
+    names.insert(string.substr(0, size));
+    string.remove_prefix(std::max<std::size_t>(size, 1));
+  }
+}
+
+}  // namespace
+
+UriUses::UriUses(const Text& text, std::string_view part) {
+  if (text.is_code() && !has_ending(text.file(), {"config", "toml"})) tokens_ = tokens_of(text);
+  std::vector<std::pair<std::size_t, Course>> strings;
+  for (std::size_t at = 0; at < tokens_.size(); ++at) {
+    const Token& token = tokens_[at];
+    if (token.kind == Token::Kind::string && token.text.find(part) != std::string_view::npos)
+      strings.emplace_back(at, courses_.course_of(at));
+    if (token.kind == Token::Kind::string) add_names_in(token.text, named_in_strings_);
+    if (token.kind != Token::Kind::name) continue;
+    if (courses_.text_at(at + 1) == "(")
+      other_calls_[family_of(token.text)].insert(at);
+    else
+      mentions_[last_part(token.text)].push_back(at);
+  }
+
+  has_connection_ =
+      std::ranges::any_of(other_calls_, [](const auto& calls) { return connects(calls.first); });
+  for (const auto& [at, course] : strings) note(course);
+  while (!unfollowed_.empty()) {
+    const std::string_view name = unfollowed_.back();
+    unfollowed_.pop_back();
+    follow(name);
+  }
+  for (auto& [name, variable] : variables_)
+    variable.is_doubted = variable.is_doubted || has_other_source(name);
+
+  for (const auto& [at, course] : strings) {
+    const bool is_sure = ends_surely(course);
+    const std::string_view function =
+        course.end == Course::End::connection ? courses_.text_at(course.at) : "";
+    for (int line = tokens_[at].line; line <= tokens_[at].last_line; ++line) {
+      if (!is_sure) unsure_lines_.insert(line);
+      std::string_view& receiver = receivers_.emplace(line, function).first->second;
+      if (receiver != function) receiver = {};
+    }
+  }
+}
+
+bool UriUses::is_sure(int line) const {
+  return !unsure_lines_.contains(line);
+}
+
+std::string_view UriUses::receiver_in(int line) const {
+  const auto found = receivers_.find(line);
+  return found == receivers_.end() ? std::string_view() : found->second;
+}
+
+// Notes that the string gets to the end of this course.
+void UriUses::note(const Course& course) {
+  if (course.end == Course::End::connection)
+    other_calls_[family_of(courses_.text_at(course.at))].erase(course.at);
+  const std::size_t holder = holder_of(course);
+  if (holder == Token::kNone) return;
+  const auto [variable, is_new] = variables_.try_emplace(last_part(courses_.text_at(holder)));
+  variable->second.targets.insert(holder);
+  if (is_new) unfollowed_.push_back(variable->first);
+}
+
+void UriUses::follow(std::string_view name) {
+  Variable& variable = variables_.at(name);
+  const std::string_view spelling = without_this(courses_.text_at(*variable.targets.begin()));
+  variable.is_read = named_in_strings_.contains(name);
+  for (const std::size_t at : mentions_[name]) {
+    if (variable.targets.contains(at) || courses_.value_given_to(at) != Token::kNone ||
+        courses_.names_argument(at) || courses_.is_only_listed(at))
+      continue;
+    variable.is_read = true;
+    if (courses_.is_tested(at)) continue;
+    const Course course = courses_.course_of(at);
+    const bool is_lost = course.end == Course::End::unknown && !courses_.is_argument(at);
+    if (is_lost || course.end == Course::End::choice) variable.is_doubted = true;
+    // A field of a class is only a default for `settings.url`.
+    if (without_this(courses_.text_at(at)) != spelling) continue;
+    note(course);
+    if (course.end == Course::End::connection)
+      variable.connectors.insert(courses_.text_at(course.at));
+    if (holder_of(course) != Token::kNone)
+      variable.copies.insert(last_part(courses_.text_at(holder_of(course))));
+  }
+}
+
+// A variable that is used before it gets the string has a value already.
+bool UriUses::has_other_source(std::string_view name) const {
+  const std::set<std::size_t>& targets = variables_.at(name).targets;
+  return std::ranges::any_of(mentions_.at(name), [&](std::size_t at) {
+    if (targets.contains(at) || courses_.names_argument(at) || courses_.is_only_listed(at))
+      return false;
+    const std::size_t value = courses_.value_given_to(at);
+    if (value == Token::kNone) return at < *targets.begin();
+    return !courses_.is_empty_value(value) || courses_.text_at(tokens_[at].opener) == "(";
+  });
+}
+
+// .NET's factory and Celery read a property. A file that does not connect holds settings.
+bool UriUses::is_read_by_library(const Variable& variable) const {
+  const std::size_t first = *variable.targets.begin();
+  const std::string_view name = courses_.text_at(first);
+  const bool is_object = courses_.text_at(courses_.value_given_to(first)) == "new";
+  if ((last_part(name) == "Uri" && is_object) || name.ends_with(".broker_url")) return true;
+  return !has_connection_ && !variable.is_read && courses_.is_at_top(first);
+}
+
+bool UriUses::ends_surely(const Course& course) const {
+  const auto has_no_other_call = [&](std::string_view function) {
+    return other_calls_.at(family_of(function)).empty();
+  };
+  bool is_used = course.end == Course::End::connection;
+  if (is_used && !has_no_other_call(courses_.text_at(course.at))) return false;
+  std::vector<std::string_view> holders;
+  if (holder_of(course) != Token::kNone)
+    holders.push_back(last_part(courses_.text_at(holder_of(course))));
+  for (std::size_t i = 0; i < holders.size(); ++i) {
+    const Variable& variable = variables_.at(holders[i]);
+    if (variable.is_doubted || !std::ranges::all_of(variable.connectors, has_no_other_call))
+      return false;
+    is_used = is_used || !variable.connectors.empty() || is_read_by_library(variable);
+    for (const std::string_view copy : variable.copies) {
+      if (std::ranges::find(holders, copy) == holders.end()) holders.push_back(copy);
+      if (holders.size() > kMostVariables) return false;
+    }
+  }
+  return is_used;
+}
+
+}  // namespace flatline::config

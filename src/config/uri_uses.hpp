@@ -1,0 +1,58 @@
+#pragma once
+// Whether code is sure to connect with a URI. Code has countless ways to put another value in the
+// place of a string, so a URI is sure only if flatline can follow it all the way.
+
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string_view>
+#include <vector>
+
+#include "config/courses.hpp"
+#include "config/tokens.hpp"
+#include "flatline/config/text.hpp"
+
+namespace flatline::config {
+
+/// What code does with the strings that hold one text, such as "heartbeat=".
+class UriUses {
+ public:
+  UriUses(const Text& text, std::string_view part);
+  UriUses(const UriUses&) = delete;
+  UriUses& operator=(const UriUses&) = delete;
+
+  /// Whether the program uses all such strings of this line. In a file of data, it does.
+  [[nodiscard]] bool is_sure(int line) const;
+  /// The function that connects with all such strings of this line, in the same statement; empty
+  /// if there is none.
+  [[nodiscard]] std::string_view receiver_in(int line) const;
+
+ private:
+  /// All names with one last part: "url" and "self.url".
+  struct Variable {
+    std::set<std::size_t> targets;          ///< The mentions at which it gets the string.
+    std::set<std::string_view> copies;      ///< The variables that get the string from it.
+    std::set<std::string_view> connectors;  ///< The functions that connect with it.
+    bool is_read = false, is_doubted = false;
+  };
+
+  void note(const Course& course);
+  void follow(std::string_view name);
+  [[nodiscard]] bool has_other_source(std::string_view name) const;
+  [[nodiscard]] bool is_read_by_library(const Variable& variable) const;
+  [[nodiscard]] bool ends_surely(const Course& course) const;
+
+  std::vector<Token> tokens_;
+  Courses courses_{tokens_};
+  std::map<std::string_view, std::vector<std::size_t>> mentions_;  // by the last part of the name
+  std::map<std::string_view, Variable> variables_;
+  std::vector<std::string_view> unfollowed_;
+  std::set<std::string_view> named_in_strings_;
+  // By family of functions: its calls that are not known to get the string.
+  std::map<std::string_view, std::set<std::size_t>> other_calls_;
+  bool has_connection_ = false;
+  std::set<int> unsure_lines_;
+  std::map<int, std::string_view> receivers_;  // by line
+};
+
+}  // namespace flatline::config
