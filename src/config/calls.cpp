@@ -3,14 +3,11 @@
 #include <algorithm>
 #include <cctype>
 
+#include "config/spelling.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {
-
-bool is_in_name(char c) {
-  return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
-}
 
 // The end of the string or the comment that begins here. Neither goes on in the next line.
 std::size_t end_of_aside(std::string_view code, std::size_t at) {
@@ -22,8 +19,7 @@ std::size_t end_of_aside(std::string_view code, std::size_t at) {
 }
 
 void add_argument(std::string_view code, int line, Call& call) {
-  const auto size = static_cast<std::size_t>(
-      std::find_if_not(code.begin(), code.end(), is_in_name) - code.begin());
+  const std::size_t size = size_of_name(code);
   const std::string_view rest =
       code.substr(std::min(code.size(), code.find_first_not_of(' ', size)));
   if (code.starts_with('*')) {
@@ -48,7 +44,7 @@ std::size_t read_arguments(std::string_view code, std::size_t at, Call& call) {
     begins = depth == 1 && c == ',';
     if (c == '(' || c == '[' || c == '{') ++depth;
     if (c == '"' || c == '\'') at = end_of_aside(code, at);
-    call.has_variable = call.has_variable || is_in_name(c);
+    call.has_variable = call.has_variable || belongs_to_name(c);
   }
   return at;
 }

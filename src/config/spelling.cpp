@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
@@ -51,6 +52,15 @@ bool inserts_block(std::string_view text) {
   return line.starts_with("{{") && (line.find("toYaml") != std::string_view::npos ||
                                     line.find("tpl ") != std::string_view::npos ||
                                     line.find("include ") != std::string_view::npos);
+}
+
+bool belongs_to_name(char c) {
+  return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
+}
+
+std::size_t size_of_name(std::string_view code) {
+  return static_cast<std::size_t>(std::find_if_not(code.begin(), code.end(), belongs_to_name) -
+                                  code.begin());
 }
 
 std::string_view last_part(std::string_view path) {

@@ -1,6 +1,7 @@
 #pragma once
 // What a single word tells by the way it is written.
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,6 +12,12 @@ namespace flatline::config {
 
 /// As Word::name.
 std::string name_of(std::string_view word);
+
+/// Whether a name in code may have this character: a letter, a digit or an underscore.
+bool belongs_to_name(char c);
+
+/// How many such characters begin the code.
+std::size_t size_of_name(std::string_view code);
 
 /// "url" of "self.url".
 std::string_view last_part(std::string_view path);

@@ -4,6 +4,7 @@
 #include <array>
 #include <cctype>
 
+#include "config/spelling.hpp"
 #include "config/tree.hpp"
 
 namespace flatline::config {
@@ -34,8 +35,7 @@ std::size_t size_of_string(std::string_view code) {
 }
 
 bool is_of_name(char c) {
-  return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '.' || c == '$' ||
-         c == '@';
+  return belongs_to_name(c) || c == '.' || c == '$' || c == '@';
 }
 
 Token token_at(std::string_view code) {
@@ -70,7 +70,7 @@ void pair_brackets(std::vector<Token>& tokens) {
 }  // namespace
 
 std::vector<Token> tokens_of(const Text& text) {
-  const bool is_by_hash = has_ending(text.file(), {"py", "rb", "ex", "exs", "toml"});
+  const bool is_by_hash = has_ending(text.file(), {"py", "rb", "ex", "exs"});
   std::vector<Token> out;
   int line = 1;
   bool is_at_margin = true;

@@ -1,7 +1,6 @@
 #include "config/uri_uses.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <utility>
 
 #include "config/spelling.hpp"
@@ -35,11 +34,9 @@ std::size_t holder_of(const Course& course) {
 
 // The names that a string may fill in: a and b of "{a} ${b || c}".
 void add_names_in(std::string_view string, std::set<std::string_view>& names) {
-  const auto is_of_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
   string.remove_prefix(std::min(string.find_first_of("{$"), string.size()));
   while (!string.empty()) {
-    const auto size = static_cast<std::size_t>(
-        std::find_if_not(string.begin(), string.end(), is_of_name) - string.begin());
+    const std::size_t size = size_of_name(string);
     names.insert(string.substr(0, size));
     string.remove_prefix(std::max<std::size_t>(size, 1));
   }
@@ -94,13 +91,17 @@ std::string_view UriUses::receiver_in(int line) const {
   return found == receivers_.end() ? std::string_view() : found->second;
 }
 
+std::string_view UriUses::variable_at(std::size_t at) const {
+  return last_part(courses_.text_at(at));
+}
+
 // Notes that the string gets to the end of this course.
 void UriUses::note(const Course& course) {
   if (course.end == Course::End::connection)
     other_calls_[family_of(courses_.text_at(course.at))].erase(course.at);
   const std::size_t holder = holder_of(course);
   if (holder == Token::kNone) return;
-  const auto [variable, is_new] = variables_.try_emplace(last_part(courses_.text_at(holder)));
+  const auto [variable, is_new] = variables_.try_emplace(variable_at(holder));
   variable->second.targets.insert(holder);
   if (is_new) unfollowed_.push_back(variable->first);
 }
@@ -123,8 +124,7 @@ void UriUses::follow(std::string_view name) {
     note(course);
     if (course.end == Course::End::connection)
       variable.connectors.insert(courses_.text_at(course.at));
-    if (holder_of(course) != Token::kNone)
-      variable.copies.insert(last_part(courses_.text_at(holder_of(course))));
+    if (holder_of(course) != Token::kNone) variable.copies.insert(variable_at(holder_of(course)));
   }
 }
 
@@ -156,8 +156,7 @@ bool UriUses::ends_surely(const Course& course) const {
   bool is_used = course.end == Course::End::connection;
   if (is_used && !has_no_other_call(courses_.text_at(course.at))) return false;
   std::vector<std::string_view> holders;
-  if (holder_of(course) != Token::kNone)
-    holders.push_back(last_part(courses_.text_at(holder_of(course))));
+  if (holder_of(course) != Token::kNone) holders.push_back(variable_at(holder_of(course)));
   for (std::size_t i = 0; i < holders.size(); ++i) {
     const Variable& variable = variables_.at(holders[i]);
     if (variable.is_doubted || !std::ranges::all_of(variable.connectors, has_no_other_call))

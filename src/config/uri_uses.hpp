@@ -36,6 +36,7 @@ class UriUses {
     bool is_read = false, is_doubted = false;
   };
 
+  [[nodiscard]] std::string_view variable_at(std::size_t at) const;
   void note(const Course& course);
   void follow(std::string_view name);
   [[nodiscard]] bool has_other_source(std::string_view name) const;
