@@ -48,7 +48,7 @@ include(cmake/FlatlineRoom.cmake)
 # The program comes before the rooms, because Ninja would otherwise compile its large unit last, on one core.
 include(cmake/FlatlineCli.cmake)
 
-# The rooms, and beside each the rooms it may include (docs/ARCHITECTURE.md).
+# The rooms, and beside each the rooms it may include (docs/development/ARCHITECTURE.md).
 # tests/architecture checks the same table against every #include.
 # Ninja compiles the rooms in this order. Small ones come late, so that no core waits long for the other.
 flatline_room(base)

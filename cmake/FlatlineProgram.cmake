@@ -2,17 +2,17 @@
 # the notebooks, and the one header that a plug-in needs.
 # `cmake --install` takes both, the Debian package (`cpack` in the build folder) only this.
 set(manual ${PROJECT_BINARY_DIR}/manual)
-file(MAKE_DIRECTORY ${manual}/docs/systems)
+file(MAKE_DIRECTORY ${manual}/docs/reference/systems)
 # The program writes them itself, so that no option, key, detector or product is missing.
 set(pages "")
 foreach(topic IN ITEMS scenario detectors protocols measures)
   string(TOUPPER ${topic} name)
-  list(APPEND pages COMMAND flatline explain ${topic} --format markdown > ${manual}/docs/${name}.md)
+  list(APPEND pages COMMAND flatline explain ${topic} --format markdown > ${manual}/docs/reference/${name}.md)
 endforeach()
 file(GLOB system_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/systems/*.json)
 foreach(file IN LISTS system_files)
   get_filename_component(name ${file} NAME_WE)
-  list(APPEND pages COMMAND flatline explain system ${name} --format markdown > ${manual}/docs/systems/${name}.md)
+  list(APPEND pages COMMAND flatline explain system ${name} --format markdown > ${manual}/docs/reference/systems/${name}.md)
 endforeach()
 add_custom_command(
   OUTPUT ${manual}/flatline.1.gz ${manual}/flatline.bash ${manual}/_flatline ${manual}/flatline.fish

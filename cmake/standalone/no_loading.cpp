@@ -14,7 +14,7 @@ extern "C" void* __wrap_dlopen(const char* /*file*/, int /*mode*/) {
 extern "C" char* __wrap_dlerror() {
   static auto reason = std::to_array(
       "this is the standalone program, which loads no plug-ins; an installed flatline does "
-      "(docs/INSTALL.md)");
+      "(docs/guide/INSTALL.md)");
   return reason.data();
 }
 // NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp,readability-identifier-naming)

@@ -18,7 +18,7 @@
 
 namespace flatline::cli {
 
-/// What goes wrong ends a command with an exit code of its own; docs/RESULTS.md has them all.
+/// What goes wrong ends a command with an exit code of its own; RESULTS.md has them all.
 using study::fail;
 using study::Failure;
 using study::Fault;

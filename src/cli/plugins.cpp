@@ -16,7 +16,8 @@ namespace po = boost::program_options;
 void add_plugin_option(po::options_description& options) {
   options.add_options()(
       "plugin", takes_many("FILE"),
-      "shared library with a detector of your own (docs/PLUGINS.md); its code is run; repeatable");
+      "shared library with a detector of your own (docs/reference/PLUGINS.md); its code is run; "
+      "repeatable");
 }
 
 std::vector<LoadedPlugin> load_plugins(const po::variables_map& values) {

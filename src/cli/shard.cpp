@@ -54,7 +54,8 @@ Told number_told() {
 void add_shard_option(po::options_description& options) {
   options.add_options()(
       "shard", takes("I/N"),
-      "do the I-th of N parts of the work, from 1; auto/N: the scheduler sets I (docs/CLUSTER.md)");
+      "do the I-th of N parts of the work, from 1; auto/N: the scheduler sets I "
+      "(docs/guide/CLUSTER.md)");
 }
 
 std::optional<results::Shard> shard_of(const po::variables_map& values) {

@@ -246,7 +246,7 @@ std::string manifest_of(Work& work, const po::variables_map& values) {
   if (bytes > kMost)
     fail(kUsage, "the scenario and the files that it reads have " + std::to_string(bytes) +
                      " bytes; a ConfigMap takes " + std::to_string(kMost) +
-                     "; docs/CLUSTER.md says how to put them on the volume");
+                     "; docs/guide/CLUSTER.md says how to put them on the volume");
   study::Submission& what = work.what;
   what.name += "-" + work.sha256.substr(0, 8);
   what.program = "flatline";

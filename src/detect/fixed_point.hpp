@@ -1,6 +1,6 @@
 #pragma once
 // Fixed point for deadlines: times in 2^-16 ns, factors (z, threshold * ln 10) in 2^-32, products
-// in 2^-48 ns held in 128 bits. See docs/DECISIONS.md for the formats and the
+// in 2^-48 ns held in 128 bits. See docs/development/DECISIONS.md for the formats and the
 // error bound.
 
 #include <bit>

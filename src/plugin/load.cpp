@@ -29,7 +29,7 @@ Result<const flatline_plugin*> load(const std::string& path) {
       reinterpret_cast<flatline_detector_plugin_function>(dlsym(library, FLATLINE_PLUGIN_SYMBOL));
   if (describe == nullptr) {
     return wrong(path, "it is no flatline plug-in: it does not export " FLATLINE_PLUGIN_SYMBOL "()",
-                 "a library as docs/PLUGINS.md describes");
+                 "a library as docs/reference/PLUGINS.md describes");
   }
   try {
     return describe();

@@ -36,7 +36,7 @@ void prepare_limits() {
 
 constexpr int kKeptBits = 36;
 // Bounds of the error of the double formulas, more than ten times what was measured
-// (docs/DECISIONS.md): relative to the value, and for the cut normal, which may cancel, to the sum
+// (DECISIONS.md): relative to the value, and for the cut normal, which may cancel, to the sum
 // of its terms.
 constexpr double kFormulaError = 2e-13;
 constexpr double kNormalError = 1e-14;

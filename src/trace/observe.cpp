@@ -176,7 +176,7 @@ Problem refusal_of(const std::vector<FileRead>& files, const ObserveOptions& opt
   return file_problem(first.path,
                       "the files hold no " + std::string(name_of(*options.kind)) +
                           (held.empty() ? "" : ", but " + held),
-                      held.empty() ? "a form of docs/TRACES.md" : "--kind " + held);
+                      held.empty() ? "a form of docs/reference/TRACES.md" : "--kind " + held);
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the rules of the house that a compiler does not check; docs/ARCHITECTURE.md gives the reasons.
+"""Checks the rules of the house that a compiler does not check; docs/development/ARCHITECTURE.md gives the reasons.
 
     house.py SOURCE_FOLDER COMPILE_COMMANDS
 

@@ -137,7 +137,7 @@ class Query(ProgramTest):
                                    '  {"time_ms": 6000, "level": null, "suspected": true, "deadline_ms": 5000}\n]\n')
 
     def test_the_examples_of_the_docs_are_true(self):
-        text = (DATA.parent.parent / "docs/TRACES.md").read_text()
+        text = (DATA.parent.parent / "docs/reference/TRACES.md").read_text()
         shown = re.findall(r'^\[\n(?:  {"time_ms".*\n)+\]\n', text, re.MULTILINE)
         self.assertEqual(len(shown), 2)
         for found, (arrivals, times) in zip(shown, (([0, 1000], [4000, 6500]), ([0, 1000, 2000], [6000]))):

@@ -3,8 +3,7 @@ find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 set(python Python3::Interpreter -B)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 
-file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/docs/*.md
-                                  ${PROJECT_SOURCE_DIR}/docs/guide/*.md)
+file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/docs/*/*.md)
 foreach(page IN LISTS pages)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${page})
   file(STRINGS ${page} shows_output REGEX "^```console$")

@@ -3,7 +3,7 @@
 
     pages.py FLATLINE PAGE... [--write]
 
---write puts what the program says now into the pages and their pictures. docs/DEVELOP.md says how a page is written.
+--write puts what the program says now into the pages and their pictures. DEVELOP.md says how a page is written.
 Standard library only.
 """
 

@@ -261,7 +261,7 @@ class Stopped(PluginTest):
 
 class Documented(PluginTest):
     def test_the_commands_of_the_manual_work_as_they_stand(self):
-        manual = (SOURCE / "docs/PLUGINS.md").read_text()
+        manual = (SOURCE / "docs/reference/PLUGINS.md").read_text()
         blocks = re.findall(r"```sh\n(.*?)```", manual, re.DOTALL)
         self.assertGreater(len(blocks), 0)
         for name in ("docs", "include", "scenarios"):

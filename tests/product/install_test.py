@@ -49,8 +49,8 @@ class Install(unittest.TestCase):
         self.assertNotIn("-ffp-contract", commands)
 
     def from_the_manual(self, folder):
-        """Writes the program and the CMakeLists.txt of docs/PLUGINS.md into a new folder; gives the commands."""
-        manual = (Path(__file__).resolve().parents[2] / "docs/PLUGINS.md").read_text()
+        """Writes the program and the CMakeLists.txt of PLUGINS.md into a new folder; gives the commands."""
+        manual = (Path(__file__).resolve().parents[2] / "docs/reference/PLUGINS.md").read_text()
         blocks = {language: re.findall(rf"```{language}\n(.*?)```", manual, re.DOTALL)
                   for language in ("cpp", "cmake", "bash")}
         self.assertEqual([len(found) for found in blocks.values()], [1, 1, 1])
@@ -90,7 +90,7 @@ class Install(unittest.TestCase):
         for target in targets:
             self.assertIn('INTERFACE_COMPILE_FEATURES "cxx_std_20"', target, target.split()[0])
         source = Path(__file__).resolve().parents[2]
-        for manual in ("docs/DEVELOP.md", "docs/PLUGINS.md"):
+        for manual in ("docs/development/DEVELOP.md", "docs/reference/PLUGINS.md"):
             self.assertIn("C++20", (source / manual).read_text(), manual)
 
     def test_a_package_of_another_version_is_refused(self):

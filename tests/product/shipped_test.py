@@ -42,8 +42,8 @@ class Shipped(unittest.TestCase):
                      "share/flatline/scenarios/database-failover.json", "include/flatline/detect/plugin.h",
                      "share/flatline/notebooks/flatline.py", "share/flatline/notebooks/tuning-curves.ipynb",
                      "share/flatline/scenarios/traces/busy-host.csv.gz",
-                     *(f"share/doc/flatline/docs/{page}.md" for page in ("SYSTEMS", *WRITTEN)),
-                     *(f"share/doc/flatline/docs/systems/{file.stem}.md" for file in PRODUCTS)):
+                     *(f"share/doc/flatline/docs/reference/{page}.md" for page in ("SYSTEMS", *WRITTEN)),
+                     *(f"share/doc/flatline/docs/reference/systems/{file.stem}.md" for file in PRODUCTS)):
             self.assertGreater((prefix / file).stat().st_size, 0, file)
         links = subprocess.run([sys.executable, SOURCE / "tests/guide/links.py", prefix / "share/doc/flatline"],
                                capture_output=True, text=True, check=False)

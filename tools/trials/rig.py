@@ -101,7 +101,7 @@ class Cluster(abc.ABC):
     system: str  # flatline's name of the product
     dial: str  # the setting in which A and B differ
     version: str  # the programs and their releases
-    method: str  # sentences for docs/VALIDATION.md
+    method: str  # sentences for docs/reference/VALIDATION.md
     verdict_is: str  # what counts as the product's verdict
     settle = 10.0  # seconds of calm at the end of a run; a verdict may come this long after its fault has ended
 

@@ -1,4 +1,4 @@
-"""Writes docs/VALIDATION.md: real systems and published figures beside what flatline simulates.
+"""Writes docs/reference/VALIDATION.md: real systems and published figures beside what flatline simulates.
 
     python3 tools/validation [--flatline build/release/flatline] [--quick] [--only PART]
 
@@ -23,7 +23,7 @@ import systems
 from charts import distributions, steps
 from lab import Lab, summary
 
-DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs"
+DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs" / "reference"
 HEAD = """How well the simulation matches real systems and published figures. `python3 tools/validation` simulates every case \
 again and writes this page. The real times are in `tests/data`, and tests compare the simulation with them."""
 PICTURE = "validation/memberlist.svg"

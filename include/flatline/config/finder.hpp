@@ -1,6 +1,6 @@
 #pragma once
 // Finds a product's settings in a configuration. Where they stand is told by the product's file
-// (docs/ADD-PRODUCT.md); only two syntaxes need a reader of their own.
+// (docs/reference/ADD-PRODUCT.md); only two syntaxes need a reader of their own.
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 // A configuration of any syntax as words in nested blocks. YAML and JSON go through real parsers.
 // In all else, braces, brackets, indentation and XML's properties make blocks, and comments and
-// punctuation are dropped. docs/CONFIGS.md has the rules.
+// punctuation are dropped. docs/reference/CONFIGS.md has the rules.
 
 #include <cstddef>
 #include <cstdint>

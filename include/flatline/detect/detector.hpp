@@ -4,7 +4,7 @@
 // monitored process through one monitor's local clock and messages, and nothing else: no true time,
 // no fault timeline, no score of its own.
 //
-// This room needs only `base`: a production program can use it alone (docs/PLUGINS.md).
+// This room needs only `base`: a production program can use it alone (docs/reference/PLUGINS.md).
 // Thread rule: an object belongs to one thread; distinct objects are independent.
 
 #include <cstdint>

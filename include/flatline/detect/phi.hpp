@@ -4,7 +4,7 @@
 //
 // All are made of + - * / and exact scaling only, no libm: the same bits on every IEEE machine, so
 // that a threshold frozen to fixed point is the same number everywhere
-// (docs/DECISIONS.md).
+// (docs/development/DECISIONS.md).
 
 namespace flatline::detect {
 

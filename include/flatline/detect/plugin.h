@@ -1,7 +1,7 @@
 #pragma once
 /* A failure detector of your own, in a shared library: the interface between flatline and the
  * library. Plain C (C99, and C++): one function with C linkage, flatline_detector_plugin(), returns
- * a description of the detector, and flatline calls the functions that it names. docs/PLUGINS.md
+ * a description of the detector, and flatline calls the functions that it names. PLUGINS.md
  * explains it; docs/examples/plugin/ has one detector in C and one in C++.
  *
  * Rules for every function of a plug-in:

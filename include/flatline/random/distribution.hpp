@@ -1,7 +1,7 @@
 #pragma once
 // Laws of durations. A Distribution says what a scenario wrote; compile() turns it, once, into a
 // Sampler that maps one 64-bit draw to whole nanoseconds with integers only, so that every machine
-// gives the same value. docs/DECISIONS.md states the error bounds of the tables.
+// gives the same value. DECISIONS.md states the error bounds of the tables.
 
 #include <cstdint>
 #include <memory>
@@ -61,7 +61,7 @@ struct Distribution::Component {
 
 /// A law compiled to integers. Cheap to copy (shared, immutable tables).
 ///
-/// Table contract, for every engine (docs/DECISIONS.md): of a draw u, the top bit picks the upper
+/// Table contract, for every engine (DECISIONS.md): of a draw u, the top bit picks the upper
 /// or the lower half of the law; w, the other 63 bits (inverted in the upper half), gives the tail
 /// probability p = w / 2^64. Octave o is the number of leading zeros of w in 63 bits; the 6 bits
 /// below its leading one are the sub-bin s, the next 32 the fraction f (zeros where w has no more

@@ -1,7 +1,7 @@
 #pragma once
 // Counter-based randomness. A draw has an address: (seed, stream name, index) -> 64 bits, a pure
 // function. Nothing is consumed, so adding a node, a detector or a thread moves no other draw, and
-// every engine, in any order and on any machine, sees the same bits. docs/DECISIONS.md says why
+// every engine, in any order and on any machine, sees the same bits. DECISIONS.md says why
 // this generator.
 //
 // The generator is SplitMix64 in counter mode with a second key word: word i of stream (k0, k1) is

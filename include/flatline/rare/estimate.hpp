@@ -1,7 +1,7 @@
 #pragma once
 // False alarms that are too rare to be counted. Short episodes of one watched node are steered into
 // trouble, and each false alarm is weighed by how likely its episode was (importance sampling).
-// docs/MODEL.md describes the method and its limits.
+// docs/reference/MODEL.md describes the method and its limits.
 
 #include <array>
 #include <functional>

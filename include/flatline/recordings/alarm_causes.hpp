@@ -11,7 +11,7 @@ namespace flatline::study {
 
 struct AlarmCauses {
   std::vector<std::string> sentences;  ///< The most telling first.
-  std::string json;                    ///< An object: `causes` in docs/RESULTS.md.
+  std::string json;                    ///< An object: `causes` in docs/reference/RESULTS.md.
   /// One node has most of the false alarms, far beyond chance. The first sentence then says so.
   bool blames_a_node = false;
 };

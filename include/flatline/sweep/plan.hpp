@@ -48,7 +48,7 @@ struct WorldOutline {
   double estimate_ns = 0;     ///< About what its estimate takes, if the scenario says "down_to".
 };
 
-/// Cells of one world at most: rows take memory while they are judged (docs/PERFORMANCE.md). A
+/// Cells of one world at most: rows take memory while they are judged (PERFORMANCE.md). A
 /// combination with more is simulated more than once, for so many cells at a time.
 inline constexpr std::size_t kMostCellsAtOnce = 1024;
 

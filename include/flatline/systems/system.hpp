@@ -43,7 +43,7 @@ struct Dial {
 
 /// A step on the way from a crash to what the product does about it.
 struct Stage {
-  std::string name;     ///< "grace"; one of those in docs/ADD-PRODUCT.md.
+  std::string name;     ///< "grace"; one of those in docs/reference/ADD-PRODUCT.md.
   std::string meaning;  ///< A sentence.
   std::string source;   ///< Where its length comes from: a setting, or who says so.
   bool acts = false;    ///< It comes after the verdict.
@@ -56,7 +56,7 @@ struct Stage {
 
 /// A line of the product's log that tells of a node.
 struct LogLine {
-  std::string says;     ///< "down", "up" ...; see docs/ADD-PRODUCT.md.
+  std::string says;     ///< "down", "up" ...; see docs/reference/ADD-PRODUCT.md.
   std::string pattern;  ///< "{node} is now DOWN"
   bool operator==(const LogLine&) const = default;
 };

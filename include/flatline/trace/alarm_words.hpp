@@ -1,6 +1,6 @@
 #pragma once
 // What the log of a product says when a node is given up, and when it is back: patterns, which come
-// from the product's file (docs/ADD-PRODUCT.md) or from the user.
+// from the product's file (docs/reference/ADD-PRODUCT.md) or from the user.
 //
 // A pattern is text that stands somewhere in the line, with names in braces for what varies:
 //

@@ -29,7 +29,7 @@ std::int64_t any_sign(std::mt19937_64& bits, std::int64_t most) {
   return bits() % 2 == 0 ? size : -size;
 }
 
-// A clock as docs/MODEL.md describes it. It adds up its whole past for every answer.
+// A clock as docs/reference/MODEL.md describes it. It adds up its whole past for every answer.
 struct PlainClock {
   SimInstant begin, end;
   std::int64_t granularity = 0;
