@@ -11,11 +11,11 @@
 #include <thread>
 #include <utility>
 
+#include "cli/add_ons.hpp"
 #include "cli/command.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/trace/reading.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -152,7 +152,7 @@ void begin_activity(const std::string& command, bool quiet) {
   static bool is_decided = false;
   if (std::exchange(is_decided, true) || quiet || kInBrowser) return;
   running_activity = std::make_unique<Activity>(command);
-  trace::observe_reading(note_reading);
+  add_on::observe_reading(note_reading);
 }
 
 void note_activity(const std::string& what, double share) {
@@ -160,7 +160,7 @@ void note_activity(const std::string& what, double share) {
 }
 
 void end_activity() {
-  trace::observe_reading(nullptr);
+  add_on::observe_reading(nullptr);
   // Giving a stream its buffer back clears its errors, which the exit code depends on.
   const std::ios::iostate state = std::cout.rdstate();
   running_activity.reset();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "cli/add_ons.hpp"
 #include "cli/help.hpp"
 #include "flatline/detect/registry.hpp"
 #include "flatline/explain/lists.hpp"
@@ -141,7 +142,7 @@ const OptionHelp* find_option(const CommandHelp& help, const std::string& word) 
 
 CommandHelp help_for(const Command& command, const Arguments& typed) {
   std::string topic;
-  for (const Topic& one : kTopicsWithOptions) {
+  for (const Topic& one : add_on::topics_with_options()) {
     if (std::string(command.name) == "explain" && typed.size() > 2 && typed[1] == one.name)
       topic = one.name;
   }

@@ -6,6 +6,7 @@
 #include "cli/deliver.hpp"
 #include "cli/down_to.hpp"
 #include "cli/simulation.hpp"
+#include "flatline/study/load.hpp"
 
 namespace flatline::cli {
 
@@ -24,8 +25,8 @@ constexpr Command kCommand{
     nullptr};  // explain calls it
 
 study::Answer answer_of(const std::string& scenario, const Simulation& simulation, bool quiet) {
-  Loaded loaded = load(scenario, simulation.overrides);
-  count_only(loaded, "explain causes", quiet);
+  study::Loaded loaded = study::load(scenario, simulation.overrides);
+  count_only(loaded.document, loaded.scenario, "explain causes", quiet);
   ProgressMeter meter(quiet);
   return study::explain_causes(
       loaded,

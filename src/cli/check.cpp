@@ -7,6 +7,7 @@
 #include <iostream>
 #include <string_view>
 
+#include "cli/advice_options.hpp"
 #include "cli/alarm_input.hpp"
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"

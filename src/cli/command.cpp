@@ -7,6 +7,7 @@
 #include "cli/activity.hpp"
 #include "cli/help.hpp"
 #include "cli/unknown_option.hpp"
+#include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::cli {
@@ -165,6 +166,12 @@ std::vector<std::string> words_of(const po::variables_map& values, const char* n
     }
   }
   return words;
+}
+
+std::string on_a_line(const Arguments& words) {
+  std::string out = "\n  flatline";
+  for (const std::string& word : words) out += " " + for_shell(word);
+  return out;
 }
 
 std::atomic<bool>& interrupted() {

@@ -2,7 +2,6 @@
 // What every command shares: exit codes, how it is called, and how it says what went wrong. Only
 // this room knows stdout, stderr, signals and exit codes.
 
-#include <array>
 #include <atomic>
 #include <boost/program_options.hpp>
 #include <cstdint>
@@ -52,49 +51,21 @@ struct Command {
   ShortHelp short_help = {};
 };
 
-/// Every command, in the order of the help. A new one is a line here and a file that defines
-/// commands::NAME.
-#define FLATLINE_COMMANDS(X) \
-  X(init)                    \
-  X(tune)                    \
-  X(check)                   \
-  X(run)                     \
-  X(sweep)                   \
-  X(submit)                  \
-  X(status)                  \
-  X(merge)                   \
-  X(compare)                 \
-  X(bound)                   \
-  X(report)                  \
-  X(figure)                  \
-  X(verify)                  \
-  X(inspect)                 \
-  X(replay)                  \
-  X(watch)                   \
-  X(record)                  \
-  X(fit)                     \
-  X(validate)                \
-  X(schema)                  \
-  X(list)                    \
-  X(explain)                 \
-  X(completion)              \
-  X(version)                 \
-  X(help)
-
-/// Those that this program offers: a page asks for few, and the others would lengthen its download.
 #ifdef __EMSCRIPTEN__
-#define FLATLINE_OFFERED_COMMANDS(X) X(init) X(sweep) X(tune) X(check) X(run) X(version)
 inline constexpr bool kInBrowser = true;
 #else
-#define FLATLINE_OFFERED_COMMANDS FLATLINE_COMMANDS
 inline constexpr bool kInBrowser = false;
 #endif
 
+/// A new command is a name here, a file that defines it, and a place in whole_program.cpp.
 namespace commands {
-#define FLATLINE_DECLARE(name) extern const Command name;
-FLATLINE_COMMANDS(FLATLINE_DECLARE)
-#undef FLATLINE_DECLARE
+extern const Command init, sweep, run, report, validate, tune, check, inspect, replay, fit, record,
+    watch, compare, bound, figure, verify, submit, status, merge, list, explain, schema, completion,
+    version, help;
 }  // namespace commands
+
+/// The product for a service of one's own.
+inline constexpr const char* kOwnService = "heartbeat";
 
 /// Parses a command's arguments: `visible` options, positional ones named `positional`; of one
 /// whose name ends in "..." there may be any number. Prints the help and returns false if --help is
@@ -140,6 +111,9 @@ std::vector<std::string> words_of(const boost::program_options::variables_map& v
 /// "fast|quiet|cheap" as three.
 std::vector<std::string> split_words(const std::string& words);
 
+/// A line break, and the command with these words as one types it.
+std::string on_a_line(const Arguments& words);
+
 /// Set by SIGINT and SIGTERM.
 std::atomic<bool>& interrupted();
 /// Whether SIGTERM did it: a scheduler that wants the machine, and not who started the program.
@@ -156,7 +130,5 @@ struct Topic {
   const char* name;
   int (*run)(const Arguments& arguments);
 };
-inline constexpr std::array kTopicsWithOptions{Topic{"causes", causes_command},
-                                               Topic{"lease", lease_command}};
 
 }  // namespace flatline::cli

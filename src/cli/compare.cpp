@@ -10,7 +10,7 @@
 #include "cli/output.hpp"
 #include "cli/simulation.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/study/load.hpp"
+#include "study/add_ons.hpp"
 
 namespace flatline::cli {
 
@@ -23,8 +23,8 @@ constexpr const char* kReasons = "worse|slower";
 study::Compared compared(const std::string& name, const study::Overrides& overrides, bool quiet) {
   std::error_code error;
   if (std::filesystem::is_directory(name, error)) return {name, std::nullopt};
-  Loaded loaded = load(name, overrides);
-  count_only(loaded, name + ": compare", quiet);
+  LoadedScenario loaded = study::add_on::load(name, overrides);
+  count_only(loaded.document, loaded.scenario, name + ": compare", quiet);
   return {name, study::plan_of(loaded, false)};
 }
 

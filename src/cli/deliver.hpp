@@ -8,7 +8,6 @@
 
 #include "cli/file_options.hpp"
 #include "flatline/study/answer.hpp"
-#include "flatline/systems/troubles.hpp"
 
 namespace flatline::cli {
 
@@ -26,12 +25,6 @@ struct Delivery {
 
 /// Adds --format, --html, --out and --quiet.
 void add_delivery_options(boost::program_options::options_description& options);
-
-/// Adds --survives and --why, which `tune` and `check` share.
-void add_advice_options(boost::program_options::options_description& options);
-
-/// What --survives names. Throws Failure(kUsage).
-std::vector<systems::Silence> silences_of(const boost::program_options::variables_map& values);
 
 /// What they say. Checks them before any work is done: throws Failure(kUsage) for an unknown
 /// format, Failure(kInputOutput) for a page or a folder that cannot be written.

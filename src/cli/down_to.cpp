@@ -64,7 +64,7 @@ std::optional<std::string> down_to_of(const po::variables_map& values) {
   return option_or(values, kDownTo);
 }
 
-sweep::Plan plan_to_run(study::Loaded& loaded, bool axes, bool quiet) {
+sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet) {
   sweep::Plan plan = study::plan_of(loaded, axes);
   if (const auto refusal = sweep::refusal_of(plan)) {
     fail(kInvalid, refusal->text() + ". To count false alarms in an ordinary run, use --down-to " +
@@ -84,14 +84,15 @@ sweep::Plan plan_to_run(study::Loaded& loaded, bool axes, bool quiet) {
   return study::plan_of(loaded, axes);
 }
 
-void count_only(study::Loaded& loaded, const std::string& who, bool quiet) {
-  if (!loaded.scenario.down_to) return;
+void count_only(scenario::Document& document, scenario::Scenario& scenario, const std::string& who,
+                bool quiet) {
+  if (!scenario.down_to) return;
   if (!quiet)
     print_remark(who +
                  " counts the false alarms of a run and does not use \"down_to\". Rare false "
                  "alarms need a long run.");
-  loaded.document = loaded.document.without("/down_to");
-  loaded.scenario.down_to.reset();
+  document = document.without("/down_to");
+  scenario.down_to.reset();
 }
 
 std::string remark_on_estimates(const std::string& folder) {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "flatline/study/load.hpp"
 #include "flatline/sweep/plan.hpp"
+#include "study/loading.hpp"
 
 namespace flatline::cli {
 
@@ -17,10 +17,11 @@ std::optional<std::string> down_to_of(const boost::program_options::variables_ma
 
 /// The plan of a run or sweep. With "down_to" it refuses what cannot be estimated, and shortens a
 /// run that is far longer than detection times need. Throws Failure(kInvalid).
-sweep::Plan plan_to_run(study::Loaded& loaded, bool axes, bool quiet);
+sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet);
 
 /// Takes "down_to" out of the scenario, and says that `who` does not use it.
-void count_only(study::Loaded& loaded, const std::string& who, bool quiet);
+void count_only(scenario::Document& document, scenario::Scenario& scenario, const std::string& who,
+                bool quiet);
 
 /// A sentence if some estimates in a finished folder are less tight than promised; else empty.
 std::string remark_on_estimates(const std::string& folder);

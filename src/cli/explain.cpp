@@ -3,6 +3,7 @@
 
 #include "flatline/explain/explain.hpp"
 
+#include "cli/add_ons.hpp"
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"
 #include "cli/guess.hpp"
@@ -54,7 +55,7 @@ void read_detectors(const po::variables_map& values, const Command& command,
 
 int explain_command(const Command& command, const Arguments& given) {
   const Arguments arguments = with_topic(given);
-  for (const Topic& topic : kTopicsWithOptions) {
+  for (const Topic& topic : add_on::topics_with_options()) {
     if (!arguments.empty() && arguments.front() == topic.name)
       return topic.run({arguments.begin() + 1, arguments.end()});
   }

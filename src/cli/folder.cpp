@@ -5,8 +5,8 @@
 #include "cli/down_to.hpp"
 #include "cli/output.hpp"
 #include "cli/terminal.hpp"
+#include "flatline/base/shell.hpp"
 #include "flatline/results/begun.hpp"
-#include "flatline/shards/submit.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/tune/conclusion.hpp"
 
@@ -44,7 +44,7 @@ bool left_out_detection(const sweep::Plan& plan, const results::ResultsFolder& f
 
 std::string command_line(const Command& command, const Arguments& arguments) {
   std::string line = "flatline " + std::string(command.name);
-  for (const std::string& argument : arguments) line += " " + study::for_shell(argument);
+  for (const std::string& argument : arguments) line += " " + for_shell(argument);
   return line;
 }
 
@@ -76,7 +76,7 @@ int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, cons
   print_status("results in " + folder.path() + " (" + manifest.engine +
                (manifest.engine == study::kReplay ? "" : " engine") + ", digest " +
                manifest.digest.substr(0, 12) + "); for the report: flatline report " +
-               study::for_shell(folder.path()));
+               for_shell(folder.path()));
   return code;
 }
 

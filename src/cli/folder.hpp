@@ -5,7 +5,7 @@
 
 #include "cli/command.hpp"
 #include "cli/view.hpp"
-#include "flatline/study/results_folder.hpp"
+#include "flatline/study/answer.hpp"
 
 namespace flatline::cli {
 

@@ -3,11 +3,12 @@
 #include "cli/help.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iostream>
 #include <optional>
 #include <sstream>
 
-#include "cli/guess.hpp"
+#include "cli/add_ons.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/base/layout.hpp"
@@ -17,10 +18,6 @@ namespace flatline::cli {
 namespace po = boost::program_options;
 
 namespace {
-
-#define FLATLINE_POINT_AT(name) &commands::name,
-constexpr std::array kCommands{FLATLINE_OFFERED_COMMANDS(FLATLINE_POINT_AT)};
-#undef FLATLINE_POINT_AT
 
 constexpr std::array kExitCodes{
     ExitCode{kOk, "done"},
@@ -111,17 +108,21 @@ void print_short_help(const CommandHelp& whole) {
 }  // namespace
 
 std::string overview(std::size_t width) {
-  std::string out = layout::lines(
+  std::string out = "Start here:\n" + examples_text(kFirstSteps, width) + "\n";
+  out += layout::lines(
       "flatline recommends heartbeat settings: it simulates a cluster, runs failure detectors "
       "against it, and weighs how soon a crash is noticed against false alarms.\n\n"
-      "Usage: flatline COMMAND [arguments]\n\nCommands:\n",
+      "Usage: flatline COMMAND [arguments]\n\n",
       width);
   std::size_t longest = 0;
-  for (const Command* command : kCommands)
+  for (const Command* command : all_commands())
     longest = std::max(longest, std::string(command->name).size());
-  for (const Command* command : kCommands)
-    out += layout::entry(std::string("  ") + command->name, command->summary, longest + 5, width);
-  out += "\nStart here:\n" + examples_text(kFirstSteps, width) + "\n";
+  for (const add_on::CommandGroup& group : add_on::command_groups()) {
+    out += layout::paragraph(std::string(group.heading) + ":", width);
+    for (const Command* command : group.commands)
+      out += layout::entry(std::string("  ") + command->name, command->summary, longest + 5, width);
+    out += "\n";
+  }
   out += layout::lines(
       "A TIME is written 30s, 1m30s or \"1.5 min\", a RATE 1/month, \"3 per 90 days\" or "
       "\"20 a week\".\n"
@@ -153,7 +154,7 @@ int help_command(const Command& self, const Arguments& arguments) {
     std::cout << overview(terminal_width());
     return kOk;
   }
-  Arguments meant = with_command({name});
+  Arguments meant = add_on::meant_command({name});
   meant.emplace_back("--help");
   if (values.contains("all")) meant.emplace_back("--all");
   const Command* command = find_command(meant.front());
@@ -163,11 +164,17 @@ int help_command(const Command& self, const Arguments& arguments) {
 }  // namespace
 
 std::span<const Command* const> all_commands() {
+  static const std::vector<const Command*> kCommands = [] {
+    std::vector<const Command*> all;
+    for (const add_on::CommandGroup& group : add_on::command_groups())
+      all.insert(all.end(), group.commands.begin(), group.commands.end());
+    return all;
+  }();
   return kCommands;
 }
 
 const Command* find_command(const std::string& name) {
-  for (const Command* command : kCommands) {
+  for (const Command* command : all_commands()) {
     if (command->name == name) return command;
   }
   return nullptr;

@@ -34,7 +34,7 @@ std::span<const Command* const> all_commands();
 /// The command of that name, or nullptr.
 const Command* find_command(const std::string& name);
 
-/// The help of a command; `topic` is one of kTopicsWithOptions, for `explain`.
+/// The help of a command; `topic` is one with options of its own, for `explain`.
 CommandHelp help_of(const Command& command, const std::string& topic = {});
 
 /// What --help does: prints the help, or gives it to help_of. Without `in_full`, a command that

@@ -1,17 +1,15 @@
-// Commands that only tell: validate, schema, list, version.
+// Commands that only tell: validate, schema, version.
 
 #include <iostream>
 
 #include "build_info.hpp"
 #include "cli/command.hpp"
-#include "cli/deliver.hpp"
 #include "cli/simulation.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/base/open_input.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/explain/lists.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/study/version.hpp"
+#include "study/add_ons.hpp"
 
 namespace flatline::cli {
 
@@ -31,7 +29,7 @@ int validate_command(const Command& command, const Arguments& arguments) {
   overrides.set = texts_of(values, "set");
   const std::string path = required(values, "scenario", command);
   load_plugins(values);
-  const Loaded loaded = load(path, overrides);
+  const LoadedScenario loaded = study::add_on::load(path, overrides);
   const sweep::Plan plan = study::plan_of(loaded, true);
   if (values.contains("resolved")) print_as("json", plan.resolved);
   if (!values.contains("quiet")) {
@@ -51,41 +49,6 @@ int schema_command(const Command& command, const Arguments& arguments) {
   if (!parse(command, arguments, options, {}, values)) return kOk;
   load_plugins(values);
   std::cout << scenario::schema_json();
-  return kOk;
-}
-
-int list_command(const Command& command, const Arguments& arguments) {
-  po::options_description options("Options");
-  add_format(options);
-  add_plugin_option(options);
-  po::variables_map values;
-  if (!parse(command, arguments, options, {"topic"}, values)) return kOk;
-  Delivery delivery;
-  delivery.format = format_of(values);
-  load_plugins(values);
-  const std::string topic = option_or(values, "topic");
-  std::vector<std::string> names;
-  for (const study::Topic& known : study::topics()) {
-    if (known.name == topic) return deliver(known.list(), delivery);
-    names.push_back(known.name);
-  }
-  if (!topic.empty()) {
-    const std::string nearest = nearest_name(topic, names);
-    fail(kUsage, "nothing to list under \"" + topic + "\"; see flatline list" +
-                     (nearest.empty() ? "" : "; did you mean " + nearest + "?"));
-  }
-  if (delivery.format != "table") {
-    study::Answer answer;
-    answer.rows.columns = {"topic"};
-    report::PageTable& table = answer.page.tables.emplace_back();
-    table.columns = answer.rows.columns;
-    for (const std::string& name : names) {
-      answer.rows.rows.push_back({name});
-      table.rows.push_back({name});
-    }
-    return deliver(answer, delivery);
-  }
-  for (const std::string& name : names) std::cout << name << "\n";
   return kOk;
 }
 
@@ -115,11 +78,6 @@ const Command commands::validate{
 
 const Command commands::schema{"schema", "print the JSON Schema of scenario files",
                                "schema [options]", "", schema_command};
-
-const Command commands::list{
-    "list", "list systems, silences, scenarios, detectors, protocols and more",
-    "list [detectors|distributions|measures|protocols|scenarios|silences|systems] [options]",
-    "  flatline list detectors\n  flatline list detectors --plugin ./libmine.so\n", list_command};
 
 const Command commands::version{
     "version", "print the version, how it was built, and how to cite it", "version [options]",

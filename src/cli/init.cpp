@@ -10,10 +10,11 @@
 
 #include "cli/command.hpp"
 #include "cli/terminal.hpp"
+#include "flatline/base/open_input.hpp"
+#include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/shards/submit.hpp"
-#include "flatline/study/product.hpp"
 #include "flatline/study/starter.hpp"
+#include "study/add_ons.hpp"
 
 namespace flatline::cli {
 
@@ -32,7 +33,7 @@ std::optional<Duration> given_time(const po::variables_map& values, const char* 
 
 // The path as a command takes it.
 std::string as_argument(const std::string& path) {
-  return study::for_shell(path.starts_with('-') ? "./" + path : path);
+  return for_shell(path.starts_with('-') ? "./" + path : path);
 }
 
 [[noreturn]] void refuse_existing(const std::string& path) {
@@ -83,7 +84,7 @@ int init_command(const Command& command, const Arguments& arguments) {
     return kOk;
   }
   // A file of that name would hide the product from every later command.
-  if (study::is_system(path))
+  if (study::add_on::is_product_name(path) && !is_plain_file(path))
     fail(kUsage, path + " is a product, and needs no scenario file. Ask it directly:\n" +
                      "  flatline tune " + path);
   write_new_file(path, text);

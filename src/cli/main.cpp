@@ -8,8 +8,8 @@
 #include <iostream>
 
 #include "cli/activity.hpp"
+#include "cli/add_ons.hpp"
 #include "cli/command.hpp"
-#include "cli/guess.hpp"
 #include "cli/help.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/base/check.hpp"
@@ -29,7 +29,7 @@ bool use_colour() {
 // --color belongs to every command: it is taken out before the command sees its arguments.
 Arguments without_colour(const Arguments& arguments) {
   // Completion asks about command lines that are not finished.
-  if (!arguments.empty() && arguments.front() == commands::completion.name) return arguments;
+  if (!arguments.empty() && arguments.front() == "completion") return arguments;
   Arguments rest;
   for (std::size_t i = 0; i < arguments.size(); ++i) {
     std::string mode;
@@ -85,10 +85,8 @@ int dispatch(const Arguments& arguments) {
   Arguments meant = arguments;
   if (meant.front() == "--help" || meant.front() == "-h") meant.front() = "help";
   if (meant.front() == "--version") meant.front() = "version";
-  // A page names its command exactly. Guessing one would add all of `explain` to its download.
-  if constexpr (!kInBrowser) meant = with_command(meant);
+  meant = add_on::meant_command(meant);
   const Command* command = find_command(meant.front());
-  if (command == nullptr) fail(kUsage, "no command \"" + meant.front() + "\" in a browser");
   return command->run(*command, {meant.begin() + 1, meant.end()});
 }
 

@@ -1,6 +1,9 @@
 // flatline(1), from the help of every command.
 
+#include <string_view>
+
 #include "build_info.hpp"
+#include "cli/add_ons.hpp"
 #include "cli/help.hpp"
 
 namespace flatline::cli {
@@ -76,8 +79,8 @@ std::string manual_page() {
   out += section("COMMANDS");
   for (const Command* command : all_commands()) {
     out += about(help_of(*command), command->name);
-    if (command != &commands::explain) continue;
-    for (const Topic& topic : kTopicsWithOptions)
+    if (std::string_view(command->name) != "explain") continue;
+    for (const Topic& topic : add_on::topics_with_options())
       out += about(help_of(*command, topic.name), "explain " + std::string(topic.name));
   }
   out += section("EXIT STATUS");

@@ -12,6 +12,7 @@
 #include "flatline/shards/shards.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "study/add_ons.hpp"
 
 namespace flatline::cli {
 
@@ -30,7 +31,7 @@ Planned planned_in(const std::string& path, const std::vector<LoadedPlugin>& plu
   if (!std::filesystem::exists(path + "/scenario.json", error))
     fail(kInputOutput,
          path + "/scenario.json is missing; start any of the shards again to restore it");
-  const Loaded loaded = load(path + "/scenario.json", {});
+  const LoadedScenario loaded = study::add_on::load(path + "/scenario.json", {});
   std::optional<sweep::Plan> swept;
   Problems problems;
   for (const bool axes : {true, false}) {

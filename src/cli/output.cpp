@@ -11,7 +11,6 @@
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
-#include "flatline/study/cell_survival.hpp"
 
 namespace flatline::cli {
 
@@ -75,16 +74,13 @@ std::string format_of(const po::variables_map& values) {
   return word_of(values, "format", kFormats);
 }
 
-void print_rows(const results::Table& table, const std::string& format) {
-  print_lots([&](const report::UseLot& use) { return use(table); }, format);
-}
-
 int print_cells(const std::string& folder, const study::Judging& judging, const std::string& format,
                 bool quiet) {
   const std::string path = folder + "/cells.csv";
-  const auto survival = format == "csv" ? nullptr : study::CellSurvival::of(folder);
+  const auto survival = format == "csv" ? std::nullopt : study::add_on::survival_in(folder);
   if (format != "csv" || !judging.targets.empty())
-    return print_cells(report::file_lots(path), judging, format, quiet, survival.get());
+    return print_cells(report::file_lots(path), judging, format, quiet,
+                       survival ? &*survival : nullptr);
   value_or_fail(results::read_pieces(path, [](std::string_view piece) { print_as("csv", piece); }),
                 kInputOutput);
   return kOk;
@@ -104,7 +100,7 @@ std::vector<scenario::Target> targets_of(const po::variables_map& values) {
 }
 
 int print_cells(const report::TableLots& rows, const study::Judging& judging,
-                const std::string& format, bool quiet, study::CellSurvival* survival) {
+                const std::string& format, bool quiet, const study::add_on::Survival* survival) {
   bool has_pairs = false;
   const report::TableLots looked_at = [&](const report::UseLot& use) {
     return rows([&](const results::Table& lot) {
@@ -115,8 +111,8 @@ int print_cells(const report::TableLots& rows, const study::Judging& judging,
   const report::TableLots judged =
       judging.targets.empty() ? looked_at : study::judged(looked_at, judging);
   print_lots(survival != nullptr ? survival->beside(judged) : judged, format);
-  if (survival != nullptr && !quiet && !survival->left_out().empty())
-    print_remark(survival->left_out());
+  if (survival != nullptr && !quiet && !survival->left_out.empty())
+    print_remark(survival->left_out);
   if (has_pairs && format == "table" && !quiet) print_remark(std::string(report::kPairsAndNodes));
   if (judging.targets.empty()) return kOk;
   const study::Outcome outcome = value_or_fail(study::outcome_of(rows, judging), kInputOutput);

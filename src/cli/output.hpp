@@ -9,10 +9,7 @@
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/tune/judging.hpp"
-
-namespace flatline::study {
-class CellSurvival;
-}
+#include "study/add_ons.hpp"
 
 namespace flatline::cli {
 
@@ -22,9 +19,6 @@ void add_format(boost::program_options::options_description& options);
 /// is done.
 std::string format_of(const boost::program_options::variables_map& values);
 
-/// Prints rows as table, json, ndjson or csv.
-void print_rows(const results::Table& table, const std::string& format);
-
 /// Adds --within and --at-most.
 void add_targets(boost::program_options::options_description& options);
 /// The targets that they give. Throws Failure(kUsage).
@@ -33,7 +27,8 @@ std::vector<scenario::Target> targets_of(const boost::program_options::variables
 /// Prints rows of cells.csv, some in memory at a time. If there are targets, it adds how each row
 /// stands to them and says what follows. Gives the exit code.
 int print_cells(const report::TableLots& rows, const study::Judging& judging,
-                const std::string& format, bool quiet, study::CellSurvival* survival = nullptr);
+                const std::string& format, bool quiet,
+                const study::add_on::Survival* survival = nullptr);
 /// The same for a results folder. The rows of a product also get the pause that they survive,
 /// except in CSV, which stays the stored table.
 int print_cells(const std::string& folder, const study::Judging& judging, const std::string& format,

@@ -8,7 +8,7 @@
 #include "flatline/detect/registry.hpp"
 #include "flatline/results/edition.hpp"
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/study/results_folder.hpp"
+#include "flatline/study/answer.hpp"
 
 namespace flatline::cli {
 

@@ -7,7 +7,6 @@
 #include "cli/help.hpp"
 #include "flatline/check/check.hpp"
 #include "flatline/recordings/observed.hpp"
-#include "flatline/shards/submit.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/shipped.hpp"
@@ -75,12 +74,6 @@ bool takes_all(const std::string& command, const Arguments& words) {
 }
 
 }  // namespace
-
-std::string on_a_line(const Arguments& words) {
-  std::string out = "\n  flatline";
-  for (const std::string& word : words) out += " " + study::for_shell(word);
-  return out;
-}
 
 std::string proposals_for(const std::string& name, const Arguments& options) {
   const bool is_product = study::is_system(name);

@@ -7,9 +7,6 @@
 
 namespace flatline::cli {
 
-/// A line break, and the command with these words as one types it.
-std::string on_a_line(const Arguments& words);
-
 /// Says what `name` is, and lists commands that take it. `options` followed it on the command line.
 std::string proposals_for(const std::string& name, const Arguments& options);
 

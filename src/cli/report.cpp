@@ -6,12 +6,11 @@
 #include "cli/file_options.hpp"
 #include "cli/output.hpp"
 #include "cli/pictures.hpp"
-#include "cli/proposals.hpp"
 #include "cli/terminal.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/results/begun.hpp"
+#include "flatline/study/answer.hpp"
 #include "flatline/study/input_file.hpp"
-#include "flatline/study/results_folder.hpp"
 #include "flatline/study/starter.hpp"
 #include "flatline/tune/conclusion.hpp"
 

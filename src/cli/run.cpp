@@ -4,8 +4,8 @@
 #include <iostream>
 
 #include "build_info.hpp"
+#include "cli/add_ons.hpp"
 #include "cli/command.hpp"
-#include "cli/deliver.hpp"
 #include "cli/down_to.hpp"
 #include "cli/estimate.hpp"
 #include "cli/file_options.hpp"
@@ -14,20 +14,18 @@
 #include "cli/plugins.hpp"
 #include "cli/shard.hpp"
 #include "cli/simulation.hpp"
-#include "cli/stored_replay.hpp"
 #include "cli/terminal.hpp"
 #include "cli/until_decided.hpp"
+#include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/recordings/recording.hpp"
 #include "flatline/report/page_of_charts.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/results/begun.hpp"
-#include "flatline/shards/submit.hpp"
 #include "flatline/sim/knowledge.hpp"
-#include "flatline/study/product.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/timeline.hpp"
+#include "study/add_ons.hpp"
 
 namespace flatline::cli {
 
@@ -137,7 +135,7 @@ void print_plan(const sweep::Plan& plan, sweep::Engine engine) {
 }
 
 void write_recording(const std::string& path, const sweep::World& world, bool quiet) {
-  const bool cut_short = study::write_recording(path, world);
+  const bool cut_short = add_on::write_recording(path, world);
   if (quiet) return;
   print_remark("heartbeats of the first pair in " + path +
                (cut_short ? ", up to the first crash of either" : ""));
@@ -151,7 +149,7 @@ void write_levels(const std::string& path, const sweep::Plan& plan, bool quiet) 
 
 int report_shard(const RunRequest& request, const std::string& path, const std::string& what) {
   if (request.view.quiet) return kOk;
-  const std::string folder = study::for_shell(path);
+  const std::string folder = for_shell(path);
   print_remark("shard " + std::to_string(request.shard->number) + " of " +
                std::to_string(request.shard->of) + " " + what + "; flatline status " + folder +
                " shows the others; when all are done, flatline merge " + folder +
@@ -168,39 +166,37 @@ std::string command_to_go_on(const RunRequest& request, const std::string& folde
                        std::filesystem::is_fifo(request.scenario, error);
   if (!is_pipe) return request.command_line;
   std::string line = std::string("flatline ") + (request.axes ? "sweep " : "run ") +
-                     study::for_shell(folder + "/scenario.json") + " --out " +
-                     study::for_shell(folder);
-  for (const std::string& path : request.plugins) line += " --plugin " + study::for_shell(path);
+                     for_shell(folder + "/scenario.json") + " --out " + for_shell(folder);
+  for (const std::string& path : request.plugins) line += " --plugin " + for_shell(path);
   if (!request.with_detection) line += std::string(" --") + kNoDetection;
   return line;
 }
 
 // Below the rows that people read: what a product's false alarms come from, and what happens after
 // the verdict, and before.
-void print_notes(const RunRequest& request, const Loaded& loaded) {
+void print_notes(const RunRequest& request, const LoadedScenario& loaded) {
   if (request.view.quiet || request.view.format != "table") return;
   if (request.view.summary) {
-    if (loaded.system)
-      print_text("The troubles of " + loaded.system->name() +
-                 " are assumed. To see them: flatline explain system " + loaded.system->name());
+    if (loaded.product)
+      print_text("The troubles of " + loaded.product->name() +
+                 " are assumed. To see them: flatline explain system " + loaded.product->name());
     return;
   }
   // Targets are told so with their own words.
   if (const std::string missing = study::missing_crashes(loaded.scenario);
       !missing.empty() && loaded.scenario.targets.empty())
     print_remark(missing);
-  if (!loaded.system || request.axes) return;
-  const auto besides = study::set_besides(*loaded.system, request.simulation.overrides.set);
+  if (!loaded.product || request.axes) return;
   report::ChartPage notes;
   notes.summary = {"False alarms come from troubles of the network and its nodes. " +
-                   study::assumptions(*loaded.system, besides)};
+                   loaded.product->assumptions(request.simulation.overrides.set)};
   print_as("table", "\n" + report::plain_text(notes, terminal_width()) +
-                        study::chain_text(*loaded.system, terminal_width()));
+                        loaded.product->chain_text(terminal_width()));
 }
 
 // The scenario as it was loaded, with its targets, and so many replications.
-sweep::Plan with_replications(const Loaded& loaded, std::uint32_t replications) {
-  Loaded more = loaded;
+sweep::Plan with_replications(const LoadedScenario& loaded, std::uint32_t replications) {
+  LoadedScenario more = loaded;
   more.document = value_or_fail(
       loaded.document.with("/replications", std::to_string(replications), "--until-decided"),
       kFailed);
@@ -231,7 +227,8 @@ std::optional<int> decided_before(const RunRequest& request, const PlanOf& plan_
   return show_stored(folder.value(), plan, request.view);
 }
 
-int run_until_decided(const RunRequest& request, const Loaded& loaded, const sweep::Plan& first) {
+int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
+                      const sweep::Plan& first) {
   if (first.base.targets.empty())
     fail(kUsage, "--until-decided: nothing is asked; expected --within or --at-most");
   if (request.shard) fail(kUsage, "--until-decided: one process does it all; expected no --shard");
@@ -254,7 +251,7 @@ int run_until_decided(const RunRequest& request, const Loaded& loaded, const swe
                        made_by(request, done.plan), request.view);
 }
 
-void lengthen_runs(Loaded& loaded) {
+void lengthen_runs(LoadedScenario& loaded) {
   const std::optional<Duration> longer = longer_runs(study::plan_of(loaded, false));
   if (!longer) return;
   loaded.document = value_or_fail(
@@ -264,13 +261,14 @@ void lengthen_runs(Loaded& loaded) {
 
 int simulate(const RunRequest& request) {
   using Taken = results::ResultsFolder::Taken;
-  Loaded loaded = study::load_as_begun(request.scenario, request.out, request.simulation.overrides);
+  LoadedScenario loaded =
+      study::add_on::load(request.scenario, request.simulation.overrides, request.out);
   if (request.until_decided && loaded.scenario.down_to) {
     if (request.simulation.overrides.down_to)
       fail(kUsage,
            "--until-decided counts false alarms, and --down-to estimates them; expected one of "
            "both");
-    count_only(loaded, "--until-decided", request.view.quiet);
+    count_only(loaded.document, loaded.scenario, "--until-decided", request.view.quiet);
   }
   if (request.until_decided) lengthen_runs(loaded);
   if (!request.view.quiet) {
@@ -286,7 +284,8 @@ int simulate(const RunRequest& request) {
   // A scheduler's signal may come while much is planned: it ends the run as one that comes later.
   if (!request.dry_run && request.record.empty()) catch_signals();
   loaded.scenario.targets = study::with_given(loaded.scenario.targets, request.targets);
-  if (loaded.system) study::judge_by_product(*loaded.system, loaded.scenario.targets);
+  if (loaded.product)
+    study::set_default_state(loaded.scenario.targets, loaded.product->verdict_state());
   sweep::Plan plan = plan_to_run(loaded, request.axes, request.view.quiet);
   plan.with_detection = request.with_detection;
   if (request.dry_run) {
@@ -356,7 +355,7 @@ int run_or_sweep(const Command& command, const Arguments& arguments) {
   add_options(options, std::string(command.name) == "sweep");
   po::variables_map values;
   if (!parse(command, arguments, options, {"scenario"}, values)) return kOk;
-  if (const auto replayed = replay_again(values)) return *replayed;
+  if (const auto replayed = add_on::repeat_replay(values)) return *replayed;
   return simulate(request_of(command, arguments, values));
 }
 

@@ -5,8 +5,8 @@
 
 #include "cli/command.hpp"
 #include "cli/terminal.hpp"
+#include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/shards/submit.hpp"
 
 namespace flatline::cli {
 
@@ -47,12 +47,12 @@ void add_set_option(po::options_description& options) {
       "for one detector, by its label; /links/0/loss=0.01 by its place in the file; repeatable");
 }
 
-void print_remarks(const Loaded& loaded) {
-  if (!loaded.system) return;
-  for (const std::string& remark : loaded.system->remarks()) print_remark(remark);
+void print_remarks(const LoadedScenario& loaded) {
+  if (!loaded.product) return;
+  for (const std::string& remark : loaded.product->remarks()) print_remark(remark);
 }
 
-void remark_on_swept(const Loaded& loaded, const std::vector<std::string>& set) {
+void remark_on_swept(const LoadedScenario& loaded, const std::vector<std::string>& set) {
   for (const std::string& text : set) {
     const auto places = loaded.document.places(text.substr(0, text.find('=')));
     if (!places.ok()) continue;
@@ -61,7 +61,7 @@ void remark_on_swept(const Loaded& loaded, const std::vector<std::string>& set) 
       if (!swept.ok() || swept.value() != places.value()) continue;
       print_remark("--set " + text + " is overruled by the axis " + axis.name +
                    " of the sweep. To try only that value: --axis " +
-                   study::for_shell(axis.name + text.substr(text.find('='))));
+                   for_shell(axis.name + text.substr(text.find('='))));
     }
   }
 }

@@ -7,15 +7,13 @@
 
 #include "cli/output.hpp"
 #include "cli/plugins.hpp"
-#include "flatline/study/load.hpp"
 #include "flatline/sweep/execute.hpp"
+#include "study/loading.hpp"
 
 namespace flatline::cli {
 
-using study::load;
-using study::Loaded;
+using study::LoadedScenario;
 using study::Overrides;
-using study::read_options;
 
 struct Simulation {
   Overrides overrides;  ///< Seed and settings.
@@ -33,9 +31,9 @@ void add_simulation_options(boost::program_options::options_description& options
 void add_set_option(boost::program_options::options_description& options);
 
 /// What a product makes of its settings, to stderr.
-void print_remarks(const Loaded& loaded);
+void print_remarks(const LoadedScenario& loaded);
 /// Says which of the settings in `set` an axis of the sweep overrules.
-void remark_on_swept(const Loaded& loaded, const std::vector<std::string>& set);
+void remark_on_swept(const LoadedScenario& loaded, const std::vector<std::string>& set);
 
 /// What they say, --plugin included, which it loads. Throws Failure(kUsage).
 Simulation simulation_of(const boost::program_options::variables_map& values);

@@ -29,6 +29,7 @@
 #include "flatline/study/product.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "flatline/study/shipped.hpp"
+#include "study/add_ons.hpp"
 
 namespace flatline::cli {
 
@@ -212,7 +213,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   what.shards = values.contains("shards") ? count_from_one(values, "shards") : 0;
   const std::optional<Duration> time = time_of(values);
   const std::vector<LoadedPlugin> plugins = load_plugins(values);
-  Loaded loaded = study::load_as_begun(scenario, option_or(values, "out"), overrides);
+  LoadedScenario loaded = study::add_on::load(scenario, overrides, option_or(values, "out"));
   print_remarks(loaded);
   work.plan = plan_to_run(loaded, true, false);
   work.plan.with_detection = !values.contains(kNoDetection);

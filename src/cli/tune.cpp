@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "cli/advice_options.hpp"
 #include "cli/alarm_input.hpp"
 #include "cli/command.hpp"
 #include "cli/deliver.hpp"

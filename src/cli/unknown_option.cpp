@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/add_ons.hpp"
 #include "cli/help.hpp"
-#include "cli/proposals.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/study/product.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -30,7 +29,7 @@ Written taken_apart(const std::string& written, const Arguments& arguments) {
 std::string as_setting(const Written& meant, const Arguments& arguments) {
   for (const std::string& input : arguments) {
     if (input.starts_with("-") || input == meant.value) continue;
-    const std::string key = study::set_by(input, meant.name);
+    const std::string key = add_on::set_by(input, meant.name);
     if (key.empty()) continue;
     return "; " + input + " takes it as --set " + key + "=" +
            (meant.value.empty() ? "VALUE" : meant.value);
@@ -74,11 +73,10 @@ std::string unknown_option(const std::string& written, const Arguments& argument
 void require_no_own_service(const Command& command, const std::string& written,
                             const Arguments& arguments,
                             const boost::program_options::options_description& options) {
-  const systems::System service = study::system_named("heartbeat");
   const std::string_view name = command.name;
   if (name != "tune" && name != "run" && name != "sweep") return;
-  if (!service.has(taken_apart(written, arguments).name)) return;
-  Arguments right{command.name, service.name()};
+  if (!add_on::is_setting_of_own_service(taken_apart(written, arguments).name)) return;
+  Arguments right{command.name, kOwnService};
   for (std::size_t i = 0; i < arguments.size(); ++i) {
     const std::string& word = arguments[i];
     if (!word.starts_with('-') || word == "-") return;  // It names a product or a file.
@@ -87,7 +85,7 @@ void require_no_own_service(const Command& command, const std::string& written,
     const bool has_next = !one.value.empty() && word.find('=') == std::string::npos &&
                           (known == nullptr || known->semantic()->max_tokens() > 0);
     i += has_next ? 1 : 0;
-    if (known == nullptr && service.has(one.name)) {
+    if (known == nullptr && add_on::is_setting_of_own_service(one.name)) {
       right.insert(right.end(),
                    {"--set", one.name + "=" + (one.value.empty() ? "VALUE" : one.value)});
       continue;

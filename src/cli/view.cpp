@@ -5,9 +5,9 @@
 #include "cli/output.hpp"
 #include "cli/pictures.hpp"
 #include "cli/terminal.hpp"
+#include "flatline/base/shell.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
-#include "flatline/shards/submit.hpp"
 #include "flatline/tune/conclusion.hpp"
 
 namespace flatline::cli {
@@ -48,7 +48,7 @@ std::string offer_page(const std::string& folder, const report::Conclusion& conc
                        const View& view) {
   // The page of so many rows takes some seconds.
   constexpr std::uint64_t kMostRows = 20'000;
-  const std::string command = "flatline report " + study::for_shell(folder);
+  const std::string command = "flatline report " + for_shell(folder);
   if (conclusion.grid.rows > kMostRows) {
     return "The page of " + report::plural(conclusion.grid.rows, "row") +
            " takes a while. To make it: " + command;

@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "flatline/random/distribution.hpp"
+#include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
-#include "flatline/study/results_folder.hpp"
 #include "flatline/sweep/rows.hpp"
 
 namespace flatline::study {

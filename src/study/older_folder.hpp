@@ -5,9 +5,17 @@
 #include <string>
 
 #include "flatline/results/edition.hpp"
-#include "flatline/study/results_folder.hpp"
+#include "flatline/study/answer.hpp"
 
 namespace flatline::study {
+
+/// What a folder says of the work in it.
+struct Noted {
+  std::string plan_sha256;
+  std::string command;
+  std::uint64_t edition = results::kEdition;
+};
+Noted noted_in(const std::string& folder);
 
 /// What a folder calls the plan that is asked for, and whose numbers it holds.
 struct KnownPlan {

@@ -15,6 +15,7 @@
 #include "flatline/study/load.hpp"
 #include "flatline/study/shipped.hpp"
 #include "flatline/study/starter.hpp"
+#include "study/loading.hpp"
 
 namespace flatline::study {
 namespace {
@@ -245,9 +246,7 @@ std::string product_json(const systems::System& system, const std::vector<std::s
 }
 
 void judge_by_product(const systems::System& system, std::vector<scenario::Target>& targets) {
-  for (scenario::Target& target : targets) {
-    if (target.state.empty()) target.state = system.dial().state;
-  }
+  set_default_state(targets, system.dial().state);
 }
 
 void require_own_name(const systems::System& system, const std::string& place,

@@ -1,4 +1,4 @@
-#include "flatline/study/results_folder.hpp"
+// Results folders, as flatline/study/answer.hpp declares them.
 
 #include <algorithm>
 #include <filesystem>
@@ -6,10 +6,11 @@
 
 #include "build_info.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
-#include "flatline/study/load.hpp"
 #include "flatline/study/version.hpp"
+#include "study/add_ons.hpp"
 #include "study/differences.hpp"
 #include "study/older_folder.hpp"
 
@@ -115,7 +116,7 @@ bool was_swept(const results::Manifest& manifest) {
 sweep::Plan stored_plan(const std::string& folder, const results::Manifest& manifest) {
   const std::string path = folder + "/scenario.json";
   if (file_sha256(path) != manifest.scenario_sha256) fail(kInvalid, path + " was changed");
-  sweep::Plan plan = plan_of(load(path, {}), was_swept(manifest));
+  sweep::Plan plan = plan_of(add_on::load(path, {}), was_swept(manifest));
   if (manifest.complete && plan.rows != manifest.rows)
     fail(kInvalid, path + " has other rows than the folder");
   return plan;

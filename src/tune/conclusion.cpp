@@ -4,12 +4,10 @@
 #include <memory>
 
 #include "flatline/report/report.hpp"
-#include "flatline/study/cell_survival.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/episodes.hpp"
 #include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/product.hpp"
+#include "study/add_ons.hpp"
 #include "tune/conclusion_world.hpp"
 #include "tune/lot_judge.hpp"
 
@@ -45,7 +43,8 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
   const report::Source source = value_or_fail(report::read_source(folder), kInputOutput);
   Judging out;
   try {
-    if (!source.replayed) out = judging_of(load(folder + "/scenario.json", {}).scenario, true);
+    if (!source.replayed)
+      out = judging_of(add_on::load(folder + "/scenario.json", {}).scenario, true);
   } catch (const Failure&) {
     // A scenario with a plug-in cannot be loaded without it, but its rows can be judged.
     out = {};
@@ -54,14 +53,13 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
   for (const std::string& text : source.targets)
     out.targets.push_back(value_or_fail(scenario::parse_target(text), kInvalid));
   out.targets = with_given(out.targets, given);
-  if (const auto product = product_of(source)) judge_by_product(*product, out.targets);
+  set_default_state(out.targets, add_on::verdict_state(source));
   return out;
 }
 
 report::Conclusion conclude(const std::string& folder, const Judging& judging) {
   report::Asked asked = asked_by(judging);
-  if (const auto survival = CellSurvival::of(folder))
-    asked.survives = [survival](std::int64_t cell) { return survival->text(cell); };
+  if (const auto survival = add_on::survival_in(folder)) asked.survives = survival->text;
   return value_or_fail(
       report::conclude(value_or_fail(report::grid_input(folder), kInputOutput), std::move(asked)),
       kInputOutput);

@@ -21,7 +21,7 @@ class Usage(ProgramTest):
     def test_no_command_is_a_usage_error_that_shows_the_help(self):
         done = self.flatline()
         self.assertEqual((done.code, done.out), (2, ""))
-        self.assertIn("Commands:", done.err)
+        self.assertTrue(done.err.startswith("Start here:\n"), done)
 
     def test_unknown_words_are_named_with_the_nearest_known_one(self):
         for arguments, fragments in [

@@ -1,8 +1,13 @@
 #pragma once
-// What a user names as input: a file, a pipe or stdin.
+// What a user names as input: a file, a pipe or stdin, and what the command line changes in it.
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
 namespace flatline::study {
 
@@ -25,5 +30,32 @@ std::string file_sha256(const std::string& path);
 
 /// A name as part of a path: lower-case letters, digits and single dashes.
 std::string slug(const std::string& name);
+
+/// What --set also takes where a scenario has a "delay": twice that.
+inline constexpr std::string_view kRoundTrip = "round_trip";
+
+/// What a --set has to change: the scenario, or a crash of a product on a quiet network, which
+/// faults and durations do not.
+enum class Where : std::uint8_t { scenario, quiet_network };
+
+struct Overrides {
+  std::vector<std::string> set;              ///< KEY=VALUE
+  std::vector<std::string> axes;             ///< NAME=values
+  std::string seed;                          ///< Empty: as the file says.
+  Where where = Where::scenario;             ///< Who sets what changes nothing there is refused.
+  std::vector<std::string> also_named = {};  ///< KEY=VALUE of other options, such as --now.
+  bool is_searched = false;  ///< tune tries the values of the axes, each with all that it changes.
+
+  std::optional<std::string> down_to = {};  ///< Empty: as the file says.
+
+  /// All KEY=VALUE that the user has written.
+  [[nodiscard]] std::vector<std::string> named() const;
+};
+
+/// Throws Failure(kUsage) if two --axis have one name: the second would undo the first.
+void require_different_axes(const std::vector<std::string>& axes);
+
+/// Splits KEY=VALUE; throws Failure(kUsage) naming `option`.
+std::pair<std::string, std::string> key_value(const std::string& text, const std::string& option);
 
 }  // namespace flatline::study

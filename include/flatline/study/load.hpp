@@ -1,5 +1,5 @@
 #pragma once
-// From a file and --set/--seed/--axis to a validated scenario.
+// From a file or a product, and Overrides (input_file.hpp), to a validated scenario.
 
 #include <cstdint>
 #include <optional>
@@ -10,31 +10,11 @@
 
 #include "flatline/scenario/scenario.hpp"
 #include "flatline/study/answer.hpp"
+#include "flatline/study/input_file.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "flatline/systems/system.hpp"
 
 namespace flatline::study {
-
-/// What --set also takes where a scenario has a "delay": twice that.
-inline constexpr std::string_view kRoundTrip = "round_trip";
-
-/// What a --set has to change: the scenario, or a crash of a product on a quiet network, which
-/// faults and durations do not.
-enum class Where : std::uint8_t { scenario, quiet_network };
-
-struct Overrides {
-  std::vector<std::string> set;   ///< KEY=VALUE
-  std::vector<std::string> axes;  ///< NAME=values
-  std::string seed;               ///< Empty: as the file says.
-  Where where = Where::scenario;  ///< Who sets what changes nothing there is refused.
-  std::vector<std::string> also_named = {};  ///< KEY=VALUE of other options, such as --now.
-  bool is_searched = false;  ///< tune tries the values of the axes, each with all that it changes.
-
-  std::optional<std::string> down_to = {};  ///< Empty: as the file says.
-
-  /// All KEY=VALUE that the user has written.
-  [[nodiscard]] std::vector<std::string> named() const;
-};
 
 struct Loaded {
   scenario::Document document;
@@ -63,11 +43,5 @@ Loaded load_text(const std::string& text, const std::string& name,
 /// Every world and cell of it; without `axes` those that the scenario itself names. Throws
 /// Failure(kInvalid).
 sweep::Plan plan_of(const Loaded& loaded, bool axes);
-
-/// Throws Failure(kUsage) if two --axis have one name: the second would undo the first.
-void require_different_axes(const std::vector<std::string>& axes);
-
-/// Splits KEY=VALUE; throws Failure(kUsage) naming `option`.
-std::pair<std::string, std::string> key_value(const std::string& text, const std::string& option);
 
 }  // namespace flatline::study

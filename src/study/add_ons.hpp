@@ -1,0 +1,46 @@
+#pragma once
+// All that the core asks of products and recordings. The groups `products` and `logs` answer in
+// the library `study`. For the core alone, without_add_ons.cpp answers.
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "flatline/report/source.hpp"
+#include "flatline/report/text.hpp"
+#include "study/loading.hpp"
+
+namespace flatline::study::add_on {
+
+// The group `products`.
+
+bool is_product_name(const std::string& name);
+
+/// Loads a file, a shipped scenario or a product. With a results `folder`, a product is loaded as
+/// it was when the work there began. Throws Failure.
+LoadedScenario load(const std::string& given, const Overrides& overrides,
+                    const std::string& folder = {});
+
+/// The state that is the verdict of the product that made these results; empty if none did.
+std::string verdict_state(const report::Source& source);
+
+/// The pause that each setting of a product survives.
+struct Survival {
+  std::function<std::string(std::int64_t cell)> text;
+  /// The same rows with the column "survives_s". REQUIRES: this outlives the result.
+  std::function<report::TableLots(const report::TableLots&)> beside;
+  std::string left_out;  ///< A sentence if `beside` leaves cells out.
+};
+/// Nothing unless the folder holds a simulation of a product.
+std::optional<Survival> survival_in(const std::string& folder);
+
+// The group `logs`.
+
+/// Reads the files that a scenario names: recorded durations and round trips.
+scenario::ReadOptions file_readers();
+
+/// Whether `flatline fit` takes the file.
+bool is_recording(const std::string& path);
+
+}  // namespace flatline::study::add_on

@@ -1,0 +1,82 @@
+// Work that began with an earlier flatline goes on with the product as it was then.
+
+#include <algorithm>
+#include <filesystem>
+#include <vector>
+
+#include "flatline/results/edition.hpp"
+#include "flatline/results/own_files.hpp"
+#include "flatline/scenario/node.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/results_folder.hpp"
+#include "study/older_folder.hpp"
+
+namespace flatline::study {
+namespace {
+
+// Whether the command names this product, with these values of --set and no others.
+bool has_same_settings(const std::string& command, const std::string& product,
+                       const std::vector<std::string>& set) {
+  const std::string line = command + " ";
+  std::size_t count = 0;
+  for (std::size_t at = 0; (at = line.find(" --set", at)) != std::string::npos; ++at) ++count;
+  const auto has_word = [&](const std::string& word) {
+    return line.find(word + " ") != std::string::npos ||
+           line.find(word + "' ") != std::string::npos;
+  };
+  return count == set.size() && has_word(" " + product) && std::ranges::all_of(set, has_word);
+}
+
+// The faults and losses of the folder's scenario, as settings, where today's are others.
+std::vector<std::string> troubles_in(const std::string& folder, const scenario::Scenario& today) {
+  const auto tree = [](const scenario::Scenario& one) {
+    return scenario::parse_node(scenario::resolved_json(one), "").value();
+  };
+  const scenario::Node then = tree(load(folder + "/scenario.json", {}).scenario), now = tree(today);
+  std::vector<std::string> out;
+  const auto add = [&](const char* pointer, const scenario::Node* was, const scenario::Node* is) {
+    if (was != nullptr && (is == nullptr || scenario::json_of(*was) != scenario::json_of(*is)))
+      out.push_back(std::string(pointer) + "=" + scenario::setting_of(*was));
+  };
+  add("/faults", then.find("faults"), now.find("faults"));
+  if (then.find("link") != nullptr && now.find("link") != nullptr)
+    add("/link/loss", then.find("link")->find("loss"), now.find("link")->find("loss"));
+  return out;
+}
+
+}  // namespace
+
+std::string as_begun(const std::string& given, const std::string& folder) {
+  if (folder.empty() || !is_system(given)) return given;
+  std::error_code error;
+  const bool was_handed_over =
+      std::filesystem::exists(folder + "/" + results::folder_of_edition(1), error);
+  if (!was_handed_over && noted_in(folder).edition != 1) return given;
+  const std::string former = system_named(given).former().name;
+  return former.empty() ? given : former;
+}
+
+Loaded load_as_begun(const std::string& given, const std::string& folder, Overrides overrides) {
+  const std::string input = as_begun(given, folder);
+  Loaded today = load(input, overrides);
+  if (folder.empty() || !is_system(input) ||
+      !has_same_settings(noted_in(folder).command, given, overrides.set) ||
+      results::has_changed_scenario(folder))
+    return today;
+  try {
+    const std::vector<std::string> troubles = troubles_in(folder, today.scenario);
+    if (troubles.empty()) return today;
+    overrides.set.insert(overrides.set.end(), troubles.begin(), troubles.end());
+    Loaded then = load(input, overrides);
+    if (then.system)
+      then.system = then.system->with_remark(
+          folder + " was begun when flatline assumed other faults for " + given +
+          ", and keeps them. For today's, run the same command with a new --out.");
+    return then;
+  } catch (const Failure&) {
+    return today;  // The folder is then refused as one of another plan.
+  }
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,137 @@
+#include "study/loading.hpp"
+
+#include <filesystem>
+#include <map>
+#include <string_view>
+
+#include "flatline/base/text.hpp"
+#include "flatline/results/store.hpp"
+#include "flatline/scenario/node.hpp"
+#include "flatline/study/failure.hpp"
+#include "study/add_ons.hpp"
+
+namespace flatline::study {
+namespace {
+
+std::vector<std::string> places_of_key(const scenario::Document& document, const std::string& key) {
+  auto places = document.places(key);
+  if (places.ok()) return std::move(places).value();
+  Problems problems = places.problems();
+  Problem& problem = problems.front();
+  suggest_name(problem, key, {std::string(kRoundTrip)});
+  // The scenario's own list of names lacks the round trip.
+  constexpr std::string_view kList = "one of ";
+  if (problem.expected.starts_with(kList))
+    problem.expected.insert(kList.size(), std::string(kRoundTrip) + ", ");
+  fail(kUsage, problems);
+}
+
+scenario::Document with_setting(scenario::Document document, const std::string& text) {
+  const auto [key, value] = in_scenario_words(text);
+  // With a number, "nodes" is the size of the cluster, and not the key of a fault.
+  if (const auto nodes = parse_typed_count(value); key == "nodes" && nodes.ok())
+    return value_or_fail(document.with_cluster_size(nodes.value(), "--set " + text), kUsage);
+  for (const std::string& place : places_of_key(document, key))
+    document = value_or_fail(document.with(place, value, "--set " + text), kUsage);
+  return document;
+}
+
+}  // namespace
+
+std::vector<std::string> Overrides::named() const {
+  std::vector<std::string> all = also_named;
+  all.insert(all.end(), set.begin(), set.end());
+  all.insert(all.end(), axes.begin(), axes.end());
+  return all;
+}
+
+std::pair<std::string, std::string> key_value(const std::string& text, const std::string& option) {
+  const std::size_t equals = text.find('=');
+  if (equals == 0 || equals == std::string::npos) {
+    fail(kUsage, option + " \"" + text + "\" is not KEY=VALUE");
+  }
+  return {text.substr(0, equals), text.substr(equals + 1)};
+}
+
+void require_different_axes(const std::vector<std::string>& axes) {
+  std::map<std::string, std::string> given;
+  for (const std::string& axis : axes) {
+    const std::string name = axis.substr(0, axis.find('='));
+    const auto [first, is_new] = given.emplace(name, axis);
+    if (is_new) continue;
+    fail(kUsage, "--axis " + first->second + " and --axis " + axis +
+                     ": the axis is given twice; expected one --axis " + name +
+                     "=... with all its values");
+  }
+}
+
+ScenarioFile read_scenario_file(const std::string& given) {
+  const std::string path = given == "-" ? "/dev/stdin" : given;
+  std::string text = value_or_fail(results::read_file(path), kInputOutput);
+  auto parsed = scenario::Document::parse(text, path);
+  if (!parsed.ok() && !is_scenario(path) && add_on::is_recording(path))
+    fail(kInvalid, path + ": this is a recording; flatline tune and flatline fit take it");
+  if (parsed.ok() && parsed.value().root().find("replay") != nullptr)
+    fail(kInvalid, path + ": this repeats the replay of a trace; flatline run and sweep take it");
+  // A scenario from a pipe names its files from the working directory.
+  const bool is_pipe = path == "/dev/stdin" || path.starts_with("/dev/fd/");
+  return {path, std::move(text), is_pipe ? "" : std::filesystem::path(path).parent_path().string(),
+          value_or_fail(std::move(parsed), kInvalid)};
+}
+
+// Half of a round trip is the delay one way.
+std::pair<std::string, std::string> in_scenario_words(const std::string& text) {
+  auto [key, value] = key_value(text, "--set");
+  if (key != kRoundTrip) return {std::move(key), std::move(value)};
+  const auto round_trip = parse_duration(value);
+  if (!round_trip.ok()) fail(kUsage, "--set " + text + ": " + round_trip.problems().front().text());
+  return {"delay", format_duration(round_trip.value() / 2)};
+}
+
+std::string suggest_name(Problem& problem, const std::string& key, std::vector<std::string> names) {
+  names.push_back(problem.suggestion);
+  std::string nearest = nearest_name(key, names);
+  if (!nearest.empty()) problem.suggestion = nearest;
+  return nearest;
+}
+
+scenario::Document with_settings(scenario::Document document, const std::vector<std::string>& set) {
+  for (const std::string& setting : set) document = with_setting(std::move(document), setting);
+  return document;
+}
+
+LoadedScenario validated(scenario::Document document, const std::string& folder,
+                         const scenario::ReadOptions& options, const Overrides& overrides) {
+  if (!overrides.seed.empty())
+    document = value_or_fail(document.with("/seed", overrides.seed, "--seed"), kUsage);
+  if (overrides.down_to) {
+    const auto rate = scenario::parse_down_to(*overrides.down_to);
+    if (!rate && *overrides.down_to != scenario::kNoEstimate)
+      fail(kUsage, "--down-to: " + rate.problems().front().text());
+    document = value_or_fail(document.with("/down_to", *overrides.down_to, "--down-to"), kUsage);
+  }
+  require_different_axes(overrides.axes);
+  for (const std::string& axis : overrides.axes)
+    document = value_or_fail(scenario::with_axis(document, axis, "--axis"), kUsage);
+  auto scenario = value_or_fail(scenario::read_scenario(document, folder, options), kInvalid);
+  return {std::move(document), std::move(scenario), folder, options, nullptr};
+}
+
+LoadedScenario load_file(ScenarioFile file, const Overrides& overrides) {
+  return validated(with_settings(std::move(file.document), overrides.set), file.folder,
+                   add_on::file_readers(), overrides);
+}
+
+sweep::Plan plan_of(const LoadedScenario& loaded, bool axes) {
+  return value_or_fail(
+      sweep::make_plan(loaded.document, loaded.scenario, loaded.folder, loaded.options, axes),
+      kInvalid);
+}
+
+void set_default_state(std::vector<scenario::Target>& targets, const std::string& state) {
+  for (scenario::Target& target : targets) {
+    if (target.state.empty()) target.state = state;
+  }
+}
+
+}  // namespace flatline::study

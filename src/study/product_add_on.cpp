@@ -1,0 +1,59 @@
+// Answers what the core asks of products (study/add_ons.hpp).
+
+#include <memory>
+#include <utility>
+
+#include "flatline/study/cell_survival.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/results_folder.hpp"
+#include "study/add_ons.hpp"
+
+namespace flatline::study {
+namespace {
+
+class SystemNotes final : public ProductNotes {
+ public:
+  explicit SystemNotes(systems::System system) : system_(std::move(system)) {}
+
+  [[nodiscard]] std::string name() const override { return system_.name(); }
+  [[nodiscard]] std::string verdict_state() const override { return system_.dial().state; }
+  [[nodiscard]] std::vector<std::string> remarks() const override { return system_.remarks(); }
+  [[nodiscard]] std::string assumptions(const std::vector<std::string>& set) const override {
+    return study::assumptions(system_, set_besides(system_, set));
+  }
+  [[nodiscard]] std::string chain_text(std::size_t width) const override {
+    return study::chain_text(system_, width);
+  }
+
+ private:
+  systems::System system_;
+};
+
+}  // namespace
+
+bool add_on::is_product_name(const std::string& name) {
+  return systems::System::is_known(name);
+}
+
+LoadedScenario add_on::load(const std::string& given, const Overrides& overrides,
+                            const std::string& folder) {
+  Loaded loaded = load_as_begun(given, folder, overrides);
+  return {std::move(loaded.document), std::move(loaded.scenario), std::move(loaded.folder),
+          std::move(loaded.options),
+          loaded.system ? std::make_shared<const SystemNotes>(*std::move(loaded.system)) : nullptr};
+}
+
+std::string add_on::verdict_state(const report::Source& source) {
+  const auto product = product_of(source);
+  return product ? product->dial().state : "";
+}
+
+std::optional<add_on::Survival> add_on::survival_in(const std::string& folder) {
+  const std::shared_ptr<CellSurvival> cells = CellSurvival::of(folder);
+  if (!cells) return std::nullopt;
+  return Survival{[cells](std::int64_t cell) { return cells->text(cell); },
+                  [cells](const report::TableLots& rows) { return cells->beside(rows); },
+                  cells->left_out()};
+}
+
+}  // namespace flatline::study

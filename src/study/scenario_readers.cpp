@@ -1,0 +1,47 @@
+// Answers what the core asks of recordings (study/add_ons.hpp).
+
+#include <algorithm>
+#include <array>
+
+#include "flatline/base/open_input.hpp"
+#include "flatline/trace/arrivals.hpp"
+#include "flatline/trace/durations.hpp"
+#include "flatline/trace/rtt_matrix.hpp"
+#include "study/add_ons.hpp"
+
+namespace flatline::study {
+namespace {
+
+// What trace::read_rtt_matrix reads, as a scenario's zones take it.
+Result<scenario::Matrix> read_round_trips(const std::string& path, const std::string& unit) {
+  const auto read = trace::read_rtt_matrix(path, unit);
+  if (!read.ok()) return read.problems();
+  scenario::Matrix rows;
+  const std::vector<std::int64_t>& ns = read.value().ns;
+  for (auto row = ns.begin(); row != ns.end(); row += read.value().nodes) {
+    rows.emplace_back(row, row + read.value().nodes);
+  }
+  return rows;
+}
+
+}  // namespace
+
+scenario::ReadOptions add_on::file_readers() {
+  scenario::ReadOptions options;
+  options.read_durations = [](const std::string& path) { return trace::read_durations(path); };
+  options.read_matrix = read_round_trips;
+  return options;
+}
+
+bool add_on::is_recording(const std::string& path) {
+  if (!is_plain_file(path)) return false;  // A pipe has been read already.
+  const auto format = trace::format_of(path);
+  if (!format.ok()) return false;
+  // Any text may look like these, a damaged scenario too.
+  constexpr std::array kAnyText{trace::Format::table, trace::Format::log,
+                                trace::Format::json_lines};
+  return std::find(kAnyText.begin(), kAnyText.end(), format.value()) == kAnyText.end() ||
+         trace::ArrivalReader::open(path, {}).ok();
+}
+
+}  // namespace flatline::study
