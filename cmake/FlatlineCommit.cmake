@@ -1,13 +1,12 @@
-# The commit and CITATION.cff go into flatline_study as a source of their own, so that a new commit compiles nothing else.
+# The commit and CITATION.cff go into the room study as a source of their own, so that a new commit compiles nothing else.
 if(NOT CMAKE_SCRIPT_MODE_FILE)
   set(commit_source ${PROJECT_BINARY_DIR}/generated/version.cpp)
   add_custom_target(flatline_commit
     COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DSOURCE=${commit_source}
             -P ${CMAKE_CURRENT_LIST_FILE}
     BYPRODUCTS ${commit_source} COMMENT "Noting the commit" VERBATIM)
-  target_sources(flatline_study PRIVATE ${commit_source})
-  set_source_files_properties(${commit_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-  add_dependencies(flatline_study flatline_commit)
+  target_sources(flatline_study_part PRIVATE ${commit_source})
+  add_dependencies(flatline_study_part flatline_commit)
   return()
 endif()
 

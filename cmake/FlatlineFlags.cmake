@@ -10,8 +10,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # -Wrestrict misfires on std::string concatenation in g++ 12 (GCC bug 105651).
   target_compile_options(flatline_build_flags INTERFACE -Wno-pedantic -Wno-restrict)
 endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_UNITY_BUILD AND CMAKE_BUILD_TYPE STREQUAL "Release")
-  set(flatline_is_unity_release ON)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_UNITY_BUILD)
   # g++ collects its own garbage less often. That takes a quarter more memory, and makes the same code sooner.
   target_compile_options(flatline_build_flags INTERFACE --param=ggc-min-heapsize=1048576)
 endif()

@@ -2,8 +2,8 @@ include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 
 set(flatline_package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/flatline)
-foreach(room IN LISTS flatline_rooms)
-  install(TARGETS flatline_${room} EXPORT flatlineTargets FILE_SET HEADERS
+foreach(library IN LISTS flatline_libraries)
+  install(TARGETS flatline_${library} EXPORT flatlineTargets FILE_SET HEADERS
           ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 endforeach()
 install(TARGETS flatline_all EXPORT flatlineTargets)
@@ -15,6 +15,4 @@ write_basic_package_version_file(${PROJECT_BINARY_DIR}/flatlineConfigVersion.cma
 install(FILES ${PROJECT_BINARY_DIR}/flatlineConfig.cmake ${PROJECT_BINARY_DIR}/flatlineConfigVersion.cmake
               ${PROJECT_SOURCE_DIR}/cmake/FlatlineYaml.cmake
         DESTINATION ${flatline_package_dir})
-if(TARGET flatline)
-  include(cmake/FlatlineProgram.cmake)
-endif()
+include(cmake/FlatlineProgram.cmake)

@@ -1,71 +1,111 @@
-# What makes a first build quicker.
-set(flatline_quick_to_compile $<$<CONFIG:Release>:-Og>)
-if(FLATLINE_SANITIZE)
-  set(flatline_quick_to_compile -Og)
-endif()
-set(empty_source ${PROJECT_BINARY_DIR}/generated/empty.cpp)
-file(CONFIGURE OUTPUT ${empty_source} CONTENT "")
+# What makes builds quicker: lower levels of optimisation for cold code, and sources that compile together.
 
-# The build of tools/demo and tools/test precompiles the libraries that most sources read. Every other build still
-# shows an #include that is missing.
-if(PROJECT_IS_TOP_LEVEL AND flatline_is_unity_release)
-  add_library(flatline_precompiled OBJECT ${empty_source})
+# flatline_cold_level(TARGET LEVEL): for code that takes longer to compile than to run. Only a quick build and the
+# sanitizers use the level.
+function(flatline_cold_level target level)
+  if(FLATLINE_QUICK OR (FLATLINE_SANITIZE AND level STREQUAL "-Og"))
+    target_compile_options(${target} PRIVATE ${level})
+    if(TARGET flatline_precompiled AND level STREQUAL "-Og")
+      target_precompile_headers(${target} REUSE_FROM flatline_precompiled)
+    endif()
+  endif()
+endfunction()
+
+# Those builds also precompile the libraries that most cold sources read. Both that and joining can hide a missing
+# #include, so only a unity build does it.
+if(PROJECT_IS_TOP_LEVEL AND CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
+   AND (FLATLINE_QUICK OR FLATLINE_SANITIZE))
+  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/empty.cpp CONTENT "")
+  add_library(flatline_precompiled OBJECT ${PROJECT_BINARY_DIR}/generated/empty.cpp)
+  set_target_properties(flatline_precompiled PROPERTIES UNITY_BUILD OFF)
   target_link_libraries(flatline_precompiled PRIVATE flatline_build_flags nlohmann_json::nlohmann_json)
-  target_compile_options(flatline_precompiled PRIVATE ${flatline_quick_to_compile})
+  target_compile_options(flatline_precompiled PRIVATE -Og)
   target_precompile_headers(flatline_precompiled PRIVATE
     <algorithm> <chrono> <cmath> <filesystem> <fstream> <functional> <map> <memory> <numeric> <optional> <set> <span>
     <sstream> <string> <variant> <vector> <nlohmann/json.hpp>)
 endif()
 
-# flatline_compile_quickly(TARGET): for code that takes longer to compile than to run.
-function(flatline_compile_quickly target)
-  target_compile_options(${target} PRIVATE ${flatline_quick_to_compile})
-  if(TARGET flatline_precompiled)
-    target_precompile_headers(${target} REUSE_FROM flatline_precompiled)
-  endif()
-endfunction()
-
-if(FLATLINE_ONE_UNIT AND CMAKE_UNITY_BUILD AND NOT EMSCRIPTEN)
-  # Ninja starts this long unit early, because it is made before the rooms and waits for none of them.
-  add_library(flatline_one_unit OBJECT)
-  flatline_compile_quickly(flatline_one_unit)
+# A new build folder learns from git which sources are being edited.
+set(flatline_uncommitted "")
+if(CMAKE_UNITY_BUILD AND EXISTS ${PROJECT_SOURCE_DIR}/.git)
+  execute_process(COMMAND git --no-optional-locks status --porcelain --no-renames --untracked-files=all -- *.cpp
+                  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE status ERROR_QUIET)
+  string(REGEX MATCHALL "[^ \n]+\\.cpp" flatline_uncommitted "${status}")
 endif()
 
-# flatline_compile_as_one(HOST GUEST...): a unity build compiles these rooms together, and so makes their templates only
-# once. The library of the room HOST gets all objects. A guest keeps its headers, and an empty library.
-# No room that a guest uses may use the host, unless it is a guest too.
-function(flatline_compile_as_one)
-  list(TRANSFORM ARGN PREPEND flatline_ OUTPUT_VARIABLE members)
-  foreach(property IN ITEMS SOURCES INCLUDE_DIRECTORIES LINK_LIBRARIES MANUALLY_ADDED_DEPENDENCIES)
-    set(all_${property} "")
-    foreach(member IN LISTS members)
-      get_property(values TARGET ${member} PROPERTY ${property})
-      list(APPEND all_${property} ${values})
-    endforeach()
-    list(REMOVE_DUPLICATES all_${property})
-    list(REMOVE_ITEM all_${property} ${members})
-  endforeach()
-
-  list(POP_FRONT members host)
-  set_target_properties(${host} PROPERTIES SOURCES $<TARGET_OBJECTS:flatline_one_unit>)
-  foreach(source IN LISTS all_SOURCES)
-    get_property(stands_alone SOURCE ${source} PROPERTY SKIP_UNITY_BUILD_INCLUSION)
-    if(stands_alone)
-      target_sources(${host} PRIVATE ${source})
-    else()
-      target_sources(flatline_one_unit PRIVATE ${source})
+# flatline_edited(RESULT RECORD NAME...): the sources that have changed since CMake last ran, and those that did so
+# earlier. The file RECORD keeps them. Too many single sources take longer than their unit, so then they go back into it.
+function(flatline_edited result record)
+  set(most 6)
+  set(earlier "")
+  if(EXISTS ${record})
+    file(READ ${record} earlier)
+  endif()
+  set(changed "")
+  set(edited "")
+  foreach(name IN LISTS ARGN)
+    if(NOT ${record} IS_NEWER_THAN ${PROJECT_SOURCE_DIR}/${name}
+       OR (NOT EXISTS ${record} AND name IN_LIST flatline_uncommitted))
+      list(APPEND changed ${name})
+    elseif(name IN_LIST earlier)
+      list(APPEND edited ${name})
     endif()
   endforeach()
-  target_include_directories(${host} PRIVATE ${all_INCLUDE_DIRECTORIES})
-  target_link_libraries(${host} PRIVATE ${all_LINK_LIBRARIES})
-  add_dependencies(${host} flatline_one_unit ${all_MANUALLY_ADDED_DEPENDENCIES})
+  list(APPEND edited ${changed})
+  foreach(fewer IN ITEMS "${changed}" "")
+    list(LENGTH edited count)
+    if(count GREATER most)
+      set(edited "${fewer}")
+    endif()
+  endforeach()
+  file(WRITE ${record} "${edited}")
+  set(${result} "${edited}" PARENT_SCOPE)
+endfunction()
 
-  list(FILTER all_LINK_LIBRARIES EXCLUDE REGEX ^flatline_)
-  target_include_directories(flatline_one_unit PRIVATE ${all_INCLUDE_DIRECTORIES})
-  target_link_libraries(flatline_one_unit PRIVATE ${all_LINK_LIBRARIES})
+# flatline_join_unit(TARGET UNIT SOURCE...): compiles the sources as one, but those that are being edited by themselves.
+function(flatline_join_unit target unit)
+  set(names "")
+  foreach(source IN LISTS ARGN)
+    file(RELATIVE_PATH name ${PROJECT_SOURCE_DIR} ${source})
+    list(APPEND names ${name})
+  endforeach()
+  flatline_edited(edited ${unit}.edited ${names})
+  list(REMOVE_ITEM names ${edited})
+  # The names start at the top of the checkout, so that ccache can share the unit with other checkouts.
+  set(text "")
+  foreach(name IN LISTS names)
+    string(APPEND text "#include \"${name}\"\n")
+    set_source_files_properties(${PROJECT_SOURCE_DIR}/${name} PROPERTIES HEADER_FILE_ONLY ON)
+  endforeach()
+  file(CONFIGURE OUTPUT ${unit} CONTENT "@text@" @ONLY)
+  set_source_files_properties(${unit} PROPERTIES INCLUDE_DIRECTORIES ${PROJECT_SOURCE_DIR})
+  target_sources(${target} PRIVATE ${unit})
+endfunction()
 
-  foreach(guest IN LISTS members)
-    set_target_properties(${guest} PROPERTIES SOURCES ${empty_source} UNITY_BUILD OFF DISABLE_PRECOMPILE_HEADERS ON)
-    target_link_libraries(${guest} PUBLIC ${host})
+# flatline_join(TARGET [UNITS COUNT] SOURCES source...): in a unity build, these sources compile as one unit, or as COUNT
+# of them. Sources with options of their own or SKIP_UNITY_BUILD_INCLUSION stay alone.
+function(flatline_join target)
+  cmake_parse_arguments(JOIN "" "UNITS" "SOURCES" ${ARGN})
+  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+  set(sources "")
+  foreach(source IN LISTS JOIN_SOURCES)
+    get_property(options SOURCE ${source} PROPERTY COMPILE_OPTIONS)
+    get_property(stands_alone SOURCE ${source} PROPERTY SKIP_UNITY_BUILD_INCLUSION)
+    if(NOT options AND NOT stands_alone)
+      list(APPEND sources ${source})
+    endif()
+  endforeach()
+  list(LENGTH sources count)
+  if(NOT CMAKE_UNITY_BUILD OR count LESS 2)
+    return()
+  endif()
+  if(NOT JOIN_UNITS)
+    set(JOIN_UNITS 1)
+  endif()
+  foreach(number RANGE 1 ${JOIN_UNITS})
+    math(EXPR first "(${number} - 1) * ${count} / ${JOIN_UNITS}")
+    math(EXPR length "${number} * ${count} / ${JOIN_UNITS} - ${first}")
+    list(SUBLIST sources ${first} ${length} part)
+    flatline_join_unit(${target} ${PROJECT_BINARY_DIR}/units/${target}_${number}.cpp ${part})
   endforeach()
 endfunction()

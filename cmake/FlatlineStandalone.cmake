@@ -18,20 +18,18 @@ if(FLATLINE_SANITIZE)
   return()
 endif()
 
-add_executable(flatline_standalone ${PROJECT_SOURCE_DIR}/cmake/standalone/no_loading.cpp $<TARGET_OBJECTS:flatline>)
+add_executable(flatline_standalone ${PROJECT_SOURCE_DIR}/cmake/standalone/no_loading.cpp $<TARGET_OBJECTS:flatline>
+                                   $<TARGET_OBJECTS:flatline_core_commands>)
 # The rooms are named as files, because as targets they would bring their shared libraries along.
 set(room_archives "")
-foreach(room IN LISTS flatline_rooms)
-  get_target_property(type flatline_${room} TYPE)
-  if(type STREQUAL "STATIC_LIBRARY")
-    list(APPEND room_archives $<TARGET_FILE:flatline_${room}>)
-  endif()
+foreach(library IN LISTS flatline_libraries)
+  list(APPEND room_archives $<TARGET_FILE:flatline_${library}>)
 endforeach()
 add_dependencies(flatline_standalone flatline)
 target_link_libraries(flatline_standalone PRIVATE flatline_build_flags -Wl,--start-group ${room_archives} -Wl,--end-group
                                                   ${archives} Threads::Threads)
 target_link_options(flatline_standalone PRIVATE -static -s LINKER:--wrap=dlopen,--wrap=dlerror)
-set_target_properties(flatline_standalone PROPERTIES OUTPUT_NAME flatline
+set_target_properties(flatline_standalone PROPERTIES OUTPUT_NAME flatline UNITY_BUILD OFF
                                                      RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/standalone)
 if(NOT FLATLINE_TESTS)
   set_target_properties(flatline_standalone PROPERTIES EXCLUDE_FROM_ALL ON)

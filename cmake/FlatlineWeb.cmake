@@ -42,39 +42,31 @@ add_library(Boost::program_options ALIAS web_options)
 
 add_compile_options("SHELL:-include ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.hpp")
 
-function(optimise_for_the_web target level)
-  get_target_property(options ${target} COMPILE_OPTIONS)
-  list(FILTER options EXCLUDE REGEX ":-O.>$")
-  set_property(TARGET ${target} PROPERTY COMPILE_OPTIONS ${options} ${level})
-endfunction()
-
 # flatline_for_the_web(): makes the program one that a page loads, once all targets are there.
 function(flatline_for_the_web)
   # The download should be small, so only the rooms in which a question spends its time are made fast.
   set(fast_rooms base random detect engine world protocol qos sim rare)
   # These rooms mostly read settings, or put figures into words.
-  set(small_rooms scenario config systems results sweep report study recordings tune explain shards check)
-  get_property(rooms GLOBAL PROPERTY FLATLINE_ROOMS)
-  foreach(room IN LISTS rooms)
+  set(small_rooms scenario config systems results sweep report study_part conclusion_part product_study_part recordings tune
+                  explain shards check core_commands)
+  get_property(rooms GLOBAL PROPERTY FLATLINE_LIBRARIES)
+  foreach(room IN LISTS rooms small_rooms)
     if(room IN_LIST fast_rooms)
-      optimise_for_the_web(flatline_${room} -O3)
+      target_compile_options(flatline_${room} PRIVATE -O3)
     elseif(room IN_LIST small_rooms)
-      optimise_for_the_web(flatline_${room} -Oz)
+      target_compile_options(flatline_${room} PRIVATE -Oz)
     else()
-      optimise_for_the_web(flatline_${room} -Os)
+      target_compile_options(flatline_${room} PRIVATE -Os)
     endif()
   endforeach()
-  optimise_for_the_web(flatline -Oz)
+  target_compile_options(flatline PRIVATE -Oz)
   # Sizes have 32 bits here, and each room is one file. The warnings about that would bury all others.
   target_compile_options(flatline_build_flags INTERFACE -Wno-shorten-64-to-32 -Wno-sign-conversion -Wno-sign-compare
                                                         -Wno-shadow)
-  # A browser has no sockets and starts no programs. cli/command.hpp lists the commands that remain.
+  # A browser has no sockets and starts no programs.
   list(REMOVE_ITEM rooms live watch evidence paper)
   list(TRANSFORM rooms PREPEND flatline_)
   set_property(TARGET flatline_all PROPERTY INTERFACE_LINK_LIBRARIES ${rooms})
-  get_target_property(sources flatline SOURCES)
-  list(FILTER sources EXCLUDE REGEX "/(record|watch|submit|compare|bound|figure|verify)\\.cpp$")
-  set_property(TARGET flatline PROPERTY SOURCES ${sources})
   target_sources(flatline PRIVATE ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.cpp)
   target_link_options(flatline PRIVATE -Os -sMODULARIZE=1 -sEXPORT_NAME=newFlatline -sINVOKE_RUN=0
     -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=ENV,FS,callMain

@@ -102,38 +102,25 @@ prepare() {
 # How many cores this process may use.
 cores() { nproc 2>/dev/null || echo 1; }
 
-# How much memory this process may use: that of the machine, or the limit of its container.
-memory_gb() {
-  cat /proc/meminfo /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null |
-    awk '/^MemTotal:/ { bytes = $2 * 1024 } /^[0-9]+$/ && $1 < bytes { bytes = $1 }
-         END { print int(bytes / 1e9) }' || true
-}
-
-# one_unit PRESET: ON if the upper rooms should be compiled as one unit. That saves CPU time, but the unit takes a third
-# of it and 3.5 GB. So it suits few cores with enough memory. FLATLINE_ONE_UNIT=ON or OFF decides instead.
-one_unit() {
-  local wish=OFF
-  if [ "$1" = release ] && [ "$(cores)" -le 3 ] && [ "$(memory_gb)" -ge 6 ]; then wish=ON; fi
-  say "${FLATLINE_ONE_UNIT:-$wish}"
-}
-
-# build PRESET COMPILER [TARGET]: configures and builds; sets build_folder. Benchmarks only with FLATLINE_BENCH=ON.
-# Several sources at once (a unity build) are quicker from nothing.
-build() {
-  local preset=$1 compiler=$2 target=${3:-all}
-  build_folder=$root/build/$preset
+# configure PRESET COMPILER [FOLDER]: sets build_folder. Benchmarks only with FLATLINE_BENCH=ON. Several sources at once
+# (a unity build) are quicker from nothing, and CMake leaves out of them the sources that are being edited.
+configure() {
+  local preset=$1 compiler=$2
+  build_folder=$root/build/${3:-${preset/quick/release}}
   [ "$compiler" = g++ ] || build_folder+=-$(basename "$compiler")
   say "building into ${build_folder#"$root"/} ($preset, $compiler)"
-  (
-    cd "$root" || exit
-    cmake --preset "$preset" -B "$build_folder" -DCMAKE_CXX_COMPILER="$compiler" \
-      -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=0 -DFLATLINE_ONE_UNIT="$(one_unit "$preset")" \
-      -DFLATLINE_BENCH="${FLATLINE_BENCH:-OFF}" || exit
-    cmake --build "$build_folder" --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-$(cores)}" --target "$target"
-  )
+  cmake -S "$root" --preset "$preset" -B "$build_folder" -DCMAKE_CXX_COMPILER="$compiler" -DCMAKE_UNITY_BUILD=ON \
+    -DFLATLINE_BENCH="${FLATLINE_BENCH:-OFF}" --log-level=WARNING | sed '/^Preset CMake variables:/,/^-- /d; /^-- /d'
 }
 
-# find_or_build WISH: sets flatline to the program that FLATLINE names, or to a release build. The build prints one
+# build TARGET...: in the folder that was configured last.
+build() { cmake --build "$build_folder" --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-$(cores)}" --target "$@"; }
+
+# Users pass the one file on, so all of it is optimised.
+standalone_program=$root/build/one-file/standalone/flatline
+build_standalone() { configure release g++ one-file && build flatline_standalone; }
+
+# find_or_build WISH: sets flatline to the program that FLATLINE names, or to a quick build. The build prints one
 # line of progress on a terminal, and all of its output only if it fails.
 find_or_build() {
   if [ -n "${FLATLINE:-}" ]; then
@@ -146,7 +133,7 @@ find_or_build() {
   prepare g++ "$1"
   mkdir -p "$root/build"
   [ -t 1 ] || [ -x "$flatline" ] || say "building, which takes some minutes; ${log#"$root"/} shows how far it is"
-  build release g++ flatline 2>&1 | tee "$log" | while read -r line; do
+  { configure quick g++ && build flatline; } 2>&1 | tee "$log" | while read -r line; do
     if [ -t 1 ] && [[ $line == \[*/*\]* ]]; then printf '\r\033[Kbuilding: %s]' "${line%%]*}"; fi
   done || die "$(cat "$log")"
   if [ -t 1 ]; then printf '\r\033[K'; fi

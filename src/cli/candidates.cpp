@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <sstream>
 
-#include "cli/add_ons.hpp"
-#include "cli/help.hpp"
+#include "cli/core/add_ons.hpp"
+#include "cli/core/help.hpp"
 #include "flatline/detect/registry.hpp"
 #include "flatline/explain/lists.hpp"
 #include "flatline/results/store.hpp"

@@ -4,7 +4,7 @@
 #include <iostream>
 
 #include "cli/candidates.hpp"
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 
 namespace flatline::cli {
 

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string_view>
 
-#include "cli/help.hpp"
+#include "cli/core/help.hpp"
 #include "cli/proposals.hpp"
 #include "flatline/base/open_input.hpp"
 #include "flatline/base/text.hpp"

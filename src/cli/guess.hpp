@@ -1,7 +1,7 @@
 #pragma once
 // What somebody meant who names a product, a file or a topic where a command is expected.
 
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 
 namespace flatline::cli {
 

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <vector>
 
-#include "cli/help.hpp"
+#include "cli/core/help.hpp"
 #include "flatline/check/check.hpp"
 #include "flatline/recordings/observed.hpp"
 #include "flatline/study/input_file.hpp"

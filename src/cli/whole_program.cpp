@@ -1,11 +1,11 @@
-// Adds all other commands to those of the core (cli/add_ons.hpp).
+// Adds all other commands to those of the core (cli/core/add_ons.hpp).
 
 #include <array>
 
-#include "cli/add_ons.hpp"
+#include "cli/core/add_ons.hpp"
+#include "cli/core/help.hpp"
 #include "cli/guess.hpp"
-#include "cli/help.hpp"
-#include "cli/stored_replay.hpp"
+#include "cli/logs/stored_replay.hpp"
 #include "flatline/recordings/recording.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/trace/reading.hpp"

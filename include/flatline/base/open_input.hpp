@@ -9,7 +9,7 @@
 namespace flatline {
 
 /// The paths of what the build put into the program begin with this, and go on as in the source
-/// tree: "built-in:scenarios/monitoring.json". The build for browsers has no such files.
+/// tree: "built-in:scenarios/monitoring.json". The build for browsers can open no such file.
 inline constexpr std::string_view kBuiltIn = "built-in:";
 
 /// The path of stdin. It works here even if the system has no such file.

@@ -1,9 +1,9 @@
-#include "cli/advice_options.hpp"
+#include "cli/advice/advice_options.hpp"
 
 #include <string>
 #include <utility>
 
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 
 namespace flatline::cli {
 

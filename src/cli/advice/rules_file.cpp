@@ -1,8 +1,8 @@
-#include "cli/rules_file.hpp"
+#include "cli/advice/rules_file.hpp"
 
-#include "cli/command.hpp"
-#include "cli/file_options.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/file_options.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/check/rules.hpp"
 
 namespace flatline::cli {

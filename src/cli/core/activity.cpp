@@ -1,4 +1,4 @@
-#include "cli/activity.hpp"
+#include "cli/core/activity.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -11,9 +11,9 @@
 #include <thread>
 #include <utility>
 
-#include "cli/add_ons.hpp"
-#include "cli/command.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/add_ons.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
 

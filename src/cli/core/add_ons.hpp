@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 #include "flatline/sweep/plan.hpp"
 
 namespace flatline::cli::add_on {

@@ -1,4 +1,4 @@
-#include "cli/answer_folder.hpp"
+#include "cli/core/answer_folder.hpp"
 
 #include <algorithm>
 #include <array>
@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/command.hpp"
-#include "cli/pictures.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/pictures.hpp"
 #include "flatline/results/store.hpp"
 
 namespace flatline::cli {

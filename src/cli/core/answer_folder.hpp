@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "cli/deliver.hpp"
+#include "cli/core/deliver.hpp"
 
 namespace flatline::cli {
 

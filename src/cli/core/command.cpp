@@ -1,12 +1,12 @@
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 
 #include <algorithm>
 #include <csignal>
 #include <iostream>
 
-#include "cli/activity.hpp"
-#include "cli/help.hpp"
-#include "cli/unknown_option.hpp"
+#include "cli/core/activity.hpp"
+#include "cli/core/help.hpp"
+#include "cli/core/unknown_option.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 

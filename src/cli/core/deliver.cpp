@@ -1,11 +1,11 @@
-#include "cli/deliver.hpp"
+#include "cli/core/deliver.hpp"
 
 #include <iostream>
 
-#include "cli/answer_folder.hpp"
-#include "cli/command.hpp"
-#include "cli/output.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/answer_folder.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/terminal.hpp"
 
 namespace flatline::cli {
 

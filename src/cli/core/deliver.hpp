@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/file_options.hpp"
+#include "cli/core/file_options.hpp"
 #include "flatline/study/answer.hpp"
 
 namespace flatline::cli {

@@ -1,10 +1,10 @@
-#include "cli/down_to.hpp"
+#include "cli/core/down_to.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "cli/command.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/report/text.hpp"

@@ -1,4 +1,4 @@
-#include "cli/estimate.hpp"
+#include "cli/core/estimate.hpp"
 
 #include <algorithm>
 #include <ctime>

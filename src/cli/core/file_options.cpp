@@ -1,4 +1,4 @@
-#include "cli/file_options.hpp"
+#include "cli/core/file_options.hpp"
 
 #include <unistd.h>
 
@@ -8,8 +8,8 @@
 #include <filesystem>
 #include <string_view>
 
-#include "cli/command.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/terminal.hpp"
 
 namespace flatline::cli {
 

@@ -1,10 +1,10 @@
-#include "cli/folder.hpp"
+#include "cli/core/folder.hpp"
 
 #include <filesystem>
 
-#include "cli/down_to.hpp"
-#include "cli/output.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/down_to.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/sweep/rows.hpp"

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "cli/command.hpp"
-#include "cli/view.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/view.hpp"
 #include "flatline/study/answer.hpp"
 
 namespace flatline::cli {

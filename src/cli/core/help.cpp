@@ -1,6 +1,6 @@
 // flatline help, and --help of every command.
 
-#include "cli/help.hpp"
+#include "cli/core/help.hpp"
 
 #include <algorithm>
 #include <array>
@@ -8,8 +8,8 @@
 #include <optional>
 #include <sstream>
 
-#include "cli/add_ons.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/add_ons.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/base/layout.hpp"
 

@@ -3,9 +3,9 @@
 #include <iostream>
 
 #include "build_info.hpp"
-#include "cli/command.hpp"
-#include "cli/simulation.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/simulation.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/open_input.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/study/version.hpp"

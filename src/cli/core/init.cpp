@@ -8,8 +8,8 @@
 #include <iostream>
 #include <system_error>
 
-#include "cli/command.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/open_input.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"

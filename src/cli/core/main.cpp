@@ -7,11 +7,11 @@
 #include <exception>
 #include <iostream>
 
-#include "cli/activity.hpp"
-#include "cli/add_ons.hpp"
-#include "cli/command.hpp"
-#include "cli/help.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/activity.hpp"
+#include "cli/core/add_ons.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/help.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/check.hpp"
 
 namespace flatline::cli {

@@ -3,8 +3,8 @@
 #include <string_view>
 
 #include "build_info.hpp"
-#include "cli/add_ons.hpp"
-#include "cli/help.hpp"
+#include "cli/core/add_ons.hpp"
+#include "cli/core/help.hpp"
 
 namespace flatline::cli {
 

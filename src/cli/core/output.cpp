@@ -1,12 +1,12 @@
-#include "cli/output.hpp"
+#include "cli/core/output.hpp"
 
 #include <cmath>
 #include <iostream>
 #include <utility>
 
-#include "cli/activity.hpp"
-#include "cli/command.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/activity.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/layout.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"

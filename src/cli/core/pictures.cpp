@@ -1,4 +1,4 @@
-#include "cli/pictures.hpp"
+#include "cli/core/pictures.hpp"
 
 #include <spawn.h>
 #include <sys/wait.h>
@@ -9,8 +9,8 @@
 #include <cerrno>
 #include <filesystem>
 
-#include "cli/command.hpp"
-#include "cli/file_options.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/file_options.hpp"
 #include "flatline/results/store.hpp"
 
 extern char** environ;

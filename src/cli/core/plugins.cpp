@@ -1,8 +1,8 @@
-#include "cli/plugins.hpp"
+#include "cli/core/plugins.hpp"
 
 #include <algorithm>
 
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 #include "flatline/detect/names.hpp"
 #include "flatline/detect/plugin.hpp"
 #include "flatline/plugin/load.hpp"

@@ -2,11 +2,11 @@
 
 #include <filesystem>
 
-#include "cli/command.hpp"
-#include "cli/file_options.hpp"
-#include "cli/output.hpp"
-#include "cli/pictures.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/file_options.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/pictures.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/study/answer.hpp"

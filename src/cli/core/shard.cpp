@@ -1,8 +1,8 @@
-#include "cli/shard.hpp"
+#include "cli/core/shard.hpp"
 
 #include <cstdlib>
 
-#include "cli/output.hpp"
+#include "cli/core/output.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::cli {

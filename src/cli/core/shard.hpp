@@ -4,7 +4,7 @@
 #include <boost/program_options.hpp>
 #include <optional>
 
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 #include "flatline/results/store.hpp"
 
 namespace flatline::cli {

@@ -1,10 +1,10 @@
-#include "cli/simulation.hpp"
+#include "cli/core/simulation.hpp"
 
 #include <algorithm>
 #include <thread>
 
-#include "cli/command.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/output.hpp"
-#include "cli/plugins.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/plugins.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "study/loading.hpp"
 

@@ -1,10 +1,10 @@
-#include "cli/unknown_option.hpp"
+#include "cli/core/unknown_option.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
-#include "cli/add_ons.hpp"
-#include "cli/help.hpp"
+#include "cli/core/add_ons.hpp"
+#include "cli/core/help.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::cli {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 
 namespace flatline::cli {
 

@@ -1,11 +1,11 @@
-#include "cli/until_decided.hpp"
+#include "cli/core/until_decided.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <span>
 #include <utility>
 
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/sweep/rows.hpp"

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "cli/simulation.hpp"
+#include "cli/core/simulation.hpp"
 #include "flatline/qos/tally.hpp"
 
 namespace flatline::cli {

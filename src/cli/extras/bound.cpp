@@ -2,8 +2,8 @@
 
 #include "flatline/evidence/bound.hpp"
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::cli {

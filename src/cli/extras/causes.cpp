@@ -2,10 +2,10 @@
 
 #include "flatline/explain/causes.hpp"
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/down_to.hpp"
-#include "cli/simulation.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/down_to.hpp"
+#include "cli/core/simulation.hpp"
 #include "flatline/study/load.hpp"
 
 namespace flatline::cli {

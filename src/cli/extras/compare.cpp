@@ -4,11 +4,11 @@
 
 #include <filesystem>
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/down_to.hpp"
-#include "cli/output.hpp"
-#include "cli/simulation.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/down_to.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/simulation.hpp"
 #include "flatline/base/text.hpp"
 #include "study/add_ons.hpp"
 

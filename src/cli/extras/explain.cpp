@@ -3,11 +3,11 @@
 
 #include "flatline/explain/explain.hpp"
 
-#include "cli/add_ons.hpp"
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
+#include "cli/core/add_ons.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/plugins.hpp"
 #include "cli/guess.hpp"
-#include "cli/plugins.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/explain/costs.hpp"
 #include "flatline/study/load.hpp"

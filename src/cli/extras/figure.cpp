@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/folder.hpp"
-#include "cli/output.hpp"
-#include "cli/plugins.hpp"
-#include "cli/replaying.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/folder.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/plugins.hpp"
+#include "cli/core/terminal.hpp"
+#include "cli/logs/replaying.hpp"
 #include "flatline/paper/usual_detectors.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/tune/conclusion.hpp"

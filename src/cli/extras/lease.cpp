@@ -2,8 +2,8 @@
 
 #include "flatline/explain/lease.hpp"
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/scenario/target.hpp"
 

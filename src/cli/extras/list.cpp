@@ -2,10 +2,10 @@
 
 #include <iostream>
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/output.hpp"
-#include "cli/plugins.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/plugins.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/explain/lists.hpp"
 

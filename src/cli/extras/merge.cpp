@@ -3,11 +3,11 @@
 #include <filesystem>
 #include <optional>
 
-#include "cli/command.hpp"
-#include "cli/folder.hpp"
-#include "cli/output.hpp"
-#include "cli/simulation.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/folder.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/simulation.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/shards/shards.hpp"
 #include "flatline/sweep/execute.hpp"

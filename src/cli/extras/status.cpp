@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <iostream>
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/output.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/output.hpp"
 #include "flatline/shards/shards.hpp"
 
 namespace flatline::cli {

@@ -13,13 +13,13 @@
 #include <iostream>
 #include <optional>
 
-#include "cli/command.hpp"
-#include "cli/down_to.hpp"
-#include "cli/estimate.hpp"
-#include "cli/folder.hpp"
-#include "cli/plugins.hpp"
-#include "cli/simulation.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/down_to.hpp"
+#include "cli/core/estimate.hpp"
+#include "cli/core/folder.hpp"
+#include "cli/core/plugins.hpp"
+#include "cli/core/simulation.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/open_input.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/begun.hpp"

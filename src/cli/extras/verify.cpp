@@ -5,12 +5,12 @@
 #include <filesystem>
 #include <iostream>
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/folder.hpp"
-#include "cli/output.hpp"
-#include "cli/plugins.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/folder.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/plugins.hpp"
+#include "cli/core/terminal.hpp"
 
 namespace flatline::cli {
 

@@ -1,6 +1,6 @@
-#include "cli/alarm_input.hpp"
+#include "cli/logs/alarm_input.hpp"
 
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 #include "flatline/study/product.hpp"
 
 namespace flatline::cli {

@@ -2,12 +2,12 @@
 
 #include "flatline/recordings/fit.hpp"
 
-#include "cli/alarm_input.hpp"
-#include "cli/answer_folder.hpp"
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/output.hpp"
-#include "cli/trace_input.hpp"
+#include "cli/core/answer_folder.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/output.hpp"
+#include "cli/logs/alarm_input.hpp"
+#include "cli/logs/trace_input.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/recordings/observed.hpp"
 #include "flatline/results/store.hpp"

@@ -2,11 +2,11 @@
 
 #include "flatline/recordings/inspect.hpp"
 
-#include "cli/alarm_input.hpp"
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/output.hpp"
-#include "cli/trace_input.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/output.hpp"
+#include "cli/logs/alarm_input.hpp"
+#include "cli/logs/trace_input.hpp"
 
 namespace flatline::cli {
 

@@ -6,10 +6,10 @@
 #include <chrono>
 #include <ctime>
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/output.hpp"
-#include "cli/terminal.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/terminal.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/live/options.hpp"
 #include "flatline/live/summary.hpp"

@@ -4,14 +4,14 @@
 
 #include <iostream>
 
-#include "cli/command.hpp"
-#include "cli/deliver.hpp"
-#include "cli/folder.hpp"
-#include "cli/output.hpp"
-#include "cli/plugins.hpp"
-#include "cli/replaying.hpp"
-#include "cli/terminal.hpp"
-#include "cli/trace_input.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/deliver.hpp"
+#include "cli/core/folder.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/plugins.hpp"
+#include "cli/core/terminal.hpp"
+#include "cli/logs/replaying.hpp"
+#include "cli/logs/trace_input.hpp"
 #include "flatline/recordings/query.hpp"
 #include "flatline/tune/conclusion.hpp"
 

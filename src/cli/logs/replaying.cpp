@@ -1,12 +1,12 @@
-#include "cli/replaying.hpp"
+#include "cli/logs/replaying.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <set>
 
-#include "cli/command.hpp"
-#include "cli/plugins.hpp"
-#include "cli/trace_input.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/plugins.hpp"
+#include "cli/logs/trace_input.hpp"
 #include "flatline/recordings/many_traces.hpp"
 #include "flatline/study/input_file.hpp"
 

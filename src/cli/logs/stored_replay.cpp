@@ -1,7 +1,7 @@
-#include "cli/stored_replay.hpp"
+#include "cli/logs/stored_replay.hpp"
 
-#include "cli/command.hpp"
-#include "cli/folder.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/folder.hpp"
 #include "flatline/recordings/replay.hpp"
 
 namespace flatline::cli {

@@ -1,6 +1,6 @@
-#include "cli/trace_input.hpp"
+#include "cli/logs/trace_input.hpp"
 
-#include "cli/command.hpp"
+#include "cli/core/command.hpp"
 #include "flatline/study/input_file.hpp"
 
 namespace flatline::cli {

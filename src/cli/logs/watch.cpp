@@ -4,11 +4,11 @@
 
 #include <iostream>
 
-#include "cli/command.hpp"
-#include "cli/output.hpp"
-#include "cli/plugins.hpp"
-#include "cli/terminal.hpp"
-#include "cli/trace_input.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/plugins.hpp"
+#include "cli/core/terminal.hpp"
+#include "cli/logs/trace_input.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::cli {

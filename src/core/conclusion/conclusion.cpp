@@ -3,13 +3,13 @@
 #include <cmath>
 #include <memory>
 
+#include "conclusion/conclusion_world.hpp"
+#include "conclusion/lot_judge.hpp"
 #include "flatline/report/report.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/episodes.hpp"
 #include "flatline/study/failure.hpp"
 #include "study/add_ons.hpp"
-#include "tune/conclusion_world.hpp"
-#include "tune/lot_judge.hpp"
 
 namespace flatline::study {
 

@@ -1,4 +1,4 @@
-#include "tune/conclusion_world.hpp"
+#include "conclusion/conclusion_world.hpp"
 
 #include <algorithm>
 #include <cmath>

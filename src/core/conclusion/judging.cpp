@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "conclusion/lot_judge.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
-#include "tune/lot_judge.hpp"
 
 namespace flatline::study {
 namespace {

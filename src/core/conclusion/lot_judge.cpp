@@ -1,4 +1,4 @@
-#include "tune/lot_judge.hpp"
+#include "conclusion/lot_judge.hpp"
 
 #include <limits>
 #include <string_view>

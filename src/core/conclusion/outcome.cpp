@@ -6,9 +6,9 @@
 #include <tuple>
 #include <utility>
 
+#include "conclusion/lot_judge.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
-#include "tune/lot_judge.hpp"
 
 namespace flatline::study {
 namespace {

@@ -7,8 +7,8 @@
 #include <cmath>
 
 #include "flatline/study/load.hpp"
-#include "study/tolerance_curve.hpp"
-#include "study/tolerance_trials.hpp"
+#include "product_study/tolerance_curve.hpp"
+#include "product_study/tolerance_trials.hpp"
 
 namespace flatline::study {
 namespace {

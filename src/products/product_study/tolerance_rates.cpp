@@ -6,7 +6,7 @@
 #include "flatline/base/plain_math.hpp"
 #include "flatline/random/part.hpp"
 #include "flatline/study/months.hpp"
-#include "study/tolerance_curve.hpp"
+#include "product_study/tolerance_curve.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,4 +1,4 @@
-#include "study/tolerance_trials.hpp"
+#include "product_study/tolerance_trials.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,5 @@
 #pragma once
 // The files of scenarios/systems, scenarios/troubles and scenarios/layers inside the program.
-// cmake/FlatlineSystems.cmake puts them there.
 
 #include <span>
 #include <string_view>

@@ -92,7 +92,7 @@ std::map<std::string_view, WordList::Entries> read_word_lists(std::string_view t
 
 const WordList::Entries& WordList::entries() const {
   if (const Entries* known = entries_.load(std::memory_order_acquire)) return *known;
-  static const auto kLists = read_word_lists(embedded_words());
+  static const auto kLists = read_word_lists(built_in_bytes(embedded_files(), "words.txt"));
   const auto found = kLists.find(name_);
   FLATLINE_CHECK(found != kLists.end(), "words.txt has each list");
   entries_.store(&found->second, std::memory_order_release);

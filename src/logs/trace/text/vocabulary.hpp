@@ -3,7 +3,10 @@
 
 #include <atomic>
 #include <optional>
+#include <span>
 #include <string_view>
+
+#include "base/built_in.hpp"
 
 namespace flatline::trace {
 
@@ -29,7 +32,7 @@ class WordList {
   mutable std::atomic<const Entries*> entries_ = nullptr;
 };
 
-/// The text of words.txt. The build writes this function.
-std::string_view embedded_words();
+/// The files of the folder embedded/. The build writes this function.
+std::span<const BuiltInFile> embedded_files();
 
 }  // namespace flatline::trace
