@@ -1,67 +1,54 @@
-# Tests need Catch2, version 2 (Debian 12) or 3; tests/support/catch.hpp hides the difference.
+# Tests lie in GROUP/SUBJECT. A subject is a room, or a topic that spans rooms. docs/development/DEVELOP.md has the rules.
+# They need Catch2, version 2 (Debian 12) or 3; support/catch.hpp hides the difference.
 find_package(Catch2 REQUIRED)
+find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
+set(tests ${CMAKE_CURRENT_SOURCE_DIR})
+set(python Python3::Interpreter -B)
+
 add_library(flatline_test_support STATIC support/main.cpp support/source_folder.cpp)
 # Catch itself takes longer to compile than it ever runs. Only one file knows where the sources are: ccache shares all
 # others between checkouts.
-set_source_files_properties(support/main.cpp PROPERTIES COMPILE_OPTIONS -Og SKIP_UNITY_BUILD_INCLUSION ON)
-set_source_files_properties(support/source_folder.cpp PROPERTIES
-  COMPILE_DEFINITIONS FLATLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" SKIP_UNITY_BUILD_INCLUSION ON)
-target_include_directories(flatline_test_support PUBLIC ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/src)
+set_source_files_properties(support/main.cpp PROPERTIES COMPILE_OPTIONS -Og)
+set_source_files_properties(support/source_folder.cpp PROPERTIES COMPILE_DEFINITIONS FLATLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+target_include_directories(flatline_test_support PUBLIC ${tests})
 target_link_libraries(flatline_test_support PUBLIC Catch2::Catch2)
+set_target_properties(flatline_test_support PROPERTIES UNITY_BUILD OFF)
 
-# flatline_test(KIND/NAME [LIBRARIES...]): every .cpp in the folder, one program; ctest runs its ordinary tests as
-# KIND.NAME, those tagged [apart:WORD] beside them as KIND.NAME.WORD, and those tagged [thorough] or [long] as
-# thorough.KIND.NAME or long.KIND.NAME under that label.
-function(flatline_test path)
-  cmake_parse_arguments(TEST "" "" "LIBRARIES" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${path}/*.cpp)
-  if(NOT sources)
-    return()
-  endif()
-  string(REPLACE "/" "." name ${path})
-  string(REPLACE "/" "_" target test_${path})
-  add_executable(${target} ${sources})
-  target_link_libraries(${target} PRIVATE flatline_test_support flatline_build_flags ${TEST_LIBRARIES})
-  target_compile_options(${target} PRIVATE -Wno-conversion -Wno-sign-conversion)
-  flatline_compile_quickly(${target})
-  set(ordinary "~[long]~[thorough]")
-  set(all_tagged "")
-  foreach(source IN LISTS sources)
-    file(STRINGS ${source} tagged REGEX "\\[(long|thorough|apart:[a-z]+)\\]")
-    string(APPEND all_tagged "${tagged}")
-    string(REGEX MATCHALL "apart:[a-z]+" words "${tagged}")
-    foreach(word IN LISTS words)
-      string(APPEND ordinary "~[${word}]")
-      string(REPLACE "apart:" "" word ${word})
-      add_test(NAME ${name}.${word} COMMAND ${target} "[apart:${word}]")
-    endforeach()
-  endforeach()
-  add_test(NAME ${name} COMMAND ${target} ${ordinary})
-  foreach(tier thorough long)
-    if(all_tagged MATCHES "\\[${tier}\\]")
-      add_test(NAME ${tier}.${name} COMMAND ${target} "[${tier}]")
-      set_tests_properties(${tier}.${name} PROPERTIES LABELS ${tier} TIMEOUT 36000)
-    endif()
-  endforeach()
-endfunction()
+add_library(flatline_fuzz_replay OBJECT support/fuzz_replay.cpp)
+target_include_directories(flatline_fuzz_replay PRIVATE ${tests})
+target_link_libraries(flatline_fuzz_replay PRIVATE flatline_base flatline_build_flags)
+set_target_properties(flatline_fuzz_replay PROPERTIES UNITY_BUILD OFF)
 
-foreach(room IN LISTS flatline_rooms)
-  flatline_test(unit/${room} LIBRARIES flatline_${room})
-endforeach()
-flatline_test(unit/web)
-target_include_directories(test_unit_web PRIVATE ${PROJECT_SOURCE_DIR}/cmake)
+# What the C++ tests of a subject link beside its own room.
+set(against_originals_links flatline_protocol ZLIB::ZLIB nlohmann_json::nlohmann_json)
+set(against_trials_links flatline_sim ZLIB::ZLIB nlohmann_json::nlohmann_json)
+set(estimate_formulas_links flatline_sim flatline_oracle)
+set(member_formulas_links flatline_sim flatline_oracle)
+set(mistake_formulas_links flatline_sim flatline_oracle)
+set(study_links flatline_study_part flatline_without_add_ons)
+set(conclusion_links flatline_conclusion_part flatline_without_add_ons)
+set(config_links flatline_systems)
+set(product_study_links flatline_study)
+set(scenario_readers_links flatline_study)
+set(trace_links ZLIB::ZLIB)
+set(fit_links Eigen3::Eigen)
+
 # They replace operator new, which no other file may see.
-set_source_files_properties(unit/trace/memory_test.cpp unit/detect/allocation_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(logs/trace/memory_test.cpp core/detect/allocation_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(FLATLINE_SANITIZE)
-  set_source_files_properties(unit/trace/memory_test.cpp PROPERTIES COMPILE_DEFINITIONS FLATLINE_SANITIZED)
+  set_source_files_properties(logs/trace/memory_test.cpp PROPERTIES COMPILE_DEFINITIONS FLATLINE_SANITIZED)
 endif()
-# The longest first, here and in the other folders, so that none of them is left to run alone at the end.
-set_tests_properties(unit.fit unit.sim PROPERTIES COST 100)
-target_link_libraries(test_unit_fit PRIVATE Eigen3::Eigen)  # The maximiser speaks in its vectors.
 
-# Every other folder of tests says for itself what it needs.
-file(GLOB test_lists CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/CMakeLists.txt)
-foreach(list IN LISTS test_lists)
-  get_filename_component(folder ${list} DIRECTORY)
-  add_subdirectory(${folder})
+include(${PROJECT_SOURCE_DIR}/cmake/FlatlineTests.cmake)
+set(groups core products logs advice extras cli project)
+if(FLATLINE_CORE_ONLY)
+  set(groups core)
+endif()
+foreach(group IN LISTS groups)
+  flatline_test_group(${group})
 endforeach()
+
+set_tests_properties(sweep.cost_estimate PROPERTIES RUN_SERIAL ON)  # It compares times.
+if(TARGET test_web_library)
+  target_include_directories(test_web_library PRIVATE ${PROJECT_SOURCE_DIR}/cmake)
+endif()

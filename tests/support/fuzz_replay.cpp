@@ -6,7 +6,7 @@
 #include <iterator>
 #include <vector>
 
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 
 int main(int count, char** arguments) {
   namespace fs = std::filesystem;

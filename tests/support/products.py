@@ -1,11 +1,10 @@
 """What the tests of products share: their files, and what `explain system` says of them."""
 
 import json
-from pathlib import Path
 
-from program import ProgramTest
+from program import SOURCE, ProgramTest
 
-FILES = Path(__file__).resolve().parent.parent.parent / "scenarios" / "systems"
+FILES = SOURCE / "scenarios" / "systems"
 NAMES = sorted(path.stem for path in FILES.glob("*.json"))
 
 

@@ -1,4 +1,4 @@
-"""Runs the program for the tests in this folder: each test in a folder of its own, nothing inherited that matters."""
+"""Runs the program for the Python tests: each test in a folder of its own, nothing inherited that matters."""
 
 import copy
 import json
@@ -10,7 +10,11 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import tiers
+
 FLATLINE = ""
+SOURCE = Path(__file__).resolve().parents[2]
+DATA = SOURCE / "tests/data"
 
 # Small and quick; tests change what they are about.
 SMALL = {
@@ -94,30 +98,18 @@ class ProgramTest(unittest.TestCase):
         self.assertEqual(sorted(self.folder.rglob("*")), before, f"{arguments} left something behind")
 
 
-def thorough(test):
-    """Marks a test that takes seconds. tools/test leaves it to tools/test --thorough."""
-    test.is_thorough = True
-    return test
+def build_folder():
+    """The folder in which CMake built the program."""
+    return Path(FLATLINE).parent
 
 
-class TierLoader(unittest.TestLoader):
-    """Loads only the thorough tests, or only the others."""
-
-    def __init__(self, is_thorough):
-        super().__init__()
-        self.is_thorough = is_thorough
-
-    def getTestCaseNames(self, testCaseClass):
-        return [name for name in super().getTestCaseNames(testCaseClass)
-                if getattr(getattr(testCaseClass, name), "is_thorough", False) == self.is_thorough]
+def build_setting(name):
+    """A variable of CMake in that folder."""
+    return re.search(rf"^{name}:\w+=(.*)$", (build_folder() / "CMakeCache.txt").read_text(), re.MULTILINE)[1]
 
 
 def main():
-    """First argument: the program. Then --quick or --thorough may choose tests. The others are unittest's."""
+    """First argument: the program. The others are those of tiers.run."""
     global FLATLINE
     FLATLINE = str(Path(sys.argv[1]).resolve())
-    others = sys.argv[2:]
-    loader = unittest.defaultTestLoader
-    if others[:1] in (["--quick"], ["--thorough"]):
-        loader = TierLoader(others.pop(0) == "--thorough")
-    unittest.main(module="__main__", argv=sys.argv[:1] + others, testLoader=loader)
+    tiers.run(sys.argv[2:])

@@ -5,7 +5,9 @@ import subprocess
 import tarfile
 from pathlib import Path
 
-ARCHIVES = sorted((Path(__file__).resolve().parents[1] / "data" / "loops").glob("*.tar.gz"))
+from program import DATA
+
+ARCHIVES = sorted((DATA / "loops").glob("*.tar.gz"))
 
 
 def options(name, settings):

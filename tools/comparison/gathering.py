@@ -1,5 +1,6 @@
 """Gathers samples: from the calls that the tests and the manual make, from the fuzz corpus, and from further files."""
 
+import os
 import re
 import shlex
 import subprocess
@@ -12,6 +13,7 @@ from pathlib import Path
 import samples
 
 ANY_COMMAND = "|".join(samples.COMMANDS)
+GROUPS = ("products", "logs", "advice", "extras", "cli")
 CORPORA = ("alarms", "arrivals", "config", "logs")
 TARGETS = ["--within", "30s", "--at-most", "1/month"]
 # A test may end the program after a moment. The signal waits until the sample is stored.
@@ -23,7 +25,11 @@ exec {program} "$@"
 
 def callers(root: Path) -> Iterator[tuple[str, Path, list[str]]]:
     """Each test that calls one of the commands: its name, its script, and its arguments after the program."""
-    for path in sorted(root.glob("tests/cli/*_test.py")):
+    # Released checkouts have their tests in tests/cli and tests/guide.
+    scripts = [*root.glob("tests/cli/*_test.py"),
+               *(path for group in GROUPS for path in root.glob(f"tests/{group}/*/*_test.py"))]
+    manual = root / ("tests/guide" if (root / "tests/guide").is_dir() else "tests/project/manual")
+    for path in sorted(scripts):
         text = path.read_text(encoding="utf-8")
         if re.search(f'"({ANY_COMMAND})[" ]', text):
             names = re.findall(r"def (test_\w+)", text)
@@ -32,10 +38,10 @@ def callers(root: Path) -> Iterator[tuple[str, Path, list[str]]]:
     for page in sorted([*root.glob("README.md"), *root.glob("docs/**/*.md")]):
         if re.search(f"flatline ({ANY_COMMAND})", page.read_text(encoding="utf-8")):
             for script in ("pages.py", "commands.py"):
-                yield page.name, root / "tests/guide" / script, [str(page)]
+                yield page.name, manual / script, [str(page)]
 
 
-def listen_to(store: Path, program: str, origin: str, script: Path, arguments: list[str]) -> None:
+def listen_to(store: Path, root: Path, program: str, origin: str, script: Path, arguments: list[str]) -> None:
     """Runs a test with the stand-in. The test may fail, as it does when `program` is older than the test."""
     keeper = [sys.executable, "-BS", str(Path(__file__).with_name("stand_in.py")), str(store), origin, program]
     with tempfile.TemporaryDirectory() as folder:
@@ -44,7 +50,8 @@ def listen_to(store: Path, program: str, origin: str, script: Path, arguments: l
         stand_in.write_text(text, encoding="utf-8")
         stand_in.chmod(0o755)
         subprocess.run([sys.executable, "-B", str(script), str(stand_in), *arguments], stdin=subprocess.DEVNULL,
-                       stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=False)
+                       stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=False,
+                       env={**os.environ, "PYTHONPATH": str(root.absolute() / "tests/support")})
 
 
 def from_files(store: Path, paths: Iterable[Path]) -> None:
@@ -64,7 +71,7 @@ def from_tests(store: Path, root: Path, program: str, pool: Executor) -> None:
         return
     store.mkdir(parents=True, exist_ok=True)
     print("Running the tests to gather their samples.", file=sys.stderr)
-    for task in [pool.submit(listen_to, store, program, *caller) for caller in callers(root)]:
+    for task in [pool.submit(listen_to, store, root, program, *caller) for caller in callers(root)]:
         task.result()
-    from_files(store, [path for name in CORPORA for path in root.glob(f"tests/fuzz/corpus/{name}")])
+    from_files(store, [path for name in CORPORA for path in root.glob(f"tests/**/fuzz/**/{name}")])
     done.write_text("Remove this file to gather the samples of the tests again.\n", encoding="utf-8")

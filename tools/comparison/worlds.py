@@ -6,7 +6,7 @@ from pathlib import Path
 from random import Random
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests" / "knobs"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests/cli/scenario_keys"))
 from detector_values import DETECTORS  # noqa: E402  (two values for every parameter of every detector)
 
 

@@ -5,7 +5,7 @@ import pathlib
 import sys
 from typing import Any
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "tests" / "cli"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "tests" / "support"))
 promised = importlib.import_module("promised")
 
 HEAD = ["record", "decided", "`met` holds", "ratio", "too short: estimate holds", "ratio"]

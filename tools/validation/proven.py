@@ -8,7 +8,7 @@ from typing import Any
 
 from lab import TRIALS
 
-sys.path.append(str(TRIALS.parents[1] / "cli"))
+sys.path.append(str(TRIALS.parents[1] / "support"))
 proofs = importlib.import_module("proofs")
 
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from lab import TRIALS
 
-sys.path.append(str(TRIALS.parents[1] / "cli"))
+sys.path.append(str(TRIALS.parents[1] / "support"))
 stack_files = importlib.import_module("stack_files")
 
 

@@ -6,7 +6,8 @@ import re
 import unittest
 
 import browser
-from program import ProgramTest, main, small, thorough
+from program import ProgramTest, main, small
+from tiers import slow
 
 MOST_BYTES = 150_000
 
@@ -59,7 +60,7 @@ class Page(ProgramTest):
                 self.assertAlmostEqual(number(shown["cluster"]) / (3 * number(shown["alarms"])), 1, **close)
             self.assertEqual(page.complaints(), [])
 
-    @thorough
+    @slow
     def test_the_page_is_small_asks_nobody_and_fits_a_phone(self):
         self.assertLess(self.page.stat().st_size, MOST_BYTES)
         for width in (390, 1100):

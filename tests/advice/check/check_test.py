@@ -4,54 +4,13 @@
 import json
 import re
 import shlex
-from datetime import datetime, timedelta, timezone
 
+from checking import BROKEN, CANNOT_TELL, DAY, HELD, CheckTest, haproxy_log, pause_log, spread
 from config_forms import HAPROXY, SENTINEL
-from program import ProgramTest, flowing, main, thorough
+from program import flowing, main
+from tiers import slow
 
 TARGETS = ["--within", "40s", "--at-most", "1/month"]
-HELD, BROKEN, CANNOT_TELL = 0, 10, 12
-VERDICTS = {HELD: "held", BROKEN: "broken", CANNOT_TELL: "cannot_tell"}
-BEGIN = datetime(2026, 3, 1, tzinfo=timezone.utc)
-DAY = 86400
-
-
-def haproxy_log(alarms, days=30, length=20):
-    """`alarms`: the second and the server of each. The first and the last line are no alarms."""
-    lines = [(0, "Proxy shop started."), (days * DAY, "Proxy shop reloaded.")]
-    for second, server in alarms:
-        lines += [(second, f"Server shop/s{server} is DOWN, reason: Layer4 timeout, check duration: 2001ms."),
-                  (second + length, f"Server shop/s{server} is UP, reason: Layer4 check passed, check duration: 0ms.")]
-    return "".join(f"{(BEGIN + timedelta(seconds=at)).isoformat()} lb haproxy[7]: {text}\n"
-                   for at, text in sorted(lines))
-
-
-def spread(count, days=30):
-    return [((i + 0.5) * days * DAY // count, i % 10) for i in range(count)]
-
-
-def pause_log(length_ms, days=90):
-    """A pause every six hours."""
-    return "time,pause_ms\n" + "".join(f"{(BEGIN + timedelta(hours=6 * i)).isoformat()},{length_ms + i % 7}\n"
-                                       for i in range(4 * days + 1))
-
-
-class CheckTest(ProgramTest):
-    def judged(self, code, *arguments):
-        done = self.flatline("check", *arguments, "--format", "json")
-        self.assertEqual(done.code, code, done)
-        answer = json.loads(done.out)
-        self.assertEqual(answer["verdict"], VERDICTS[code])
-        return answer
-
-    def sentinel(self, value):
-        return self.write(f"{value}/sentinel.conf", SENTINEL.format(value))
-
-    def proposal(self, answer):
-        """What the command of the last sentence answers."""
-        done = self.flatline(*shlex.split(answer["sentences"][-1].split("  flatline ")[1]), "--format", "json")
-        self.assertIn(done.code, (0, 10), done)
-        return json.loads(done.out)
 
 
 class Changes(CheckTest):
@@ -63,7 +22,7 @@ class Changes(CheckTest):
         self.assertIn("the limit is 40 s", self.judged(BROKEN, self.sentinel(60000), *TARGETS)["sentence"])
         self.assertIn("--within", self.judged(CANNOT_TELL, self.sentinel(30000))["sentence"])
 
-    @thorough
+    @slow
     def test_only_what_got_worse_is_red(self):
         for before, now, code in ((30000, 3000, BROKEN), (30000, 60000, BROKEN), (30000, 35000, HELD),
                                   (3000, 3000, HELD), (3000, 5000, HELD), (5000, 3000, CANNOT_TELL),
@@ -100,7 +59,7 @@ class Changes(CheckTest):
 class Assumptions(CheckTest):
     RATE = ["--at-most", "1/month"]
 
-    @thorough
+    @slow
     def test_a_change_must_keep_the_rate_on_rough_machines(self):
         self.judged(HELD, self.sentinel(10000), *self.RATE)
         answer = self.judged(BROKEN, self.sentinel(10000), "--against", self.sentinel(30000), *self.RATE)
@@ -111,7 +70,7 @@ class Assumptions(CheckTest):
         better = self.proposal(answer)["setting"]["down-after-milliseconds"]
         self.judged(HELD, self.sentinel(better), "--against", self.sentinel(30000), *self.RATE)
 
-    @thorough
+    @slow
     def test_a_tiny_step_across_the_limit_is_not_broken(self):
         rough = self.judged(HELD, self.sentinel(30000), *self.RATE)["on_machines"]["rough"]
         asked = ["--against", self.sentinel(30000), "--at-most", f"{rough * 1.005:.5f}/month"]
@@ -119,7 +78,7 @@ class Assumptions(CheckTest):
             with self.subTest(now=now):
                 self.judged(code, self.sentinel(now), *asked)
 
-    @thorough
+    @slow
     def test_a_mild_assumption_holds_no_value_below_what_makers_ship(self):
         low, loose = self.sentinel(3000), ["--at-most", "1000/month"]
         answer = self.judged(CANNOT_TELL, low, *self.RATE)
@@ -133,7 +92,7 @@ class Assumptions(CheckTest):
         self.judged(HELD, low, "--within", "10s", "--survives", "vmotion")
         self.judged(CANNOT_TELL, low, "--against", self.sentinel(3200), *loose)
 
-    @thorough
+    @slow
     def test_a_silence_is_a_target(self):
         answer = self.judged(HELD, self.sentinel(30000), "--survives", "full-gc", "--survives", "25s")
         self.assertEqual([one["target"] for one in answer["targets"]], ["survives >= full-gc", "survives >= 25s"])
@@ -164,7 +123,7 @@ class Screen(CheckTest):
         self.assertLessEqual(max(map(len, out.splitlines())), 80, out)
         return out
 
-    @thorough
+    @slow
     def test_the_verdict_and_the_facts_come_first(self):
         out = self.screen(self.sentinel(3000), "--against", self.sentinel(30000), *TARGETS, "--survives", "vmotion")
         self.assertRegex(flowing(out), r"notices 99 % of crashes within [\d.]+ s and survives a pause of [\d.]+ s")

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """check judges every product in its files and folders, and no file hides behind another."""
 
-from check_test import haproxy_log, spread
+from checking import haproxy_log, spread
 from gates import BROKEN, CANNOT_TELL, HELD, GateTest
-from program import main, thorough
+from program import main
 from stack_files import etcd, haproxy, probe, sentinel
+from tiers import slow
 
 SOON = ["--within", "60s"]
 
@@ -101,7 +102,7 @@ class Folders(GateTest):
         self.files("d", sentinel_conf=sentinel(), etcd_yml=etcd("soon"))
         self.refuse(3, ["check", "d", *SOON], "d/etcd.yml:5", "soon")
 
-    @thorough
+    @slow
     def test_a_file_is_compared_with_its_own_past(self):
         for version, prod in (("old", 30000), ("new", 90000)):
             self.files(f"{version}/prod", sentinel_conf=sentinel(prod))

@@ -8,8 +8,8 @@ import textwrap
 
 from gates import BROKEN, CANNOT_TELL, HELD, GateTest
 from program import main
+from real_trials import trials
 from stack_files import checked_server
-from trials_test import trials
 
 LOOSE = ["--within", "1h"]
 SERVER = "  server s 10.0.0.1:80 check"

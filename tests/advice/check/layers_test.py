@@ -4,13 +4,13 @@
 import gzip
 import json
 import statistics
-from pathlib import Path
 
 from gates import BROKEN, CANNOT_TELL, HELD, GateTest
-from program import flowing, main, thorough
+from program import DATA, flowing, main
 from stack_files import REDIS_CHECK, etcd, haproxy, kube_vip, patroni, probe, scheduler, sentinel, stack_of
+from tiers import slow
 
-TRIALS = Path(__file__).resolve().parent.parent / "data" / "trials"
+TRIALS = DATA / "trials"
 with gzip.open(TRIALS / "stacks.json.gz") as file:
     SETS = json.load(file)["sets"]
 OUTAGES = json.loads((TRIALS / "kubernetes-outages.json").read_text())["cases"]
@@ -55,7 +55,7 @@ class Stacks(GateTest):
             real = statistics.mean(trial["all_writes"] for trial in SETS[name]["trials"])
             self.assertAlmostEqual(variant["end_to_end_s"]["mean"] / real, 1, delta=0.02)
 
-    @thorough
+    @slow
     def test_the_gate_is_red_where_real_primaries_were_demoted(self):
         for name in (name for name in SETS if name.startswith("b-")):
             with self.subTest(set=name):
@@ -65,7 +65,7 @@ class Stacks(GateTest):
                                  [["patroni", "etcd"]] if was_demoted or name == "b-fast-1000" else [])
                 self.assertEqual({one["verdict"] for one in answer["systems"]}, {"held"})
 
-    @thorough
+    @slow
     def test_within_judges_the_whole_stack(self):
         folder = self.stack("a-usual")
         self.judged(HELD, folder, "--within", "40s")
@@ -81,7 +81,7 @@ class Stacks(GateTest):
             answer = self.answer(self.stack("r-usual", timeout_check=timeout_check), *LOOSE)
             self.assertAlmostEqual(answer["end_to_end_s"]["mean"], old_down, delta=0.01)
 
-    @thorough
+    @slow
     def test_only_what_got_worse_is_red(self):
         usual, slow, slower = (self.stack("a-usual", election_timeout=ms) for ms in (1000, 4000, 5000))
         for before, now, code in ((usual, slow, BROKEN), (slow, slower, BROKEN), (slow, slow, HELD),
@@ -120,7 +120,7 @@ class Stacks(GateTest):
 
 
 class Conflicts(GateTest):
-    @thorough
+    @slow
     def test_each_relation_fires_and_rests(self):
         late = {"inter": 5, "fall": 5}
         sysctl = "net.ipv4.tcp_keepalive_time = {}\n"
@@ -184,7 +184,7 @@ class Conflicts(GateTest):
                     self.assertNotRegex(one["text"], "[{}@]")
                     self.assertTrue((self.folder / one["file"]).is_file())
 
-    @thorough
+    @slow
     def test_the_gate_is_red_where_real_leaders_of_kubernetes_exited(self):
         for number, case in enumerate(case for case in OUTAGES if case["outage"] == "election"):
             with self.subTest(election=case["election-timeout"], **case["settings"]):
@@ -211,7 +211,7 @@ class Conflicts(GateTest):
         [conflict] = self.judged(BROKEN, "all", *LOOSE)["conflicts"]
         self.assertEqual((conflict["file"], conflict["line"]), ("all/test/store/etcd.yml", 5))
 
-    @thorough
+    @slow
     def test_tune_warns_of_a_usual_neighbour(self):
         for question, neighbour in ((["etcd", "--survives", "4s"], "Under Patroni"),
                                     (["patroni", "--survives", "45s"], "On ZooKeeper"),

@@ -4,7 +4,8 @@
 import re
 
 from products import NAMES, ProductTest
-from program import flowing, main, thorough
+from program import flowing, main
+from tiers import slow
 
 # The product, the thread, and words that name what cured it there.
 THREADS = [
@@ -25,7 +26,7 @@ THREADS = [
 
 
 class Cures(ProductTest):
-    @thorough
+    @slow
     def test_the_answer_points_to_the_cure(self):
         for name, thread, cure in THREADS:
             with self.subTest(thread=thread):

@@ -1,12 +1,10 @@
 #!/usr/bin/env python3
 """Every product answers tune, run and explain system: without targets, with loose ones and with impossible ones."""
 
-import os
-
 from products import NAMES, ProductTest
-from program import flowing, main, thorough
+from program import flowing, main
+from tiers import exhaustive, slow
 
-LONG = bool(os.environ.get("FLATLINE_LONG"))
 
 # The options, and the exit codes that they may end with: 10 says that a target is missed.
 TARGETS = {
@@ -24,11 +22,11 @@ SLOW = {"akka", "akka-cross-dc", "akka-watch", "cockroachdb-epoch", "consul", "c
         "nats", "orleans", "redis-cluster", "redis-sentinel", "valkey-cluster"}
 
 
-def cases():
-    """All of them in the long test; otherwise each product takes the next kind of targets."""
+def cases(is_full):
+    """All of them if `is_full`; otherwise each product takes the next kind of targets."""
     for place, name in enumerate(NAMES):
         one = "loose" if name in SLOW else list(TARGETS)[place % len(TARGETS)]
-        for kind in TARGETS if LONG else [one]:
+        for kind in TARGETS if is_full else [one]:
             yield name, kind
 
 
@@ -40,20 +38,34 @@ class EveryProduct(ProductTest):
         self.assertNotRegex(done.out, r"\bnan\b|\binf\b|\{pause_")
         return done.out
 
-    @thorough
-    def test_tune(self):
-        for name, kind in cases():
+    def check_tune(self, is_full):
+        for name, kind in cases(is_full):
             options, codes = TARGETS[kind]
             with self.subTest(system=name, targets=kind):
                 self.assert_one_screen(self.answered(["tune", name, *options], codes), BEGINNINGS[kind])
 
-    def test_tune_with_todays_setting(self):
-        for name in NAMES if LONG else ["kubernetes", "haproxy"]:
+    @slow
+    def test_tune(self):
+        self.check_tune(is_full=False)
+
+    @exhaustive
+    def test_tune_in_all_cases(self):
+        self.check_tune(is_full=True)
+
+    def check_tune_with_todays_setting(self, is_full):
+        for name in NAMES if is_full else ["kubernetes", "haproxy"]:
             with self.subTest(system=name):
                 today = self.explained(name)["parameters"][0]
                 told = self.answered(["tune", name, "--now", f"{today['name']}={today['value']}"], (0,))
                 self.assert_one_screen(told, BEGINNINGS["none"])
                 self.assertIn(", now", told)
+
+    def test_tune_with_todays_setting(self):
+        self.check_tune_with_todays_setting(is_full=False)
+
+    @exhaustive
+    def test_tune_with_todays_setting_in_all_cases(self):
+        self.check_tune_with_todays_setting(is_full=True)
 
     def assert_one_screen(self, told, beginning):
         self.assertRegex(told, f"^({beginning})")
@@ -62,23 +74,37 @@ class EveryProduct(ProductTest):
         self.assertLessEqual(len(told.splitlines()), 23, told)  # The prompt needs a line too.
         self.assertLessEqual(max(map(len, told.splitlines())), 80, told)
 
-    @thorough
-    def test_run(self):
-        for name, kind in cases():
+    def check_run(self, is_full):
+        for name, kind in cases(is_full):
             options, codes = TARGETS[kind]
             with self.subTest(system=name, targets=kind):
                 # The targets do not change what is simulated, so one run of full length is enough.
-                brief = [] if LONG and kind == "loose" else ["--set", "duration=1d"]
+                brief = [] if is_full and kind == "loose" else ["--set", "duration=1d"]
                 told = self.answered(["run", name, *options, *brief, "--out", f"{name}-{kind}", "-q"], codes)
                 self.assertIn("crash noticed", told)
 
-    @thorough
-    def test_explain_system(self):
-        for name in NAMES if LONG else NAMES[::3]:
+    @slow
+    def test_run(self):
+        self.check_run(is_full=False)
+
+    @exhaustive
+    def test_run_in_all_cases(self):
+        self.check_run(is_full=True)
+
+    def check_explain_system(self, is_full):
+        for name in NAMES if is_full else NAMES[::3]:
             with self.subTest(system=name):
                 told = self.answered(["explain", "system", name], (0,))
                 for part in ("From the crash on", "Where: ", "Takes effect: ", "pause_every"):
                     self.assertIn(part, told)
+
+    @slow
+    def test_explain_system(self):
+        self.check_explain_system(is_full=False)
+
+    @exhaustive
+    def test_explain_system_in_all_cases(self):
+        self.check_explain_system(is_full=True)
 
 
 if __name__ == "__main__":

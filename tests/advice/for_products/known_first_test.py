@@ -6,15 +6,14 @@ every_product_test.py checks that the answers of all products fit one screen.
 
 import json
 import math
-import os
 import re
 from statistics import NormalDist
 
 from products import ProductTest, sets
-from program import flowing, main, thorough
+from program import flowing, main
 from snippets import lines_of
+from tiers import exhaustive, slow
 
-LONG = bool(os.environ.get("FLATLINE_LONG"))
 GRACE = "node-monitor-grace-period"
 
 # The lowest and the highest value that makers ship or advise, in the unit of the setting. The products' files name
@@ -74,15 +73,22 @@ class KnownTest(ProductTest):
 
 
 class Shipped(KnownTest):
-    @thorough
-    def test_one_false_alarm_a_month_needs_no_value_that_nobody_ships(self):
-        for name in sorted(set(SHIPPED) - (set() if LONG else SLOW)):
+    def check_one_false_alarm_a_month_needs_no_value_that_nobody_ships(self, is_full):
+        for name in sorted(set(SHIPPED) - (set() if is_full else SLOW)):
             with self.subTest(system=name):
                 setting, low, high = SHIPPED[name]
                 answer = self.tuned(name, "--at-most", "1/month")
                 value = float(re.fullmatch(r"(?:PT)?([\d.]+)[sS]?", answer["setting"][setting])[1])
                 self.assertTrue(low <= value <= high, value)
                 self.assertEqual((answer["verdict"], answer["shipped"], answer["machines"]), ("met", "within", "usual"))
+
+    @slow
+    def test_one_false_alarm_a_month_needs_no_value_that_nobody_ships(self):
+        self.check_one_false_alarm_a_month_needs_no_value_that_nobody_ships(is_full=False)
+
+    @exhaustive
+    def test_the_slow_products_need_no_such_value_either(self):
+        self.check_one_false_alarm_a_month_needs_no_value_that_nobody_ships(is_full=True)
 
     def test_a_value_beyond_what_makers_ship_is_said_first_and_not_pasted(self):
         question = ["kafka-broker", "--set", "machines=rough", "--at-most", "1/month"]
@@ -166,7 +172,7 @@ class Assumed(KnownTest):
             self.assertIn("The rates are assumed", told)
             self.assertNotRegex(flowing(self.succeed("tune", *question, "--why").out), r"95 %|\([\d.]+ to [\d.]+\);")
 
-    @thorough
+    @slow
     def test_a_stricter_limit_never_gives_a_shorter_wait(self):
         for name in ("heartbeat", "haproxy", "kubernetes-probes"):
             with self.subTest(system=name):

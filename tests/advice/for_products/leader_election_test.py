@@ -4,8 +4,9 @@
 import json
 
 from gates import BROKEN, CANNOT_TELL, HELD, GateTest
-from program import flowing, main, thorough
+from program import flowing, main
 from stack_files import kube_vip, scheduler
+from tiers import slow
 
 PRODUCT = "kubernetes-leader-election"
 LEASE, DEADLINE, RETRY = "leader-elect-lease-duration", "leader-elect-renew-deadline", "leader-elect-retry-period"
@@ -50,7 +51,7 @@ class Configurations(GateTest):
                           f"scheduler:\n  extraArgs:\n    {RETRY}: 1s\n")
         self.judged(BROKEN, self.write("kubeadm.yaml", text), "--survives", "30s", "--system", PRODUCT)
 
-    @thorough
+    @slow
     def test_a_manifest_that_sets_nothing_is_judged_beside_one_that_does(self):
         manager = self.write("manager.yaml", pod("kube-controller-manager", "--leader-elect=true", *FLAGS))
         configured = ["--leader-elect=true", "--config=/etc/kubernetes/elsewhere.yaml"]
@@ -62,7 +63,7 @@ class Configurations(GateTest):
                                      "--survives", "20s")
                 self.assertEqual("s.yaml" in answer["sentence"], code == BROKEN)
 
-    @thorough
+    @slow
     def test_a_program_that_sets_nothing_is_judged_however_it_is_started(self):
         manager, path = pod("kube-controller-manager", *FLAGS), "/usr/local/bin/kube-scheduler"
         for code, text in ((BROKEN, pod(path)), (BROKEN, pod("sh", "-c", f"exec {path} --v=2")),
@@ -188,7 +189,7 @@ class Logs(GateTest):
         other = self.write("vault.log", "2025-03-02T10:00:00Z [ERROR] failed to renew lease db/creds/a: 403\n")
         self.refuse(3, ["inspect", other])
 
-    @thorough
+    @slow
     def test_tune_takes_the_release_of_kube_vip_from_its_log(self):
         losses = [self.LINES[1].replace(" 10:", f" {hour}:").replace("/a", "/plndr-cp-lock") for hour in (10, 12)]
         for banner, lease in (('time="2025-03-02T09:00:00Z" level=info msg="Starting kube-vip.io [v0.8.9]"', 5),

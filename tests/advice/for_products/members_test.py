@@ -3,7 +3,8 @@
 
 import json
 
-from program import ProgramTest, flowing, main, thorough
+from program import ProgramTest, flowing, main
+from tiers import slow
 
 HOURLY = ["--set", "pause_every=1h", "--set", "pause_length=500ms"]
 
@@ -31,7 +32,7 @@ class Members(ProgramTest):
         done = self.succeed("tune", "haproxy", "--within", "10s", "--at-most", "1/month", "--format", "json", "-q")
         self.assertEqual(json.loads(done.out)["verdict"], "met")
 
-    @thorough
+    @slow
     def test_a_timeout_with_which_nobody_is_elected_is_not_chosen(self):
         done = self.succeed("tune", "etcd", "--set", "nodes=5", "--set", "disk_write=1500ms", "--axis",
                             "election-timeout=1000,3000", "-q")

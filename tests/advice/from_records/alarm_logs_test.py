@@ -2,7 +2,7 @@
 
 import json
 
-from alarms_test import PRODUCTS, TRUTH, answer, event, iso, log_of
+from alarm_samples import PRODUCTS, TRUTH, answer, event, iso, log_of
 from program import ProgramTest, main
 
 GRACE = "node-monitor-grace-period"

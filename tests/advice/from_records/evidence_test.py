@@ -8,7 +8,7 @@ import subprocess
 from datetime import timedelta
 
 import program
-from check_test import BEGIN, BROKEN, CANNOT_TELL, DAY, HELD, CheckTest, haproxy_log, spread
+from checking import BEGIN, BROKEN, CANNOT_TELL, DAY, HELD, CheckTest, haproxy_log, spread
 from program import WIDE, main
 
 HAPROXY = "backend shop\n  server s0 10.0.0.1:80 check inter {}\n"

@@ -1,17 +1,14 @@
 #!/usr/bin/env python3
-"""What tune promises from a record holds in clusters with a known truth, and all commands state the same interval.
-
-FLATLINE_LONG=1 takes 36 clusters for each kind of record in place of one.
-"""
+"""What tune promises from a record holds in clusters with a known truth, and all commands state the same interval."""
 
 import json
-import os
 import subprocess
 
 import program
 import promised
-from program import ProgramTest, flowing, main, thorough
+from program import ProgramTest, flowing, main
 from promised import DIAL
+from tiers import exhaustive, slow
 from troubled_clusters import BEGIN, DAY, HOUR, MONTH, Cluster, stamp
 
 KAFKA = ["--system", "kafka-broker"]
@@ -22,11 +19,10 @@ def alarm_table(rows):
 
 
 class Truth(ProgramTest):
-    @thorough
-    def test_promises_hold(self):
+    def check_promises_hold(self, is_full):
         found = []
         for k, record in enumerate(promised.LIMITS):
-            for seed in range(36) if os.environ.get("FLATLINE_LONG") else [7 * k]:
+            for seed in range(36) if is_full else [7 * k]:
                 told = promised.answers(program.FLATLINE, record, seed)
                 timeouts = [one.timeout for one in told]
                 self.assertEqual(timeouts, sorted(timeouts), told)
@@ -39,6 +35,14 @@ class Truth(ProgramTest):
         self.assertLess(figures["short ratio"], 2.5, figures)
         few = promised.figures([one for one in found if one.record in ("3 alarms", "15 alarms")])
         self.assertGreaterEqual(few["decided"], 0.75 * few["asked"], few)
+
+    @slow
+    def test_promises_hold(self):
+        self.check_promises_hold(is_full=False)
+
+    @exhaustive
+    def test_promises_hold_in_36_clusters_of_each_kind(self):
+        self.check_promises_hold(is_full=True)
 
 
 class OneRule(ProgramTest):

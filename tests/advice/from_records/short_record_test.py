@@ -4,7 +4,8 @@
 import json
 import re
 
-from program import ProgramTest, main, thorough
+from program import ProgramTest, main
+from tiers import slow
 
 # One heartbeat a minute for forty hours: years of them are simulated sixty times as fast as with one a second.
 # Those that were lost in a row, by the first of them: silences of 8 minutes, and of 5 minutes four times.
@@ -84,7 +85,7 @@ class ShortRecord(ProgramTest):
         done = self.succeed("tune", "a.txt", "b.txt", "c.txt", "--axis", "timeout=7m", "--quiet")
         self.assertIn("pings to 3 hosts", " ".join(done.out.split()))
 
-    @thorough
+    @slow
     def test_the_same_question_has_one_answer(self):
         for more in ((), ("--seed", "5"), ("--seed", "6"), ("--axis", "timeout=5m,8m,9m,10m"),
                      ("--html", "page.html")):

@@ -140,11 +140,11 @@ TEST_CASE("a simulation counts as many false alarms as the formulas of known tro
   }
 }
 
-TEST_CASE("tune is right where trouble is rare, shared or long", "[apart:rare]") {
+TEST_CASE("tune is right where trouble is rare, shared or long", "[slow]") {
   check({1, 1}, 4);
 }
 
-TEST_CASE("tune is right in each known world", "[long][rare-each]") {
+TEST_CASE("tune is right in each known world", "[exhaustive][rare-each]") {
   check(test::seeds_to_run({100, 104}), 1);
 }
 

@@ -7,7 +7,8 @@ import re
 import subprocess
 
 import program
-from program import ProgramTest, main, small, thorough
+from program import ProgramTest, main, small
+from tiers import slow
 
 MONTH = 30 * 86400
 # 4320 pauses a month; exp(-t / 5 s) of them last longer than t. Rarer ones would take as much longer to count.
@@ -122,7 +123,7 @@ class Tune(ProgramTest):
         self.assertIn("phi_convict_threshold", answer["setting"])
         self.assertIn("phi_convict_threshold: ", answer["snippet"])
 
-    @thorough
+    @slow
     def test_four_monitors_of_one_stalling_node_err_once(self):
         # The longest pause in a day of one node decides; each of four monitors sees the same one.
         one = lossy(link={"delay": "1ms"}, faults=[STALLS])
@@ -133,7 +134,7 @@ class Tune(ProgramTest):
             timeout = float(self.tuned(scenario, *targets)["setting"]["timeout"].removesuffix("s"))
             self.assertTrue(12.4 < timeout < 14.2, timeout)
 
-    @thorough
+    @slow
     def test_the_interval_may_be_searched_too(self):
         scenario = lossy(link={"delay": {"exponential": {"mean": "20ms"}}, "loss": 0.01},
                          detectors=[{"nfd_s": {"shift": "3s"}}])

@@ -143,11 +143,11 @@ void check(test::Seeds seeds, std::size_t step) {
 
 }  // namespace
 
-TEST_CASE("The setting that tune names is right in truth", "[apart:truth]") {
+TEST_CASE("The setting that tune names is right in truth", "[slow]") {
   check({1, 1}, 5);
 }
 
-TEST_CASE("The setting that tune names is right in truth in each case", "[long]") {
+TEST_CASE("The setting that tune names is right in truth in each case", "[exhaustive]") {
   check(test::seeds_to_run({100, 102}), 1);
 }
 

@@ -7,12 +7,12 @@ import io
 import json
 import re
 import subprocess
-from pathlib import Path
 
 import program
-from program import ProgramTest, main, small, thorough
+from program import SOURCE, ProgramTest, main, small
+from tiers import slow
 
-GC_LOG = Path(__file__).resolve().parents[2] / "scenarios/traces/cache-gc.log.gz"
+GC_LOG = SOURCE / "scenarios/traces/cache-gc.log.gz"
 REPLAY = ["--detector", "fixed_timeout", "--axis", "timeout=2s,4s"]
 PING = "PING db2 (192.0.2.3) 56(84) bytes of data.\n" + "".join(
     f"[{1790000000 + i}.000000] 64 bytes from 192.0.2.3: icmp_seq={i} ttl=63 time=1.{i * 37 % 100:02} ms\n"
@@ -112,7 +112,7 @@ class EveryCommand(Formats):
                   for command, text in self.helps().items() if command != "help"}
         return {command: found[1].split("|") for command, found in listed.items() if found}
 
-    @thorough
+    @slow
     def test_every_format_of_the_help(self):
         self.write("s.json", small(duration="10m"))
         self.write("t.json", small(duration="10m", seed=5))

@@ -6,7 +6,8 @@ import json
 import re
 import shlex
 
-from program import ProgramTest, digest, flowing, main, small, thorough
+from program import ProgramTest, digest, flowing, main, small
+from tiers import slow
 
 CALM = {"delay": "1ms"}
 TIMEOUTS = [{"fixed_timeout": {"timeout": "1.05s"}, "label": "tight"},
@@ -192,7 +193,7 @@ class Commands(ProgramTest):
         self.assertTrue(commands, done)
         return commands
 
-    @thorough
+    @slow
     def test_every_command_proposed_for_a_file_runs(self):
         files = {
             "my scenario.json": small(duration="10m"),

@@ -3,21 +3,20 @@
 known exit code and says why. A signal, another code or a request to report a defect is a failure."""
 
 import json
-import os
 import random
 import shutil
 import subprocess
 
 import program
-from program import ProgramTest, main, small, thorough
+from program import ProgramTest, main, small
+from tiers import exhaustive, slow
 
 EXIT_CODES = {0, 2, 3, 4}
 SEED = 20040901
-# The long tests try ten times as many.
-TIMES = 10 if os.environ.get("FLATLINE_LONG") else 1
-COMMAND_LINES = 150 * TIMES
-SCENARIOS = 150 * TIMES
-TRACES = 100 * TIMES
+# The exhaustive tests try ten times as many.
+COMMAND_LINES = 150
+SCENARIOS = 150
+TRACES = 100
 
 # No absolute path and no "..", so that nothing outside the test's folder can be written, however it is put together.
 WORDS = ["run", "sweep", "report", "replay", "fit", "validate", "schema", "list", "version", "help", "s.json", "t.csv",
@@ -81,12 +80,11 @@ class Fuzz(ProgramTest):
                 text = text[:at] + self.random.choice(pieces) + text[end:]
         return text
 
-    @thorough
-    def test_command_lines(self):
+    def check_command_lines(self, is_full):
         self.write("s.json", self.scenario)
         self.write("t.csv", self.trace)
         codes = set()
-        for _ in range(COMMAND_LINES):
+        for _ in range(10 * COMMAND_LINES if is_full else COMMAND_LINES):
             line = list(self.random.choice(LINES))
             for _ in range(self.random.randint(1, 3)):
                 at = self.random.randrange(len(line) + 1)
@@ -103,10 +101,17 @@ class Fuzz(ProgramTest):
             codes.add(self.check(line))
         self.assertEqual(codes, EXIT_CODES, "the mutations reach too little")
 
-    @thorough
-    def test_scenarios(self):
+    @slow
+    def test_command_lines(self):
+        self.check_command_lines(is_full=False)
+
+    @exhaustive
+    def test_many_command_lines(self):
+        self.check_command_lines(is_full=True)
+
+    def check_scenarios(self, is_full):
         codes = set()
-        for _ in range(SCENARIOS):
+        for _ in range(10 * SCENARIOS if is_full else SCENARIOS):
             text = self.mutated_text(self.scenario, TOKENS + list(LETTERS))
             self.write("m.json", text.encode("utf-8", "replace"))
             code = self.check(["validate", "--resolved", "m.json"])
@@ -116,16 +121,31 @@ class Fuzz(ProgramTest):
             self.assertEqual(self.check(["sweep", "m.json", "--dry-run"]), code, text)
         self.assertEqual(codes, {0, 3}, "the mutations reach too little")
 
-    @thorough
-    def test_traces(self):
+    @slow
+    def test_scenarios(self):
+        self.check_scenarios(is_full=False)
+
+    @exhaustive
+    def test_many_scenarios(self):
+        self.check_scenarios(is_full=True)
+
+    def check_traces(self, is_full):
         codes = set()
-        for _ in range(TRACES):
+        for _ in range(10 * TRACES if is_full else TRACES):
             self.write("m.csv", self.mutated_text(self.trace, TOKENS + list(LETTERS)).encode("utf-8", "replace"))
             codes.add(self.check(["replay", "m.csv", "--detector", "fixed_timeout", "--set", "timeout=3s",
                                   "--unit", "ms", "--column", "arrival_ms"]))
             codes.add(self.check(["fit", "m.csv", "--unit", "ms", "--column", "arrival_ms", "--out", "f"]))
             shutil.rmtree(self.folder / "f", ignore_errors=True)
         self.assertEqual(codes, {0, 3}, "the mutations reach too little")
+
+    @slow
+    def test_traces(self):
+        self.check_traces(is_full=False)
+
+    @exhaustive
+    def test_many_traces(self):
+        self.check_traces(is_full=True)
 
     def test_queries(self):
         text = "n,at_ms,sent_ms\n" + "".join(f"{i},{i * 1000 + 10 + i % 7},{i * 1000}\n" for i in range(30) if i % 9)
@@ -147,21 +167,27 @@ class Fuzz(ProgramTest):
                                   "1s", "--format", "json"]))
         self.assertEqual(codes - {2}, {0, 3}, "the mutations reach too little")  # 2: too many looks
 
-    @thorough
-    def test_recordings(self):
+    def check_recordings(self, is_full):
         text = "# flatline trace 1\n# interval: 1s\n# clocks: one\nseq,sent_ns,received_ns,skipped,waited_ns\n"
         text += "".join(f"{i},{i * 10**9},{i * 10**9 + 10**6 + i},0,{i}\n" for i in range(60) if i % 7)
         text += "# end: sent 60, dropped 0\n"
         codes = set()
-        for _ in range(TRACES):
+        for _ in range(10 * TRACES if is_full else TRACES):
             self.write("m.csv", self.mutated_text(text, TOKENS + list(LETTERS)).encode("utf-8", "replace"))
             codes.add(self.check(["replay", "m.csv", "--detector", "fixed_timeout", "--set", "timeout=3s"]))
             codes.add(self.check(["fit", "m.csv", "--out", "f"]))
             shutil.rmtree(self.folder / "f", ignore_errors=True)
         self.assertEqual(codes, {0, 3}, "the mutations reach too little")
 
-    @thorough
-    def test_logs_and_matrices(self):
+    @slow
+    def test_recordings(self):
+        self.check_recordings(is_full=False)
+
+    @exhaustive
+    def test_many_recordings(self):
+        self.check_recordings(is_full=True)
+
+    def check_logs_and_matrices(self, is_full):
         gc = "".join(f"{i}.5: [GC {i}.5: [ParNew: 9K->5K(11K), 0.0{i:02}1 secs] 9K->5K(11K), 0.0{i:02}2 secs]\n"
                      for i in range(40))
         unified = "".join(f"[{i}.5s][info][gc] GC({i}) Pause Young (Normal) 24M->4M(64M) 3.{i}ms\n" for i in range(40))
@@ -169,12 +195,20 @@ class Fuzz(ProgramTest):
                         for i in range(40) if i % 9)
         matrix = "".join("\t".join(str((i - j) ** 2 / 2) for j in range(12)) + "\n" for i in range(12))
         codes = set()
-        for round_ in range(TRACES):
+        for round_ in range(10 * TRACES if is_full else TRACES):
             text = (gc, unified, fping, matrix)[round_ % 4]
             self.write("m.log", self.mutated_text(text, TOKENS + list(LETTERS)).encode("utf-8", "replace"))
             codes.add(self.check(["fit", "m.log", "--out", "f", *(["--unit", "ms"] if text == matrix else [])]))
             shutil.rmtree(self.folder / "f", ignore_errors=True)
         self.assertEqual(codes - {2}, {0, 3}, "the mutations reach too little")  # 2: a matrix taken for a table
+
+    @slow
+    def test_logs_and_matrices(self):
+        self.check_logs_and_matrices(is_full=False)
+
+    @exhaustive
+    def test_many_logs_and_matrices(self):
+        self.check_logs_and_matrices(is_full=True)
 
 
 if __name__ == "__main__":

@@ -10,9 +10,8 @@ import subprocess
 from pathlib import Path
 
 import program
-from program import ProgramTest, main, small
+from program import SOURCE, ProgramTest, main, small
 
-SOURCE = Path(__file__).resolve().parents[2]
 
 
 class Manuals(ProgramTest):

@@ -5,9 +5,8 @@ import csv
 import io
 import json
 import shutil
-from pathlib import Path
 
-from program import ProgramTest, digest, main, small
+from program import SOURCE, ProgramTest, digest, main, small
 
 
 class Output(ProgramTest):
@@ -202,7 +201,7 @@ class Output(ProgramTest):
             self.assertGreater(chart.count(f'class="{band}"'), 1, band)
 
     def test_another_answer_takes_the_place_of_the_old_one_wholly(self):
-        shutil.copytree(Path(__file__).resolve().parent.parent.parent / "results/kubernetes", self.folder / "x")
+        shutil.copytree(SOURCE / "results/kubernetes", self.folder / "x")
         self.write("x/notes.txt", "mine")
         self.write("x/mine.svg", "<svg/>")
         bound = ["bound", "--in", "3h", "--out"]

@@ -4,11 +4,10 @@
 import io
 import json
 import tarfile
-from pathlib import Path
 
-from program import ProgramTest, digest, main
+from program import DATA, ProgramTest, digest, main
 
-LEFT = Path(__file__).resolve().parent.parent / "data/folders-0.1.0.tar.gz"
+LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
 EDITION = 3  # of today's numbers

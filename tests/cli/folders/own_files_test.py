@@ -9,7 +9,8 @@ import signal
 import subprocess
 
 import program
-from program import ProgramTest, main, small, thorough
+from program import ProgramTest, main, small
+from tiers import slow
 
 CONFIG = "backend web\n  server a 192.0.2.1:80 check inter 2s fall 3\n"
 BEATS = "seq,arrival_s\n" + "".join(f"{i},{i + i * 7919 % 101 / 1000}\n" for i in range(400) if i % 50 != 7)
@@ -85,7 +86,7 @@ class EveryOutput(Files):
         self.assertLessEqual({command for command, _ in found}, set(CALLS), "add a call of the new command")
         return found
 
-    @thorough
+    @slow
     def test_files(self):
         for number, (command, option) in enumerate(self.outputs("FILE")):
             with self.subTest(command=command, option=option):
@@ -106,7 +107,7 @@ class EveryOutput(Files):
                 self.edit(name)
                 self.assert_kept(4, [*call, name], name, name, "was changed", "move or delete it")
 
-    @thorough
+    @slow
     def test_folders(self):
         for number, (command, option) in enumerate(self.outputs("FOLDER")):
             with self.subTest(command=command, option=option):

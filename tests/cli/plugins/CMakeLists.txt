@@ -1,7 +1,6 @@
 # Plug-ins: the examples of the docs, and some that break their contract.
 enable_language(C)
-find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
-set(plugins ${CMAKE_CURRENT_BINARY_DIR}/libraries)
+set(plugins ${PROJECT_BINARY_DIR}/tests/plugins)
 
 function(flatline_test_plugin name source)
   add_library(test_plugin_${name} MODULE ${source})
@@ -9,7 +8,8 @@ function(flatline_test_plugin name source)
   target_compile_definitions(test_plugin_${name} PRIVATE ${ARGN})
   target_compile_options(test_plugin_${name} PRIVATE -Wall -Wextra -Wpedantic)
   set_target_properties(test_plugin_${name} PROPERTIES OUTPUT_NAME ${name} LIBRARY_OUTPUT_DIRECTORY ${plugins}
-                        C_STANDARD 99 C_EXTENSIONS OFF)
+                        C_STANDARD 99 C_EXTENSIONS OFF UNITY_BUILD OFF)
+  add_dependencies(tests_plugins test_plugin_${name})
 endfunction()
 
 flatline_test_plugin(k_missed ${PROJECT_SOURCE_DIR}/docs/examples/plugin/k_missed.c)
@@ -25,6 +25,4 @@ flatline_test_plugin(bad_default bad_plugin.cpp DEFAULT="3")
 flatline_test_plugin(bad_parameter bad_plugin.cpp PARAMETER="dead_after")
 flatline_test_plugin(no_deadline bad_plugin.cpp DEADLINE=nullptr)
 
-add_test(NAME plugin.program
-         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/plugin_test.py $<TARGET_FILE:flatline>
-                 ${plugins} ${CMAKE_C_COMPILER} ${CMAKE_CXX_COMPILER})
+flatline_program_tests(${CMAKE_CURRENT_SOURCE_DIR})

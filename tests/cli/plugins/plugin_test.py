@@ -1,25 +1,16 @@
 #!/usr/bin/env python3
-"""Detectors from shared libraries, from outside: the examples of the docs, and plug-ins that break their contract.
-
-    plugin_test.py FLATLINE FOLDER_OF_LIBRARIES CC CXX
-"""
+"""Detectors from shared libraries, from outside: the examples of the docs, and plug-ins that break their contract."""
 
 import json
 import re
 import shlex
 import shutil
 import subprocess
-import sys
-import unittest
 from pathlib import Path
 
-SOURCE = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(SOURCE / "tests/cli"))
-import program  # noqa: E402
-from program import WIDE, ProgramTest, small  # noqa: E402
+import program
+from program import SOURCE, WIDE, ProgramTest, build_folder, build_setting, small
 
-LIBRARIES = Path()
-CC = CXX = ""
 
 FAULTS = [{"crash": {"nodes": "worker", "mean_time_between": "20m", "down": "1m"}},
           {"stall": {"nodes": "monitor", "mean_time_between": "7m", "length": {"exponential": {"mean": "3s"}}}},
@@ -27,8 +18,12 @@ FAULTS = [{"crash": {"nodes": "worker", "mean_time_between": "20m", "down": "1m"
           {"partition": {"a": "worker/0", "b": "monitor", "mean_time_between": "15m", "length": "9s"}}]
 
 
+def compilers_of_build():
+    return build_setting("CMAKE_C_COMPILER"), build_setting("CMAKE_CXX_COMPILER")
+
+
 def library(name):
-    return str(LIBRARIES / f"lib{name}.so")
+    return str(build_folder() / "tests/plugins" / f"lib{name}.so")
 
 
 def busy(detectors, **changes):
@@ -266,7 +261,8 @@ class Documented(PluginTest):
         self.assertGreater(len(blocks), 0)
         for name in ("docs", "include", "scenarios"):
             (self.folder / name).symlink_to(SOURCE / name)
-        compilers = {"cc": CC, "c++": CXX, "flatline": program.FLATLINE}
+        cc, cxx = compilers_of_build()
+        compilers = {"cc": cc, "c++": cxx, "flatline": program.FLATLINE}
         commands = [shlex.split(line, comments=True) for line in "".join(blocks).splitlines() if line.strip()]
         self.assertEqual({command[0] for command in commands}, set(compilers))
         for command in commands:
@@ -277,8 +273,9 @@ class Documented(PluginTest):
 
     def test_the_header_stands_alone_in_c_and_in_cplusplus(self):
         self.write("only.c", '#include "flatline/detect/plugin.h"\n')
-        for compiler, language, standard in ((CC, "c", "c99"), (CC, "c", "c17"), (CXX, "c++", "c++11"),
-                                             (CXX, "c++", "c++20")):
+        cc, cxx = compilers_of_build()
+        for compiler, language, standard in ((cc, "c", "c99"), (cc, "c", "c17"), (cxx, "c++", "c++11"),
+                                             (cxx, "c++", "c++20")):
             done = subprocess.run([compiler, "-x", language, f"-std={standard}", "-Wall", "-Wextra", "-Werror",
                                    "-pedantic", "-fsyntax-only", "-I", str(SOURCE / "include"), "only.c"],
                                   cwd=self.folder, capture_output=True, text=True, check=False)
@@ -286,7 +283,4 @@ class Documented(PluginTest):
 
 
 if __name__ == "__main__":
-    program.FLATLINE = str(Path(sys.argv[1]).resolve())
-    LIBRARIES = Path(sys.argv[2]).resolve()
-    CC, CXX = sys.argv[3:5]
-    unittest.main(argv=sys.argv[:1] + sys.argv[5:])
+    program.main()

@@ -1,19 +1,18 @@
-"""Every knob is alive: for each key that `flatline explain scenario` names two values give different rows.
-Usage: knobs_test.py PROGRAM"""
+"""Every knob is alive: for each key that `flatline explain scenario` names two values give different rows."""
 
 import copy
 import hashlib
 import json
 import re
 import subprocess
-import sys
 import tempfile
 import unittest
 
+import program
 from detector_values import DETECTORS, EXAMPLES
 from protocol_values import protocol_cases
+from tiers import slow
 
-PROGRAM = sys.argv[1]
 
 # Keys that say what a scenario is, not what happens in it.
 SILENT = {"$schema", "name", "why", "expect", "targets", "evidence.heartbeats"}
@@ -415,8 +414,8 @@ def rows(document, folder, number):
     path = f"{folder}/{number}.json"
     with open(path, "w", encoding="utf-8") as file:
         json.dump(document, file)
-    done = subprocess.run([PROGRAM, "sweep", path, "--out", f"{folder}/{number}", "--format", "json", "--quiet"],
-                          capture_output=True, text=True, check=False)
+    done = subprocess.run([program.FLATLINE, "sweep", path, "--out", f"{folder}/{number}", "--format", "json",
+                           "--quiet"], capture_output=True, text=True, check=False)
     if done.returncode != 0:
         raise AssertionError(f"exit {done.returncode}: {done.stderr}\n{json.dumps(document)}")
     measures = [{k: v for k, v in row.items() if not SETTING_COLUMNS.match(k)} for row in json.loads(done.stdout)]
@@ -424,13 +423,16 @@ def rows(document, folder, number):
 
 
 class Knobs(unittest.TestCase):
+    @slow
     def test_every_documented_key_has_two_values_that_differ(self):
-        keys = subprocess.run([PROGRAM, "explain", "scenario", "--format", "json"], capture_output=True, check=True)
+        keys = subprocess.run([program.FLATLINE, "explain", "scenario", "--format", "json"], capture_output=True,
+                              check=True)
         documented = {row["key"] for row in json.loads(keys.stdout)} - SILENT
         self.assertGreater(len(documented), 80)
         # Recorded values need a file: tested below.
         self.assertEqual(documented - {"law.empirical"}, set(CASES))
 
+    @slow
     def test_both_values_give_different_rows(self):
         with tempfile.TemporaryDirectory() as folder:
             for name, matrix in (("near", "1\t20\n90\t1\n"), ("far", "1\t500\n90\t1\n")):
@@ -452,6 +454,7 @@ class Knobs(unittest.TestCase):
                     if not any(rows_of(other) != rows_of(second) for other in left_out):
                         self.assertNotEqual(rows_of(first), rows_of(second))
 
+    @slow
     def test_recorded_values_change_the_result(self):
         with tempfile.TemporaryDirectory() as folder:
             for name, values in (("fast", "1ms\n2ms\n"), ("slow", "1ms\n400ms\n")):
@@ -460,6 +463,7 @@ class Knobs(unittest.TestCase):
             first, second = (rows(delay({"empirical": f"{name}.csv"}), folder, name) for name in ("fast", "slow"))
             self.assertNotEqual(first, second)
 
+    @slow
     def test_equal_scenarios_give_equal_rows(self):
         with tempfile.TemporaryDirectory() as folder:
             every = scenario(detectors=list(EXAMPLES.values()))
@@ -467,4 +471,4 @@ class Knobs(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    program.main()

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "../../unit/detect/kit.hpp"
+#include "core/detect/kit.hpp"
 #include "support/catch.hpp"
 #include "support/source_folder.hpp"
 

@@ -85,13 +85,13 @@ TEST_CASE("memberlist: how long until the first and the last know that a member 
   }
 }
 
-TEST_CASE("memberlist: suspicions and wrong removals on links that lose", "[thorough]") {
+TEST_CASE("memberlist: suspicions and wrong removals on links that lose", "[slow]") {
   check_lossy({"fp_0.3_on", 0.3, false, hours(10)}, true);
   check_lossy({"fp_0.3_off", 0.3, true, hours(10)}, true);
   check_lossy({"fp_0.1_on", 0.1, false, hours(5)}, false);
 }
 
-TEST_CASE("memberlist: wrong removals where they are rare", "[long]") {
+TEST_CASE("memberlist: wrong removals where they are rare", "[exhaustive]") {
   check_lossy({"fp_0.1_on", 0.1, false, hours(100)}, true);
 }
 

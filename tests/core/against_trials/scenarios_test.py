@@ -3,19 +3,10 @@
 
 import collections
 import csv
-import gzip
-import json
 import statistics
-from pathlib import Path
 
 from program import ProgramTest, main
-
-TRIALS = Path(__file__).resolve().parent.parent / "data" / "trials"
-
-
-def trials(name):
-    with gzip.open(TRIALS / f"{name}.json.gz") as file:
-        return json.load(file)["trials"]
+from real_trials import trials
 
 
 class Trials(ProgramTest):

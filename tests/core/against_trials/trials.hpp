@@ -7,7 +7,7 @@
 #include <numeric>
 #include <vector>
 
-#include "golden/vectors/vectors.hpp"
+#include "core/against_originals/vectors.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::golden {

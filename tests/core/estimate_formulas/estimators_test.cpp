@@ -1,5 +1,6 @@
 // Detectors that estimate: NFD-E against NFD-U, and how often phi is wrong with a short window.
 
+#include "core/oracle/printed.hpp"
 #include "flatline/detect/registry.hpp"
 #include "flatline/oracle/nfd_s.hpp"
 #include "flatline/oracle/phi.hpp"
@@ -7,7 +8,6 @@
 #include "support/batch_error.hpp"
 #include "support/catch.hpp"
 #include "support/worlds.hpp"
-#include "unit/oracle/printed.hpp"
 
 namespace flatline::oracle {
 namespace {

@@ -155,7 +155,7 @@ TEST_CASE("intervals hold the truth where troubles last, are shared or come rare
 }
 
 TEST_CASE("intervals hold the truth in eleven worlds with long memory or shared trouble",
-          "[long]") {
+          "[exhaustive]") {
   // Of 300 runs with a true 95 %, fewer than 273 hold it once in 500 times.
   for (const LongMemory* world :
        {&kBadForHours, &kBadHourAMonth, &kBusyAfternoons, &kUplink, &kBusyTimes, &kCommonCause,

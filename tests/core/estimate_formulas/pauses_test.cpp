@@ -2,10 +2,10 @@
 
 #include "flatline/oracle/pauses.hpp"
 
+#include "core/oracle/printed.hpp"
 #include "flatline/world/timeline.hpp"
 #include "support/catch.hpp"
 #include "support/worlds.hpp"
-#include "unit/oracle/printed.hpp"
 
 namespace flatline::oracle {
 namespace {

@@ -104,11 +104,11 @@ TEST_CASE("pairs that err through one event count once, others each by themselve
   CHECK(sim::knowledge_of(uplink).together == 8);
 }
 
-TEST_CASE("where few or no mistakes are seen the interval holds the true rate", "[thorough]") {
+TEST_CASE("where few or no mistakes are seen the interval holds the true rate", "[slow]") {
   check_coverage(100);
 }
 
-TEST_CASE("where few or no mistakes are seen the interval holds the true rate in 1000 runs each", "[long]") {
+TEST_CASE("where few or no mistakes are seen the interval holds the true rate in 1000 runs each", "[exhaustive]") {
   check_coverage(1000);
 }
 

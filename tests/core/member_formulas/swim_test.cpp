@@ -167,7 +167,7 @@ Rounds mean_rounds(std::uint32_t members, bool one_source) {
 
 }  // namespace
 
-TEST_CASE("swim: news spreads as fast as an epidemic", "[thorough]") {
+TEST_CASE("swim: news spreads as fast as an epidemic", "[slow]") {
   struct Case {
     std::uint32_t members;
     double rounds;  // until all know, each meeting one other at random in a round

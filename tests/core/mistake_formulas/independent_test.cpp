@@ -88,7 +88,7 @@ TEST_CASE("short delays: N1, T1, T2 and T3 come out of the simulation") {
   check_world(w.lasting(2.3e6), rows);
 }
 
-TEST_CASE("short delays, rare mistakes: N2, N3, N4 and T4 come out of the simulation", "[long]") {
+TEST_CASE("short delays, rare mistakes: N2, N3, N4 and T4 come out of the simulation", "[exhaustive]") {
   const World& w = kExp02World;
   std::vector<Row> rows{
       w.nfd_s_row("N2", ms(1500), "10101.0101", ".530101009", "5.24800e-5", "1.98991238"),

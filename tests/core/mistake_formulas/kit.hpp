@@ -11,10 +11,10 @@
 #include <string>
 #include <vector>
 
+#include "core/oracle/printed.hpp"
 #include "support/batch_error.hpp"
 #include "support/catch.hpp"
 #include "support/worlds.hpp"
-#include "unit/oracle/printed.hpp"
 
 namespace flatline::oracle {
 
@@ -69,7 +69,7 @@ inline void check_row(const Row& row, const qos::Tally& tally, std::size_t index
   }
 }
 
-/// By the stream engine, unless others are named: tests/unit/sim holds the event engine to the same
+/// By the stream engine, unless others are named: tests/core/sim holds the event engine to the same
 /// tallies, digit by digit.
 inline void check_world(const scenario::Scenario& scenario, const std::vector<Row>& rows,
                         const std::vector<test::Engine>& engines = {sim::run_stream}) {

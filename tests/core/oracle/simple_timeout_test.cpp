@@ -118,7 +118,7 @@ TEST_CASE("quadrature keeps its accuracy where a density is infinite") {
         Approx(5.320217907416).epsilon(1e-9));
 }
 
-TEST_CASE("a direct simulation agrees under heavy tails and reordering", "[thorough]") {
+TEST_CASE("a direct simulation agrees under heavy tails and reordering", "[slow]") {
   // Lognormal delay of median .1 and sigma 1, loss .02, eta = .25, T = .6: 4e5 heartbeats, about
   // 8000 mistakes. Mistakes are nearly independent; 4.5 / sqrt(n) = 5 % is 4.5 standard errors of
   // each of the four numbers (the standard deviation of T_M is near its mean): alpha 3e-5 in all.

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "unit/random/reference.hpp"
+#include "core/random/reference.hpp"
 
 using namespace flatline;
 using namespace flatline::random;

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/random/reference.hpp"
 #include "flatline/random/stream.hpp"
-#include "unit/random/reference.hpp"
 
 using namespace flatline;
 using namespace flatline::random;

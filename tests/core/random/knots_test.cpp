@@ -2,7 +2,7 @@
 // in 50 digits, passes p between k - 1/2 and k + 1/2 units of its last kept place. The test inverts nothing, so it
 // shares neither formula nor iteration with the code that makes the knots.
 
-#include "unit/random/reference.hpp"
+#include "core/random/reference.hpp"
 
 using namespace flatline;
 using namespace flatline::random;
@@ -82,7 +82,7 @@ TEST_CASE("gamma knots are correctly rounded for shapes from 0.01 to 2000") {
   for (const Distribution& d : gamma_laws()) check_knots(d, 29);
 }
 
-TEST_CASE("all knots of every law are correctly rounded", "[long]") {
+TEST_CASE("all knots of every law are correctly rounded", "[exhaustive]") {
   for (const Distribution& d : wide_laws()) check_knots(d, 1);
   for (const Distribution& d : gamma_laws()) check_knots(d, 1);
 }

@@ -5,7 +5,6 @@ import csv
 import io
 import json
 import re
-import os
 import signal
 import subprocess
 import time
@@ -14,9 +13,9 @@ from concurrent.futures import ThreadPoolExecutor
 import counted_worlds
 import formula_worlds
 import program
-from program import ProgramTest, digest, flowing, main, small, thorough
+from program import ProgramTest, digest, flowing, main, small
+from tiers import exhaustive, slow
 
-LONG = bool(os.environ.get("FLATLINE_LONG"))
 RATE = "false_alarms_per_node_month"
 YEARLY = 30 / 365
 ESTIMATED = (RATE, "mistake_rate_per_hour", "false_alarms_per_cluster_week", "mistakes_per_heartbeat",
@@ -40,8 +39,7 @@ class DownTo(ProgramTest):
         self.assertTrue(high <= 2 * low or high < YEARLY, row)
         self.assertEqual(row["estimated"], "down to 1/year")
 
-    @thorough
-    def test_intervals_hold_the_formulas(self):
+    def check_intervals_hold_the_formulas(self, is_full):
         """They are 95 % intervals. Nine in ten must hold, and no estimate may be off by half."""
         def check(job):
             (name, (keys, monthly), timeouts), seed = job
@@ -49,7 +47,7 @@ class DownTo(ProgramTest):
                              sweep={"timeout": [formula_worlds.time(one) for one in timeouts]}) | keys
             rows = self.rows(scenario, "--down-to", "1/year", "-j1", name=f"{name} {seed}")
             return [(row, monthly(timeout)) for row, timeout in zip(rows, timeouts)]
-        jobs = [(world, seed) for world in formula_worlds.WORLDS for seed in range(1, 11 if LONG else 2)]
+        jobs = [(world, seed) for world in formula_worlds.WORLDS for seed in range(1, 11 if is_full else 2)]
         with ThreadPoolExecutor(2) as pool:
             found = [one for some in pool.map(check, jobs) for one in some]
         for row, truth in found:
@@ -60,12 +58,19 @@ class DownTo(ProgramTest):
         print(f"{hold} of {len(found)} intervals hold the truth")
         self.assertGreaterEqual(hold, 0.9 * len(found))
 
-    @thorough
-    def test_estimates_agree_with_long_runs(self):
+    @slow
+    def test_intervals_hold_the_formulas(self):
+        self.check_intervals_hold_the_formulas(is_full=False)
+
+    @exhaustive
+    def test_intervals_of_ten_seeds_hold_the_formulas(self):
+        self.check_intervals_hold_the_formulas(is_full=True)
+
+    def check_estimates_agree_with_long_runs(self, is_full):
         """Two 95 % intervals of one rate hardly ever lie apart: 3 in 100 may, and then by less than a fifth."""
         def check(name):
             estimated = counted_worlds.scenario_of(name, duration="10m", down_to="1/year")
-            counted = counted_worlds.scenario_of(name, duration="1d", replications=100 if LONG else 8)
+            counted = counted_worlds.scenario_of(name, duration="1d", replications=100 if is_full else 8)
             return [(name, interval(one), interval(other)) for one, other in
                     zip(self.rows(estimated, "-j1", "--out", name, name=name),
                         self.rows(counted, "-j1", "--out", name + " counted", name=name + " counted"))]
@@ -75,6 +80,14 @@ class DownTo(ProgramTest):
         apart = [(gap, name) for gap, name in gaps if gap > 1]
         self.assertLessEqual(len(apart), 0.03 * len(found), apart)
         self.assertLess(max(gaps)[0], 1.2, apart)
+
+    @slow
+    def test_estimates_agree_with_long_runs(self):
+        self.check_estimates_agree_with_long_runs(is_full=False)
+
+    @exhaustive
+    def test_estimates_agree_with_very_long_runs(self):
+        self.check_estimates_agree_with_long_runs(is_full=True)
 
     def test_all_else_is_that_of_an_ordinary_run(self):
         counted = self.rows(GRID, "--out", "counted")

@@ -8,7 +8,8 @@ import unittest
 
 import browser
 from grids import GRIDS, grid, INTERVALS, LONG_ENOUGH, TIMEOUTS
-from program import ProgramTest, main, thorough
+from program import ProgramTest, main
+from tiers import slow
 
 TARGETS = ("--within", "6s", "--at-most", "1/day")
 
@@ -97,7 +98,7 @@ class Labels(ProgramTest):
         self.assertEqual(self.page.complaints(), [])
         self.assertEqual([url for url in self.page.requests() if not url.startswith("file:")], [])
 
-    @thorough
+    @slow
     def test_six_shapes_of_grids(self):
         for name, scenario in GRIDS.items():
             self.check(name, scenario)
@@ -165,7 +166,7 @@ class Files(ProgramTest):
         self.assertEqual(curves.count(">With loss "), 2)
         self.assertEqual(len(re.findall(r">dog 3[^<]*</text>", curves)), 2)
 
-    @thorough
+    @slow
     def test_figure_marks_the_choice_and_says_that_rates_are_estimated(self):
         self.succeed("init")
         self.succeed("sweep", "scenario.json", "--out", "own", "--summary")

@@ -5,8 +5,8 @@
 #include <thread>
 #include <utility>
 
+#include "core/results/folders.hpp"
 #include "support/temporary_folder.hpp"
-#include "unit/results/folders.hpp"
 
 using namespace flatline;
 using namespace flatline::results;

@@ -7,10 +7,10 @@
 #include <random>
 #include <set>
 
+#include "core/results/folders.hpp"
 #include "flatline/results/sha256.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
-#include "unit/results/folders.hpp"
 
 using namespace flatline;
 using namespace flatline::results;

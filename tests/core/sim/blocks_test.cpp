@@ -70,7 +70,7 @@ void check_blocks(std::initializer_list<std::pair<std::size_t, bool>> ways) {
 TEST_CASE("senders in blocks of any size, merged in any order, give the same measures") {
   check_blocks({{1, true}, {3, false}});
 }
-TEST_CASE("senders in blocks of every size give the same measures", "[long]") {
+TEST_CASE("senders in blocks of every size give the same measures", "[exhaustive]") {
   check_blocks({{1, false}, {2, false}, {2, true}, {3, true}, {5, false}, {5, true}});
 }
 

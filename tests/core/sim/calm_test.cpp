@@ -4,11 +4,11 @@
 #include <map>
 #include <string>
 
+#include "core/sim/engines.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/qos/tally_bytes.hpp"
 #include "flatline/random/instruction_set.hpp"
 #include "support/calm_worlds.hpp"
-#include "unit/sim/engines.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -69,7 +69,7 @@ scenario::Scenario long_world() {
 
 }  // namespace
 
-TEST_CASE("both engines give the same tallies in 400 worlds that are mostly calm", "[apart:calm]") {
+TEST_CASE("both engines give the same tallies in 400 worlds that are mostly calm", "[slow]") {
   const Passed passed = compare_calm(1, kCalmWorlds);
   CHECK(passed.heartbeats > passed.of / 10);
   for (const auto& [detector, heartbeats] : passed.by_detector) {
@@ -78,7 +78,7 @@ TEST_CASE("both engines give the same tallies in 400 worlds that are mostly calm
   }
 }
 
-TEST_CASE("both engines give the same tallies in 6000 worlds that are mostly calm", "[long]") {
+TEST_CASE("both engines give the same tallies in 6000 worlds that are mostly calm", "[exhaustive]") {
   const Seeds seeds = seeds_to_run({kCalmWorlds + 1, kCalmWorlds + kManyWorlds});
   const Passed passed = compare_calm(seeds.first, seeds.last);
   CHECK(passed.heartbeats > passed.of / 10);

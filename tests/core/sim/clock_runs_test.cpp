@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "core/sim/engines.hpp"
 #include "support/troubled_worlds.hpp"
-#include "unit/sim/engines.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -54,7 +54,7 @@ scenario::Scenario world_with_wrong_clocks(std::uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE("both engines give the same tallies in long runs with wrong clocks", "[thorough]") {
+TEST_CASE("both engines give the same tallies in long runs with wrong clocks", "[slow]") {
   for (std::uint64_t seed = 1; seed <= 90; ++seed) {
     const scenario::Scenario scenario = world_with_wrong_clocks(seed);
     const Duration interval = scenario.push.interval;

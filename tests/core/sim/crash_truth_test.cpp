@@ -237,7 +237,7 @@ TEST_CASE("the crash experiments are what real crashes give") {
 TEST_CASE("the crash experiments hold where monitors ask") {
   check_pairs_that_ask(1, 10);
 }
-TEST_CASE("the crash experiments hold in many more worlds", "[long]") {
+TEST_CASE("the crash experiments hold in many more worlds", "[exhaustive]") {
   check_pairs_that_push(11, 100);
   check_pairs_that_ask(11, 100);
 }

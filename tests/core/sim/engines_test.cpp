@@ -1,6 +1,6 @@
 // The event engine and the stream engine give the same tallies to the last bit.
 
-#include "unit/sim/engines.hpp"
+#include "core/sim/engines.hpp"
 
 #include <set>
 #include <string>
@@ -94,7 +94,7 @@ TEST_CASE("both engines give the same tallies when heartbeats lie a few nanoseco
 }
 
 TEST_CASE("both engines give the same tallies in long calm runs, whatever the instruction set",
-          "[thorough]") {
+          "[slow]") {
   const random::InstructionSet picked = random::instruction_set();
   for (const random::InstructionSet set : random::available_instruction_sets()) {
     random::use_instruction_set(set);
@@ -172,21 +172,21 @@ TEST_CASE("every detector is among those that both engines are compared with") {
   CHECK(names.size() == detect::detectors().size());
 }
 
-TEST_CASE("both engines give the same tallies in 500 random worlds", "[apart:worlds]") {
+TEST_CASE("both engines give the same tallies in 500 random worlds", "[slow]") {
   compare_random(1, kWorlds);
 }
 
 TEST_CASE("both engines give the same tallies in 250 worlds with every trouble there is",
-          "[apart:troubled]") {
+          "[slow]") {
   compare_troubled(1, kTroubledWorlds);
 }
 
-TEST_CASE("both engines give the same tallies in 6000 worlds with every trouble", "[long]") {
+TEST_CASE("both engines give the same tallies in 6000 worlds with every trouble", "[exhaustive]") {
   const Seeds seeds = seeds_to_run({kTroubledWorlds + 1, kTroubledWorlds + kManyWorlds});
   compare_troubled(seeds.first, seeds.last);
 }
 
-TEST_CASE("both engines give the same tallies in 6000 random worlds", "[long]") {
+TEST_CASE("both engines give the same tallies in 6000 random worlds", "[exhaustive]") {
   const Seeds seeds = seeds_to_run({kWorlds + 1, kWorlds + kManyWorlds});
   compare_random(seeds.first, seeds.last);
 }

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "core/sim/engines.hpp"
 #include "flatline/random/instruction_set.hpp"
 #include "support/calm_worlds.hpp"
-#include "unit/sim/engines.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -77,7 +77,7 @@ TEST_CASE("both engines give the same tallies for grids whose lowest settings er
   compare_grids(1, 200);
 }
 
-TEST_CASE("both engines give the same tallies for 3000 such grids", "[long]") {
+TEST_CASE("both engines give the same tallies for 3000 such grids", "[exhaustive]") {
   const Seeds seeds = seeds_to_run({201, 3200});
   compare_grids(seeds.first, seeds.last);
 }

@@ -1,7 +1,7 @@
 // Heartbeats that others pass on: judged in runs or one by one, and in whatever trouble.
 
+#include "core/sim/engines.hpp"
 #include "flatline/protocol/gossip.hpp"
-#include "unit/sim/engines.hpp"
 
 namespace flatline::sim {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "unit/sim/engines.hpp"
+#include "core/sim/engines.hpp"
 
 namespace flatline::sim {
 namespace {

@@ -5,7 +5,8 @@ import json
 import re
 import shlex
 
-from program import ProgramTest, main, thorough
+from program import ProgramTest, main
+from tiers import slow
 
 SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600, "d": 86400}
 
@@ -49,7 +50,7 @@ class Init(ProgramTest):
                 for most in re.findall(r"timeout <= (\d+)", scenario["sweep"]["where"]):
                     self.assertLessEqual(seconds(timeout), int(most) * seconds(interval) + 1e-9)
 
-    @thorough
+    @slow
     def test_the_next_command_finds_a_setting_that_meets_the_targets(self):
         self.succeed("init")
         self.assertRegex(self.succeed("sweep", "scenario.json", "--summary").out, r"\n> .* met\n")

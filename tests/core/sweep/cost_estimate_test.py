@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What --dry-run foresees. Runs alone (tests/cli/CMakeLists.txt): it compares times."""
+"""What --dry-run foresees. Runs alone (tests/CMakeLists.txt): it compares times."""
 
 import os
 import resource

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "core/world/kit.hpp"
 #include "flatline/base/plain_math.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 #include "world/normal.hpp"
 
 namespace flatline::world {

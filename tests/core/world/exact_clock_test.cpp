@@ -6,10 +6,10 @@
 #include <random>
 #include <vector>
 
+#include "core/world/kit.hpp"
 #include "flatline/world/clock.hpp"
 #include "flatline/world/pace.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 #include "world/normal.hpp"
 
 namespace flatline::world {

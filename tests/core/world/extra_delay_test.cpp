@@ -2,8 +2,8 @@
 
 #include "flatline/world/extra_delay.hpp"
 
+#include "core/world/kit.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 
 namespace flatline::world {
 namespace {

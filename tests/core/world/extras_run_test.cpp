@@ -5,11 +5,11 @@
 #include <optional>
 #include <vector>
 
+#include "core/world/kit.hpp"
 #include "flatline/random/instruction_set.hpp"
 #include "flatline/world/divisor.hpp"
 #include "flatline/world/link.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 #include "world/linked_draws.hpp"
 
 namespace flatline::world {

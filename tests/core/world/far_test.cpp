@@ -4,10 +4,10 @@
 #include <ctime>
 #include <random>
 
+#include "core/world/kit.hpp"
 #include "flatline/random/exponential_times.hpp"
 #include "flatline/world/clock.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 
 namespace flatline::world {
 namespace {

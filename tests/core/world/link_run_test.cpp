@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
+#include "core/world/kit.hpp"
 #include "flatline/random/instruction_set.hpp"
 #include "flatline/world/link.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 
 namespace flatline::world {
 namespace {

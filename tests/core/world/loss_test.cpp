@@ -1,7 +1,7 @@
 // Laws of loss against theory: bursts, long outages, links that fail together. Zones.
 
+#include "core/world/kit.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 
 namespace flatline::world {
 namespace {

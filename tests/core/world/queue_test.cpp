@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "core/world/kit.hpp"
 #include "flatline/world/bottleneck.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 
 namespace flatline::world {
 namespace {

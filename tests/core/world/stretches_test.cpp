@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "core/world/kit.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 
 namespace flatline::world {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <map>
 
+#include "core/world/kit.hpp"
 #include "support/catch.hpp"
-#include "unit/world/kit.hpp"
 
 namespace flatline::world {
 namespace {

@@ -177,7 +177,7 @@ TEST_CASE("equal settings are rarely called different where troubles last or are
   check_equal_settings(24, 0.07, 0.17);
 }
 
-TEST_CASE("of a thousand pairs of equal settings at most 7 % are called different", "[long]") {
+TEST_CASE("of a thousand pairs of equal settings at most 7 % are called different", "[exhaustive]") {
   check_equal_settings(200, 0.07, 0.09);
 }
 
@@ -250,7 +250,7 @@ TEST_CASE("many comparisons are each made surer") {
   CHECK(level_for(5) == Approx(0.98));
 }
 
-TEST_CASE("a third more false alarms are seen, and chance is not", "[long]") {
+TEST_CASE("a third more false alarms are seen, and chance is not", "[exhaustive]") {
   // Alone, a lost heartbeat makes a false alarm: 0.03 * 0.97 and 0.0404 * 0.9596 of them, a third
   // more.
   const Json quiet = scenario_with(0.03), loud = scenario_with(0.0404);

@@ -9,12 +9,11 @@ import re
 import signal
 import subprocess
 import time
-from pathlib import Path
 
 import program
-from program import WIDE, ProgramTest, main, small
+from program import SOURCE, WIDE, ProgramTest, main, small
 
-FLAPPING = Path(__file__).resolve().parent.parent.parent / "scenarios" / "flapping-causes.json"
+FLAPPING = SOURCE / "scenarios" / "flapping-causes.json"
 
 STALL = {"stall": {"nodes": "worker", "mean_time_between": "10m", "length": {"exponential": {"mean": "3s"}}}}
 RARE = {"stall": {"nodes": "worker", "mean_time_between": "30m", "length": "6s"}}

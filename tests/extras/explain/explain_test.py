@@ -6,7 +6,8 @@ import json
 import math
 import re
 
-from program import ProgramTest, flowing, main, small, thorough
+from program import ProgramTest, flowing, main, small
+from tiers import slow
 
 
 class Explain(ProgramTest):
@@ -104,7 +105,7 @@ class Explain(ProgramTest):
         self.refuse(2, ["explain", "detector", "akka", "--scenario", "s.json", "--interval", "1s"], "--scenario")
         self.refuse(4, ["explain", "detector", "akka", "--scenario", "absent.json"], "absent.json")
 
-    @thorough
+    @slow
     def test_any_link_will_do(self):
         for interval, much in (("1ms", "100ms"), ("8h", "1d")):
             for jitter in ("0s", "1ns", much):

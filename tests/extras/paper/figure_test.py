@@ -9,7 +9,8 @@ import unittest
 from xml.etree import ElementTree
 
 from paper_traces import trace
-from program import ProgramTest, main, small, thorough
+from program import ProgramTest, main, small
+from tiers import slow
 
 SVG = "{http://www.w3.org/2000/svg}"
 CHEN = small(duration="1d", nodes={"worker": 10, "monitor": 1},
@@ -142,7 +143,7 @@ class Figure(ProgramTest):
         self.assertIn(AWKWARD, list(picture.itertext()))
         self.succeed("verify", "one")
 
-    @thorough
+    @slow
     @unittest.skipUnless(has_pgfplots(), "needs pdflatex with pgfplots")
     def test_latex_takes_the_files_as_they_are(self):
         self.from_traces()

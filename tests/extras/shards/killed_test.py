@@ -10,6 +10,7 @@ import time
 
 import program
 from program import ProgramTest, main, small
+from tiers import exhaustive
 
 SCENARIO = small(name="killed", nodes={"worker": 8, "monitor": 1}, duration="12h", replications=2,
                  detectors=[{"fixed_timeout": {"timeout": "3s"}}, {"phi_normal": {"threshold": 8, "window": 50}}],
@@ -50,6 +51,7 @@ class Killed(ProgramTest):
         self.assertEqual(left, [])
         shutil.rmtree(self.folder / "out")
 
+    @exhaustive
     def test_many_kills(self):
         while self.kills < KILLS:
             self.take_to_its_end("sweep", "s.json", "--out", "out")
@@ -61,6 +63,7 @@ class Killed(ProgramTest):
 
 
 class Tune(ProgramTest):
+    @exhaustive
     def test_tune_goes_on_from_what_another_shard_has_simulated(self):
         self.write("s.json", small(nodes={"worker": 50, "monitor": 1}, link={"delay": {"exponential": {"mean": "20ms"}},
                                                                              "loss": 0.05}))

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What submit prints, and GNU parallel for real where it is installed. tests/slurm has a real Slurm."""
+"""What submit prints, and GNU parallel for real where it is installed. tests/extras/slurm has a real Slurm."""
 
 import base64
 import os

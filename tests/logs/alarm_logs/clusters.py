@@ -4,7 +4,9 @@ import json
 import tarfile
 from pathlib import Path
 
-with tarfile.open(Path(__file__).parents[1] / "data" / "clusters.tar.gz") as archive:
+from program import DATA
+
+with tarfile.open(DATA / "clusters.tar.gz") as archive:
     FILES = {member.name: archive.extractfile(member).read().decode() for member in archive}
 TRUTH = json.loads(FILES.pop("truth.json"))
 

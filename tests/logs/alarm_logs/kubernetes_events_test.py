@@ -2,7 +2,7 @@
 
 import json
 
-from alarms_test import event, iso, node
+from alarm_samples import event, iso, node
 from program import ProgramTest, main
 
 

@@ -1,12 +1,11 @@
 """The log patterns of each product: what happened, and the lines that answers tell people to look for."""
 import json
 import re
-from pathlib import Path
 
-from program import ProgramTest, main, thorough
+from program import DATA, SOURCE, ProgramTest, main
+from tiers import slow
 
-DATA = Path(__file__).parents[1] / "data"
-SYSTEMS = Path(__file__).parents[2] / "scenarios" / "systems"
+SYSTEMS = SOURCE / "scenarios" / "systems"
 # Quoted in advice, but no line of a log: a command, and a word in its output.
 NOT_IN_LOGS = {"show bfd peers counters", "control detection time expired"}
 
@@ -45,7 +44,7 @@ class ProductLogs(ProgramTest):
                 self.assertEqual({key: found.get(key, "missing") for key in expected}, expected)
                 self.assertEqual(found["form"], f"a log of {product}")
 
-    @thorough
+    @slow
     def test_every_line_that_advice_quotes_is_read(self):
         samples = json.loads((DATA / "sign-lines.json").read_text())
         for product, quote in quoted_lines():

@@ -4,9 +4,10 @@ import json
 import random
 from datetime import timedelta
 
-from alarms_test import BEGIN, PRODUCTS, iso, log_of
+from alarm_samples import BEGIN, PRODUCTS, iso, log_of
 from clusters import TRUTH, logs_of
-from program import ProgramTest, main, thorough
+from program import ProgramTest, main
+from tiers import slow
 
 SEED = 25
 COUNTS = ("kind", "form", "alarms", "false_alarms", "crashes", "planned", "open", "pauses", "longest_s", "sum_s",
@@ -82,7 +83,7 @@ class Laws(ProgramTest):
             lines.insert(self.dice.randrange(len(lines) + 1), line)
         return "".join(line + "\n" for line in lines)
 
-    @thorough
+    @slow
     def test_foreign_lines_and_quiet_files_change_no_count(self):
         quiet = "".join(f"{iso(60 * n)} INFO flushed {n} segments to disk\n" for n in (1, 2, 9))
         for name, files in SAMPLES.items():
@@ -90,7 +91,7 @@ class Laws(ProgramTest):
                 mixed = {file: self.with_lines(text, FOREIGN) for file, text in files.items()}
                 self.same(self.read({"empty.log": "", **mixed, "quiet.log": quiet}), self.plain(name))
 
-    @thorough
+    @slow
     def test_a_wrapper_changes_no_count_and_no_time(self):
         for place, (name, files) in enumerate(SAMPLES.items()):
             # A wrapper gives a time to lines that have none of their own.
@@ -104,7 +105,7 @@ class Laws(ProgramTest):
                                for file, text in files.items()}
                     self.same(self.read(wrapped), plain, (*COUNTS, "span_s"))
 
-    @thorough
+    @slow
     def test_order_and_rotation_change_nothing(self):
         for name, files in ALARMS.items():
             with self.subTest(name):
@@ -118,7 +119,7 @@ class Laws(ProgramTest):
                 self.dice.shuffle(parts)
                 self.same(self.read(dict(parts)), self.plain(name), (*COUNTS, "span_s", "from", "nodes"))
 
-    @thorough
+    @slow
     def test_another_file_never_lowers_the_alarms(self):
         for run in TRUTH:
             files = list(logs_of(run).items())
@@ -129,7 +130,7 @@ class Laws(ProgramTest):
             with self.subTest(run):
                 self.assertEqual(counts, sorted(counts))
 
-    @thorough
+    @slow
     def test_one_stamp_or_token_changes_neither_span_nor_form(self):
         for name, files in SAMPLES.items():
             with self.subTest(name):

@@ -92,7 +92,7 @@ bool seldom_rejected(const Tallied& counts) {
 // deviation of 3.1. 180 ... 198 (90 % ... 99 %) leaves out 0.2 % of such counts. Coverage of 85 %
 // fails with probability 95 %, intervals twice too long nearly always.
 TEST_CASE("95 % intervals hold the planted parameters, and true laws are seldom rejected",
-          "[thorough]") {
+          "[slow]") {
   for (const Plant& plant : ordinary()) {
     Tallied counts;
     for (const int traces : kLooks) {
@@ -132,7 +132,7 @@ TEST_CASE("95 % intervals hold the planted parameters of values rounded to milli
 // 500 traces: two standard deviations are 1.95 %. What asymptotics miss at n = 2000 (up to 2.5 %
 // either way, most at shapes near 2 and below 1) comes on top: 90.6 % ... 99.4 %.
 TEST_CASE("95 % intervals hold the planted parameters in 90.6 % to 99.4 % of 500 traces",
-          "[long]") {
+          "[exhaustive]") {
   std::vector<Plant> all = ordinary();
   for (const Plant& plant : more()) all.push_back(plant);
   for (const Plant& plant : all) {

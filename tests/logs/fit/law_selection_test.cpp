@@ -81,7 +81,7 @@ TEST_CASE("The criterion names the planted family in each of 3 traces of 5000 va
   check_selection(3);
 }
 
-TEST_CASE("The criterion names the planted family in each of 16 traces of 5000 values", "[long]") {
+TEST_CASE("The criterion names the planted family in each of 16 traces of 5000 values", "[exhaustive]") {
   check_selection(16);
 }
 

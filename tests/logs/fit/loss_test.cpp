@@ -126,16 +126,16 @@ double plain_likelihood(const std::vector<Fate>& fates, const BurstParameters& l
 }  // namespace
 
 TEST_CASE("intervals of a planted Gilbert-Elliott law cover, and its runs are not rejected",
-          "[thorough]") {
+          "[slow]") {
   check_bursts({seconds(60), seconds(2), 0.001, 0.8}, 40'000);
 }
 
-TEST_CASE("intervals of a planted simple Gilbert law cover, edges included", "[thorough]") {
+TEST_CASE("intervals of a planted simple Gilbert law cover, edges included", "[slow]") {
   check_bursts({seconds(60), seconds(2), 0, 1}, 40'000);
 }
 
 TEST_CASE("intervals cover where bad sojourns last three intervals or one loss is at its edge",
-          "[long]") {
+          "[exhaustive]") {
   check_bursts({seconds(60), milliseconds(300), 0.001, 0.8}, 40'000);
   check_bursts({seconds(60), seconds(2), 0, 0.5}, 40'000);
   check_bursts({seconds(30), seconds(1), 0.001, 1}, 40'000);

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "logs/fit/law_traces.hpp"
 #include "support/catch.hpp"
-#include "unit/fit/law_traces.hpp"
 
 using namespace flatline;
 using namespace flatline::fit;

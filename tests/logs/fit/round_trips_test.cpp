@@ -2,8 +2,8 @@
 
 #include "flatline/fit/round_trips.hpp"
 
+#include "logs/fit/law_traces.hpp"
 #include "support/catch.hpp"
-#include "unit/fit/law_traces.hpp"
 
 using namespace flatline;
 using namespace flatline::fit;

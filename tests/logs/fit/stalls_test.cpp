@@ -122,7 +122,7 @@ TEST_CASE("silences of every length come as often as planted stalls make them") 
   check_silences(law_of(Family::lognormal, milliseconds(300), 0.8), 0.3 * std::exp(0.32));
 }
 
-TEST_CASE("silences come as often as stalls of other laws make them", "[long]") {
+TEST_CASE("silences come as often as stalls of other laws make them", "[exhaustive]") {
   check_silences(law_of(Family::exponential, milliseconds(400)), 0.4);
   check_silences(law_of(Family::constant, milliseconds(700)), 0.7);
 }

@@ -123,7 +123,7 @@ TEST_CASE("a fit finds no fault where delays of any family are all there is") {
 
 // One trace in a hundred is allowed to have a hold-up by chance: 8 or more of 200 have a chance of
 // 1e-3.
-TEST_CASE("a fit finds no fault in long traces of any family either", "[long]") {
+TEST_CASE("a fit finds no fault in long traces of any family either", "[exhaustive]") {
   check_calm(20'000, 200, 7);
 }
 

@@ -12,6 +12,7 @@ import time
 
 import program
 from program import ProgramTest, main
+from tiers import exhaustive
 
 BEAT, END, ACKNOWLEDGED = 1, 2, 3
 FORMAT = "<8sHHIQqqqqQq"
@@ -27,6 +28,9 @@ def parse(text):
     header = [line for line in lines if line.startswith("#")]
     data = [line.split(",") for line in lines if not line.startswith("#")]
     return header, data[0], data[1:]
+FIGURES = ("late_p50_s", "late_p99_s", "late_max_s", "stamp_p50_s", "stamp_p99_s", "gap_p50_s", "gap_p99_s",
+           "gap_max_s", "delay_p50_s", "delay_p99_s", "waited_p50_s", "waited_p99_s", "clock_resolution_s",
+           "clock_read_p50_s", "clock_read_p99_s", "sent", "skipped", "received", "dropped")
 
 
 class Record(ProgramTest):
@@ -288,6 +292,19 @@ class Record(ProgramTest):
             self.refuse(4, ["record", "--listen", f"127.0.0.1:{port}"], f"port {port}", "in use")
             self.refuse(4, ["record", "--listen", str(port)], f"port {port}", "in use")
         self.refuse(4, ["record", "--listen", "192.0.2.1:0"], "192.0.2.1")
+
+    @exhaustive
+    def test_a_minute_at_1000_hertz_loses_no_heartbeat(self):
+        count = 60_000
+        receiver, port = self.listen("--out", "r.csv.gz")
+        sender = self.start("--to", f"127.0.0.1:{port}", "--interval", "1ms", "--count", str(count), "--format", "json")
+        out, _ = self.end(sender)
+        row, _ = self.end(receiver)
+        for side in (out, row):
+            print(side["side"], *(f"{name}={side[name]}" for name in FIGURES if name in side), flush=True)
+        self.assertEqual((row["dropped"], row["lost"], row["before_first"], row["duplicates"]), (0, 0, 0, 0))
+        self.assertEqual((out["refused"], out["unheard"]), (0, 0))
+        self.assertEqual(row["received"] + out["skipped"], count)
 
 
 if __name__ == "__main__":

@@ -7,11 +7,10 @@ import math
 import re
 import statistics
 from decimal import ROUND_CEILING, Decimal
-from pathlib import Path
 
-from program import ProgramTest, main, thorough
+from program import DATA, SOURCE, ProgramTest, main
+from tiers import slow
 
-DATA = Path(__file__).resolve().parent.parent / "data"
 
 
 def vectors(name):
@@ -58,7 +57,7 @@ class Query(ProgramTest):
         self.assertLessEqual(abs(float(level) - expected), 1e-12 * abs(expected))
         self.assertEqual(math.copysign(1, float(level)), math.copysign(1, expected))
 
-    @thorough
+    @slow
     def test_akka_answers_as_pekko_did(self):
         asked = crossings = 0
         for run in vectors("akka.json.gz")["runs"]:
@@ -137,7 +136,7 @@ class Query(ProgramTest):
                                    '  {"time_ms": 6000, "level": null, "suspected": true, "deadline_ms": 5000}\n]\n')
 
     def test_the_examples_of_the_docs_are_true(self):
-        text = (DATA.parent.parent / "docs/reference/TRACES.md").read_text()
+        text = (SOURCE / "docs/reference/TRACES.md").read_text()
         shown = re.findall(r'^\[\n(?:  {"time_ms".*\n)+\]\n', text, re.MULTILINE)
         self.assertEqual(len(shown), 2)
         for found, (arrivals, times) in zip(shown, (([0, 1000], [4000, 6500]), ([0, 1000, 2000], [6000]))):

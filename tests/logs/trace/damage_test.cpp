@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "flatline/trace/arrivals.hpp"
-#include "unit/trace/files.hpp"
+#include "logs/trace/files.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

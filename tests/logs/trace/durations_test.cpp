@@ -1,7 +1,7 @@
 #include "flatline/trace/durations.hpp"
 
 #include "flatline/base/time.hpp"
-#include "unit/trace/files.hpp"
+#include "logs/trace/files.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

@@ -1,6 +1,6 @@
 #include "flatline/trace/arrivals.hpp"
 #include "flatline/trace/pauses.hpp"
-#include "unit/trace/files.hpp"
+#include "logs/trace/files.hpp"
 
 using flatline::test::TemporaryFolder;
 using flatline::test::write_plain;

@@ -1,6 +1,6 @@
 // Garbage collection logs of every age, in samples written for these tests.
 
-#include "unit/trace/pause_files.hpp"
+#include "logs/trace/pause_files.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

@@ -5,7 +5,8 @@ import json
 import struct
 from datetime import datetime, timedelta, timezone
 
-from program import ProgramTest, main, thorough
+from program import ProgramTest, main
+from tiers import slow
 
 BEGIN = datetime(2025, 3, 14, 23, 57, 30, 120000, timezone.utc)  # midnight falls into the record
 LOST = {40, 41, 90, 200}
@@ -172,7 +173,7 @@ class Heartbeats(ProgramTest):
         self.assertAlmostEqual(longest, HELD + 1, delta=0.02)
         self.assertEqual(sum(gap > 2.5 for gap in sender["silences_s"]), 2, sender)  # the stall, and two lost in a row
 
-    @thorough
+    @slow
     def test_one_truth_in_many_forms(self):
         for name, content in ALONE.items():
             with self.subTest(name):

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "unit/trace/hdr_encoder.hpp"
-#include "unit/trace/pause_files.hpp"
+#include "logs/trace/hdr_encoder.hpp"
+#include "logs/trace/pause_files.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "unit/trace/files.hpp"
+#include "logs/trace/files.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

@@ -3,8 +3,8 @@
 
 #include "flatline/trace/arrivals.hpp"
 #include "flatline/trace/rtt_matrix.hpp"
-#include "unit/trace/hdr_encoder.hpp"
-#include "unit/trace/pause_files.hpp"
+#include "logs/trace/hdr_encoder.hpp"
+#include "logs/trace/pause_files.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

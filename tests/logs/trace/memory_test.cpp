@@ -9,7 +9,7 @@
 #include <new>
 
 #include "flatline/trace/arrivals.hpp"
-#include "unit/trace/files.hpp"
+#include "logs/trace/files.hpp"
 
 namespace {
 std::size_t allocations = 0;  // NOLINT: the replaced operator new has no other place for it
@@ -146,7 +146,7 @@ TEST_CASE("ArrivalReader: 50 MB of rows in gzip are streamed in constant memory"
   for (const Sample& sample : {kTable, kRecorded, kPing}) stream(sample, 50'000'000);
 }
 
-TEST_CASE("ArrivalReader: gigabytes of rows in gzip are streamed in constant memory", "[long]") {
+TEST_CASE("ArrivalReader: gigabytes of rows in gzip are streamed in constant memory", "[exhaustive]") {
   for (const Sample& sample : {kRecorded, kPing}) stream(sample, 1'000'000'000);
   stream(kTable, 4'400'000'000);  // More bytes than 32 bits can count.
 }

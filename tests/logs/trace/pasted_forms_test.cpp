@@ -5,7 +5,7 @@
 
 #include "flatline/trace/alarms.hpp"
 #include "flatline/trace/arrivals.hpp"
-#include "unit/trace/pause_files.hpp"
+#include "logs/trace/pause_files.hpp"
 
 using flatline::Result;
 using flatline::test::Lengths;

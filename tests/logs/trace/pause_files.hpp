@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "flatline/trace/pauses.hpp"
-#include "unit/trace/files.hpp"
+#include "logs/trace/files.hpp"
 
 namespace flatline::test {
 

@@ -1,6 +1,6 @@
 // Logs of pauses beyond plain garbage collection logs, in samples written for these tests.
 
-#include "unit/trace/pause_files.hpp"
+#include "logs/trace/pause_files.hpp"
 
 using flatline::test::Lengths;
 using flatline::test::read_pauses_of;

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "flatline/trace/arrivals.hpp"
-#include "unit/trace/files.hpp"
+#include "logs/trace/files.hpp"
 
 using flatline::Result;
 using flatline::test::TemporaryFolder;

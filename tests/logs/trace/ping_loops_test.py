@@ -5,7 +5,8 @@ import json
 import random
 from datetime import datetime, timedelta, timezone
 
-from program import ProgramTest, main, thorough
+from program import ProgramTest, main
+from tiers import slow
 
 BEGIN = datetime(2026, 3, 2, 10, 0, 0, tzinfo=timezone.utc)
 WRAPPERS = {
@@ -120,7 +121,7 @@ class Loops(ProgramTest):
                 with self.subTest(kind, wrapper=name):
                     self.assertEqual(self.counts([wrap(s, text) for s, text in lines]), [(37, 3, [4])])
 
-    @thorough
+    @slow
     def test_a_line_of_failure_is_no_heartbeat(self):
         for good, bad in (("\tworking", "\tnot working"), (" - PING 192.0.2.7 OK", " - PING 192.0.2.7 FAILED"),
                           (" 192.0.2.7 12.5", " 192.0.2.7 timeout"), (" HTTP 200", " HTTP 000"),

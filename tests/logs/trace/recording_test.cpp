@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "flatline/trace/arrivals.hpp"
-#include "unit/trace/files.hpp"
+#include "logs/trace/files.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

@@ -4,12 +4,11 @@
 import json
 import re
 from datetime import datetime, timedelta
-from pathlib import Path
 
-from program import ProgramTest, flowing, main
+from program import SOURCE, ProgramTest, flowing, main
 
 BEGIN = datetime(2026, 3, 2, 10, 0, 0)
-SOURCES = Path(__file__).parents[2] / "src/trace"
+SOURCES = SOURCE / "src/logs/trace"
 
 
 def at(seconds, form="%Y-%m-%d %H:%M:%S"):
@@ -128,7 +127,7 @@ class Tables(ProgramTest):
                 self.assertEqual((found["kind"], found["pauses"], found["longest_s"]), ("pauses", 5, 1.5))
 
     def test_each_word_list_is_there_and_is_used(self):
-        lists = re.findall(r"^\[(.*)\]$", (SOURCES / "text/words.txt").read_text(encoding="utf-8"), re.MULTILINE)
+        lists = re.findall(r"^\[(.*)\]$", (SOURCES / "embedded/words.txt").read_text(encoding="utf-8"), re.MULTILINE)
         self.assertEqual(len(lists), len(set(lists)))
         used = set()
         for source in SOURCES.rglob("*.cpp"):

@@ -1,7 +1,7 @@
 #include "flatline/trace/times.hpp"
 
 #include "flatline/trace/arrivals.hpp"
-#include "unit/trace/files.hpp"
+#include "logs/trace/files.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

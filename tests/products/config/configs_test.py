@@ -5,7 +5,8 @@ import json
 
 from config_forms import FORMS, HAPROXY, PATRONI, SENTINEL
 from products import NAMES, ProductTest
-from program import main, thorough
+from program import main
+from tiers import slow
 
 # Reading is tested here, so little is simulated.
 BRIEF = ["--at-most", "100000/month", "--set", "duration=1d"]
@@ -17,7 +18,7 @@ class Configs(ProductTest):
         self.assertIn(done.code, (0, 10, 12), done)
         return json.loads(done.out)
 
-    @thorough
+    @slow
     def test_forms(self):
         for name, system, settings, text in FORMS:
             with self.subTest(file=name):
@@ -31,7 +32,7 @@ class Configs(ProductTest):
                      PATRONI.rstrip().encode(), (PATRONI + "# caf\xe9\n").encode("latin-1")):
             self.assertEqual(self.read(self.write("a/patroni.yml", form)), clean)
 
-    @thorough
+    @slow
     def test_the_lines_to_paste_are_read_back(self):
         # ZooKeeper's timeout is an argument without a name.
         for name in sorted(set(NAMES) - {"zookeeper"}):

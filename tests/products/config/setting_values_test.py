@@ -6,7 +6,8 @@ import random
 
 from config_forms import ABSENT, FOREIGN, HIDDEN, READ, REFUSED, REMARKS
 from products import ProductTest
-from program import main, thorough
+from program import main
+from tiers import slow
 
 # Reading is tested here, so little is simulated.
 BRIEF = ["--at-most", "1000000/month", "--set", "duration=1h"]
@@ -52,7 +53,7 @@ class Reading(ProductTest):
         self.assertIn(done.code, (0, 10, 12), done)
         return json.loads(done.out)
 
-    @thorough
+    @slow
     def test_read_and_absent(self):
         for name, system, settings, text in READ + ABSENT:
             with self.subTest(file=name, text=text):

@@ -5,7 +5,8 @@ import json
 import re
 
 from products import FILES, NAMES, ProductTest, sets
-from program import WIDE, ProgramTest, main, thorough
+from program import WIDE, ProgramTest, main
+from tiers import slow
 
 GRACE = "node-monitor-grace-period"
 
@@ -93,7 +94,7 @@ def row_of_verdict(name):
 
 
 class Chain(ProductTest):
-    @thorough
+    @slow
     def test_steps_add_up_to_what_run_says(self):
         for name in NAMES:
             about = self.explained(name)
@@ -117,7 +118,7 @@ class Chain(ProductTest):
                 for ours, theirs in (("over_p50_s", "p50"), ("over_p99_s", "p99")):
                     self.assertAlmostEqual(before[-1][ours] / row[f"detection_time_{theirs}_s"], 1, delta=0.02)
 
-    @thorough
+    @slow
     def test_members_that_act_are_as_quick_when_they_run(self):
         for name, own in (("keepalived", "advert_int=2"), ("orleans", "ProbeTimeout=4"), ("patroni", "ttl=40")):
             with self.subTest(system=name):
@@ -133,7 +134,7 @@ class Chain(ProductTest):
         self.assertEqual(two[0], three[0])  # One silo suspects by itself.
         self.assertGreater(three[1]["takes_s"], 1.5 * two[1]["takes_s"])
 
-    @thorough
+    @slow
     def test_a_crash_is_noticed_when_the_original_notices_it(self):
         self.assertEqual(sorted(NOTICED), NAMES)
         for name, (least, most) in NOTICED.items():
@@ -219,7 +220,7 @@ class Choices(ProgramTest):
         self.assertRegex(text, r"40 s, now +44 s +30 s +20, counted")
         self.assertRegex(text, r"5 min +5 min [2-4] s +4 min 50 s +(about |<)0\.0")
 
-    @thorough
+    @slow
     def test_values_stand_beside_what_their_users_have(self):
         cluster = ["--set", "sentinels=5", "--set", "machines=rough"]
         rows = self.table("redis-sentinel", "down-after-milliseconds=500,2000", *cluster)

@@ -183,7 +183,7 @@ TEST_CASE("the rate agrees with a full simulation where monitors stop or one nod
   check_rate(scenario_of(routers, stalls("b", R"("1s")")), "replaced", 6000, 0.15);
 }
 
-TEST_CASE("the rate of every product agrees with a full simulation", "[long]") {
+TEST_CASE("the rate of every product agrees with a full simulation", "[exhaustive]") {
   for (const std::string& name : flatline::systems::System::names()) {
     const study::Loaded loaded = study::load(name, {});
     if (loaded.scenario.world.faults.random_stalls.empty()) continue;
@@ -193,7 +193,7 @@ TEST_CASE("the rate of every product agrees with a full simulation", "[long]") {
   }
 }
 
-TEST_CASE("the rate of every way to watch agrees with a full simulation", "[long]") {
+TEST_CASE("the rate of every way to watch agrees with a full simulation", "[exhaustive]") {
   const std::string detectors = R"(, "detectors": [)" + kFiveSeconds + "]";
   for (const std::string& watch :
        {R"({"pull": {"from": "b", "to": "a", "interval": "1s", "timeout": "1s"}})" + detectors,

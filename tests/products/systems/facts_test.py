@@ -5,8 +5,9 @@ import json
 import shlex
 
 from products import FILES, NAMES, ProductTest, sets
-from program import main, thorough
+from program import main
 from snippets import lines_of
+from tiers import slow
 
 
 class FactsTest(ProductTest):
@@ -166,7 +167,7 @@ class Lines(FactsTest):
 
 
 class Together(FactsTest):
-    @thorough
+    @slow
     def test_settings_that_belong_together_move_together(self):
         for name, wish, hold in (
                 ("patroni", ["--within", "22s"], lambda v: v["ttl"] < 30 and
@@ -202,7 +203,7 @@ class Together(FactsTest):
 
 
 class Names(FactsTest):
-    @thorough
+    @slow
     def test_what_an_earlier_release_took_under_a_name_still_works(self):
         for name, setting, meaning in (("nomad", "suspicion_mult=6", "Nomad has no such setting"),
                                        ("nomad", "/faults/0/crash/mean_time_between=2h", "Nomad has no such setting"),

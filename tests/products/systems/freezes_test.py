@@ -3,15 +3,12 @@
 
 import json
 import math
-import os
-from pathlib import Path
 
 from products import ProductTest
-from program import main, thorough
+from program import DATA, main
+from tiers import exhaustive, slow
 
-LONG = bool(os.environ.get("FLATLINE_LONG"))
-PAUSES = 400 if LONG else 200
-REAL = json.loads((Path(__file__).resolve().parent.parent / "data" / "pauses.json").read_text())["products"]
+REAL = json.loads((DATA / "pauses.json").read_text())["products"]
 
 
 def telling(freezes):
@@ -21,7 +18,7 @@ def telling(freezes):
 
 
 class Freezes(ProductTest):
-    def share_of_false_alarms(self, real, seconds):
+    def share_of_false_alarms(self, real, seconds, pauses):
         scenario = self.explained(real["system"], *real["set"])["scenario"]
         apart = real["apart_s"]
         pause = {"nodes": real["nodes"], "length": f"{seconds}s"}
@@ -31,20 +28,28 @@ class Freezes(ProductTest):
             faults = [{"stall": {**pause, "mean_time_between": f"{apart}s"}}, {"crash": crash}]
         else:
             faults = [{"stall": {**pause, "time_between": {"uniform": [f"{apart * 0.9:g}s", f"{apart * 1.1:g}s"]}}}]
-        scenario.update(faults=faults, warm_up="2m", duration=f"{math.ceil((apart + seconds) * PAUSES)}s")
+        scenario.update(faults=faults, warm_up="2m", duration=f"{math.ceil((apart + seconds) * pauses)}s")
         row = self.rows(self.write("pauses.json", scenario))[real["state"]]
         alarms = row["mistakes_by_sender_stall" if len(faults) > 1 else "mistakes"]
-        return min(1, alarms * real["one_in"] / (PAUSES * scenario["nodes"].get(real["nodes"], 1)))
+        return min(1, alarms * real["one_in"] / (pauses * scenario["nodes"].get(real["nodes"], 1)))
 
-    @thorough
-    def test_pauses_make_as_many_false_alarms_as_in_the_real_program(self):
+    def check_pauses_make_as_many_false_alarms_as_in_the_real_program(self, is_full):
+        pauses = 400 if is_full else 200
         for real in REAL:
-            for seconds, trials, alarms in real["freezes"] if LONG else telling(real["freezes"]):
+            for seconds, trials, alarms in real["freezes"] if is_full else telling(real["freezes"]):
                 with self.subTest(system=real["system"], seconds=seconds):
-                    ours = self.share_of_false_alarms(real, seconds)
+                    ours = self.share_of_false_alarms(real, seconds, pauses)
                     # Three standard errors of the trials and the simulation together, and at least 15 points.
-                    error = math.sqrt(max(ours * (1 - ours), 0.02) * (1 / trials + 1 / PAUSES))
+                    error = math.sqrt(max(ours * (1 - ours), 0.02) * (1 / trials + 1 / pauses))
                     self.assertAlmostEqual(ours, alarms / trials, delta=max(0.15, 3 * error))
+
+    @slow
+    def test_pauses_make_as_many_false_alarms_as_in_the_real_program(self):
+        self.check_pauses_make_as_many_false_alarms_as_in_the_real_program(is_full=False)
+
+    @exhaustive
+    def test_pauses_of_every_length_do_so(self):
+        self.check_pauses_make_as_many_false_alarms_as_in_the_real_program(is_full=True)
 
     def test_the_survived_pause_lies_where_real_freezes_begin_to_make_alarms(self):
         for real in REAL:

@@ -5,12 +5,11 @@ import io
 import json
 import shlex
 import tarfile
-from pathlib import Path
 
 from products import FILES, ProductTest, sets
-from program import main
+from program import DATA, main
 
-EARLIER = Path(__file__).resolve().parent.parent / "data/products-without-machines.tar.gz"
+EARLIER = DATA / "products-without-machines.tar.gz"
 
 
 class Machines(ProductTest):

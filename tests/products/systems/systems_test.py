@@ -5,8 +5,9 @@ import json
 import re
 
 from products import FILES, NAMES, ProductTest, sets
-from program import main, thorough
+from program import main
 from snippets import SNIPPETS, command, lines_of
+from tiers import slow
 
 # Every product has these, beside its settings.
 COMMON = {"nodes", "machines", "pause_every", "pause_length", "pause_nodes"}
@@ -142,7 +143,7 @@ class Systems(ProductTest):
             rows = self.rows(name, "--set", "nodes=5")
             self.assertAlmostEqual(rows["suspected"]["detection_time_mean_s"] / quiet, 1, delta=0.01)
 
-    @thorough
+    @slow
     def test_each_setting_takes_what_the_product_takes(self):
         for name, values in VALUES.items():
             about = self.explained(name)
@@ -192,7 +193,7 @@ class Systems(ProductTest):
         self.assertEqual(changed["--unhealthy-threshold-count"], "3")
         self.assertNotIn("--healthy-threshold-count", changed)
 
-    @thorough
+    @slow
     def test_what_was_changed_is_in_the_snippet(self):
         for name, values in VALUES.items():
             changes = [f"{setting}={legal}" for setting, (legal, _) in values.items()]

@@ -11,40 +11,64 @@ import re
 import sys
 from pathlib import Path
 
-# Who may include whom. CMakeLists.txt must say the same: the build links by its table, this list is the promise.
-ARROWS = {
-    "base": "",
-    "random": "base",
-    "detect": "base",
-    "plugin": "base detect",
-    "engine": "base",
-    "world": "base random",
-    "protocol": "base detect",
-    "qos": "base",
-    "oracle": "base",
-    "scenario": "base random detect world protocol",
-    "config": "base",
-    "systems": "base detect scenario config",
-    "trace": "base random",
-    "fit": "base random world qos trace",
-    "live": "base trace",
-    "results": "base",
-    "sim": "base random detect engine world protocol qos scenario",
-    "rare": "base random detect world protocol qos scenario sim",
-    "sweep": "base random detect engine world protocol qos scenario sim rare results",
-    "report": "base qos results",
-    "study": "base random detect world qos oracle scenario systems trace sim results sweep report",
-    "recordings": "base detect qos scenario systems trace fit sim results sweep report study",
-    "tune": "base random world qos oracle scenario systems trace sim rare results sweep report study recordings",
-    "explain": "base detect qos oracle scenario systems results sweep report study",
-    "evidence": "base qos scenario sim results sweep report study",
-    "shards": "base results sweep report study",
-    "check": "base qos scenario config systems trace sweep report study recordings tune",
-    "watch": "base detect qos scenario trace live sim report study recordings",
-    "paper": "base world protocol qos oracle scenario sim results sweep report study recordings",
+# Who may include whom, by group. A group includes only those above it. CMakeLists.txt must say the same: the build
+# links by its table, this list is the promise.
+GROUPS = {
+    "core": {
+        "base": "",
+        "random": "base",
+        "detect": "base",
+        "plugin": "base detect",
+        "engine": "base",
+        "world": "base random",
+        "protocol": "base detect",
+        "qos": "base",
+        "oracle": "base",
+        "scenario": "base random detect world protocol",
+        "sim": "base random detect engine world protocol qos scenario",
+        "rare": "base random detect world protocol qos scenario sim",
+        "results": "base",
+        "sweep": "base random detect engine world protocol qos scenario sim rare results",
+        "report": "base qos results",
+        "study": "base random detect world qos oracle scenario sim results sweep report",
+        "conclusion": "base random world qos scenario sim rare results sweep report study",
+    },
+    "products": {
+        "config": "base",
+        "systems": "base detect scenario config",
+        "product_study": "base random detect world qos oracle scenario sim results sweep report study systems",
+    },
+    "logs": {
+        "trace": "base random",
+        "fit": "base random world qos trace",
+        "live": "base trace",
+        "scenario_readers": "base study trace",
+        "recordings": "base detect qos scenario sim results sweep report study systems product_study trace fit",
+        "watch": "base detect qos scenario sim report study product_study trace live recordings",
+    },
+    "advice": {
+        "tune": "base random world qos oracle scenario sim rare results sweep report study conclusion systems "
+                "product_study trace recordings",
+        "check": "base qos scenario sweep report study conclusion config systems product_study trace recordings tune",
+    },
+    "extras": {
+        "explain": "base detect qos oracle scenario results sweep report study systems product_study",
+        "evidence": "base qos scenario sim results sweep report study product_study",
+        "shards": "base results sweep report study product_study",
+        "paper": "base world protocol qos oracle scenario sim results sweep report study product_study recordings",
+    },
 }
-# The rooms of what users ask; their answers name the version.
-QUESTION_ROOMS = {"study", "recordings", "tune", "explain", "evidence", "shards", "check", "watch", "paper"}
+ARROWS = {room: uses for rooms in GROUPS.values() for room, uses in rooms.items()}
+GROUP_OF = {room: group for group, rooms in GROUPS.items() for room in rooms}
+
+# Public headers are released, so they stay in their folder. These belong to another room than the folder says.
+OWNERS = {
+    **{f"flatline/tune/{name}.hpp": "conclusion" for name in ("conclusion", "judging", "standing")},
+    **{f"flatline/study/{name}.hpp": "product_study" for name in
+       ("cell_survival", "chain", "crashes", "load", "product", "results_folder", "survival", "tolerance")},
+}
+# The private headers that other rooms may include, if they use the room.
+SHARED = {"base/built_in.hpp", "study/add_ons.hpp", "study/loading.hpp", "study/older_folder.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120
@@ -69,9 +93,9 @@ IMPURE_WORDS = re.compile(
     r"|\bstd::\w+_distribution\b|\bstd::(?:mt19937(?:_64)?|minstd_rand0?|default_random_engine|ranlux\w+|knuth_b)\b"
     r"|\bunordered_(?:multi)?(?:map|set)\b|\bgetenv\b|\bhardware_concurrency\b|\bstd::hash\b")
 
-# Only src/live may read a clock or open a socket; nothing that it gives reaches a simulated result.
+# Only src/logs/live may read a clock or open a socket; nothing that it gives reaches a simulated result.
 CLOCK_ROOMS = {"live"}
-# Only src/plugin may load a shared library.
+# Only src/core/plugin may load a shared library.
 LOADER_HEADERS = re.compile(r"dlfcn\.h|link\.h")
 
 SOCKET_HEADERS = re.compile(r"sys/socket\.h|netinet/.*|arpa/.*|netdb\.h|sys/epoll\.h|poll\.h|linux/.*")
@@ -91,6 +115,7 @@ CODE = {".hpp", ".h", ".cpp"}
 TOKENS = re.compile(
     r'//[^\n]*|/\*.*?\*/|R"(?P<mark>[^(\s]*)\(.*?\)(?P=mark)"|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', re.DOTALL)
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*([<"])([^>"\n]+)[>"]', re.MULTILINE)
+THIRD_PARTY_NAMES = {"${json}": THIRD_PARTIES["nlohmann"], "${fmt}": THIRD_PARTIES["fmt"]}
 ROOM_CALL = re.compile(r"^\s*flatline_room\(([^)]*)\)", re.MULTILINE)
 
 
@@ -155,27 +180,47 @@ class House:
         lists = self.root / "CMakeLists.txt"
         text = re.sub(r"#[^\n]*", "", lists.read_text(encoding="utf-8"))
         for call in ROOM_CALL.finditer(text):
-            name, *rest = call.group(1).split()
-            lists_of = {"USES": [], "PRIVATE": []}
+            place, *rest = call.group(1).split()
+            group, _, name = place.rpartition("/")
+            lists_of = {"USES": [], "PRIVATE": [], "COLD": [], "UNITS": [], "IN_STUDY": []}
             current = None
             for word in rest:
                 current = lists_of.get(word, current)
                 if word not in lists_of:
-                    current.append(word)
+                    current.append(THIRD_PARTY_NAMES.get(word, word))
             line = text.count("\n", 0, call.start(1)) + 1
+            for used in set(lists_of["USES"]) - self.rooms.keys():
+                self.report(lists, line, "table", f"{name} uses {used}, which does not stand above it")
             self.rooms[name] = (set(lists_of["USES"]), set(lists_of["PRIVATE"]))
+            last_group = max(list(GROUPS).index(GROUP_OF.get(room, "core")) for room in self.rooms)
             if name not in ARROWS:
-                self.report(lists, line, "table", f"room {name} is not in tests/architecture/house.py")
+                self.report(lists, line, "table", f"room {name} is not in house.py")
+            elif not group == GROUP_OF[name] == list(GROUPS)[last_group]:
+                self.report(lists, line, "table", f"room {name} belongs among those of {GROUP_OF[name]}")
             elif self.rooms[name][0] != set(ARROWS[name].split()):
                 self.report(lists, line, "table",
                             f"{name} uses {sorted(self.rooms[name][0])}, promised is {sorted(ARROWS[name].split())}")
         for name in ARROWS.keys() - self.rooms.keys():
             self.report(lists, 1, "table", f"room {name} is missing")
 
-    def check_code(self, path, folder):
+    def room_of(self, path, folder):
+        """The room of a source or of a public header; "cli" for a command; None if it has none."""
         parts = path.relative_to(self.root / folder).parts
-        room = parts[0]
-        if len(parts) < 2 or (room not in self.rooms and not (folder == "src" and room == "cli")):
+        if folder != "src":
+            room = OWNERS.get("/".join(["flatline", *parts]), parts[0])
+            return room if len(parts) > 1 and room in self.rooms else None
+        if parts[0] == "cli":
+            return "cli"
+        return parts[1] if len(parts) > 2 and GROUP_OF.get(parts[1]) == parts[0] else None
+
+    def may_include(self, path, room, other):
+        if room != "cli":
+            return other == room or other in self.rooms[room][0]
+        return GROUP_OF.get(other) == "core" or not path.is_relative_to(self.root / "src/cli/core")
+
+    def check_code(self, path, folder):
+        room = self.room_of(path, folder)
+        if room is None:
             self.report(path, 1, "room", "this file is in no room of CMakeLists.txt")
             return
         text = path.read_text(encoding="utf-8")
@@ -205,8 +250,7 @@ class House:
     def check_include(self, path, line, room, folder, mark, name):
         first = name.split("/")[0]
         if first == "flatline":
-            other = name.split("/")[1]
-            if room != "cli" and other != room and other not in self.rooms[room][0]:
+            if not self.may_include(path, room, OWNERS.get(name, name.split("/")[1])):
                 self.report(path, line, "arrow", f"{room} may not include {name}")
             return
         if ".." in name.split("/"):
@@ -237,12 +281,16 @@ class House:
     def check_private_include(self, path, line, room, folder, name):
         if folder.startswith("include"):
             self.report(path, line, "arrow", f'public headers include "flatline/..." and no "{name}"')
-        elif "/" in name and name.split("/")[0] != room:
+        elif name == "build_info.hpp" and (room in ("cli", "study") or "study" in self.rooms[room][0]):
+            return  # CMake makes it, for answers that name the version.
+        elif name in SHARED and self.may_include(path, room, name.split("/")[0]):
+            return
+        elif name.split("/")[0] != room and "/" in name:
             self.report(path, line, "arrow", f"{name} is private to its room")
-        elif room in QUESTION_ROOMS | {"cli"} and name == "build_info.hpp":
-            return  # made by CMake
-        elif not (self.root / "src" / room / name.removeprefix(room + "/")).is_file():
-            self.report(path, line, "arrow", f"there is no {name} in src/{room}")
+        elif path.is_relative_to(self.root / "src/cli/core") and not name.startswith("cli/core/"):
+            self.report(path, line, "arrow", f"the commands of the core may not include {name}")
+        elif not (self.root / "src" / GROUP_OF.get(room, "") / room / name.removeprefix(room + "/")).is_file():
+            self.report(path, line, "arrow", f"there is no {name} in the room {room}")
 
     def check_size(self, path):
         if "node_modules" in path.parts:
@@ -269,8 +317,8 @@ def compiled_files(commands, root):
     """Paths below `root` of what compile_commands.json compiles; a unity build's sources include them."""
     root = Path(root).resolve()
     paths = {Path(entry["directory"], entry["file"]).resolve() for entry in json.loads(Path(commands).read_text())}
-    for unity in [path for path in paths if path.parent.name == "Unity" and path.is_file()]:
-        paths |= {Path(name) for name in re.findall(r'#include "(/[^"]+)"', unity.read_text(encoding="utf-8"))}
+    for unity in [path for path in paths if path.parent.name == "units" and path.is_file()]:
+        paths |= {root / name for name in re.findall(r'#include "([^"]+)"', unity.read_text(encoding="utf-8"))}
     return {str(p.relative_to(root)) for p in paths if p.is_relative_to(root)}
 
 

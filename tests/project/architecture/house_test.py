@@ -17,73 +17,81 @@ COMPILED = set()
 
 # rule, file, line added to it (a new file is made), and whether the file counts as compiled
 PLANTED = [
-    ("arrow", "src/detect/registry.cpp", '#include "flatline/world/model.hpp"'),
+    ("arrow", "src/core/detect/registry.cpp", '#include "flatline/world/model.hpp"'),
     ("arrow", "include/flatline/detect/detector.hpp", '#include "flatline/qos/tally.hpp"'),
     ("arrow", "include/flatline/qos/tally.hpp", "#include <flatline/sim/run.hpp>"),
-    ("arrow", "src/protocol/push.cpp", '#include "sim/judge.hpp"'),
-    ("arrow", "src/sim/run.cpp", '#include "scenario/reader.hpp"'),
-    ("arrow", "src/sim/run.cpp", '#include "../scenario/reader.hpp"'),
-    ("arrow", "src/oracle/nfd_s.cpp", '#include "flatline/detect/phi.hpp"'),
+    ("arrow", "src/core/protocol/push.cpp", '#include "sim/judge.hpp"'),
+    ("arrow", "src/core/sim/run.cpp", '#include "scenario/reader.hpp"'),
+    ("arrow", "src/core/sim/run.cpp", '#include "../scenario/reader.hpp"'),
+    ("arrow", "src/core/oracle/nfd_s.cpp", '#include "flatline/detect/phi.hpp"'),
     ("arrow", "include/flatline/sim/run.hpp", '#include "sim/channel.hpp"'),
-    ("arrow", "src/qos/tally.cpp", '  #  include "flatline/random/stream.hpp"  // hidden by blanks'),
-    ("table", "CMakeLists.txt", "flatline_room(extra USES base)"),
-    ("table", "CMakeLists.txt", "flatline_room(detect USES base world)"),
+    ("arrow", "src/core/qos/tally.cpp", '  #  include "flatline/random/stream.hpp"  // hidden by blanks'),
+    ("arrow", "src/core/study/loading.cpp", '#include "flatline/study/load.hpp"'),
+    ("arrow", "include/flatline/study/answer.hpp", '#include "flatline/systems/system.hpp"'),
+    ("arrow", "src/core/conclusion/judging.cpp", '#include "flatline/tune/tune.hpp"'),
+    ("arrow", "src/products/product_study/load.cpp", '#include "flatline/trace/durations.hpp"'),
+    ("arrow", "src/core/sim/run.cpp", '#include "study/add_ons.hpp"'),
+    ("arrow", "src/cli/core/run.cpp", '#include "flatline/study/product.hpp"'),
+    ("arrow", "src/cli/core/run.cpp", '#include "cli/logs/stored_replay.hpp"'),
+    ("table", "CMakeLists.txt", "flatline_room(core/extra USES base)"),
+    ("table", "CMakeLists.txt", "flatline_room(core/detect USES base)"),
     ("room", "src/attic/old.cpp", "int old;"),
-    ("cli-only", "src/sweep/execute.cpp", "#include <boost/program_options.hpp>"),
-    ("cli-only", "src/sim/run.cpp", "#include <iostream>"),
-    ("cli-only", "src/sim/run.cpp", "#include <csignal>"),
-    ("cli-only", "src/sim/run.cpp", 'void f() { std::cerr << "x"; }'),
-    ("cli-only", "src/sim/run.cpp", 'void f() { printf("x"); }'),
-    ("cli-only", "src/sim/run.cpp", 'void f() { std::fputs("x", stderr); }'),
-    ("cli-only", "src/sim/run.cpp", "void f() { std::exit(1); }"),
-    ("cli-only", "src/sim/run.cpp", "void f() { abort(); }"),
-    ("cli-only", "src/sim/run.cpp", "void f() { std::signal(2, nullptr); }"),
+    ("room", "src/logs/sim/old.cpp", "int old;"),
+    ("cli-only", "src/core/sweep/execute.cpp", "#include <boost/program_options.hpp>"),
+    ("cli-only", "src/core/sim/run.cpp", "#include <iostream>"),
+    ("cli-only", "src/core/sim/run.cpp", "#include <csignal>"),
+    ("cli-only", "src/core/sim/run.cpp", 'void f() { std::cerr << "x"; }'),
+    ("cli-only", "src/core/sim/run.cpp", 'void f() { printf("x"); }'),
+    ("cli-only", "src/core/sim/run.cpp", 'void f() { std::fputs("x", stderr); }'),
+    ("cli-only", "src/core/sim/run.cpp", "void f() { std::exit(1); }"),
+    ("cli-only", "src/core/sim/run.cpp", "void f() { abort(); }"),
+    ("cli-only", "src/core/sim/run.cpp", "void f() { std::signal(2, nullptr); }"),
     ("third-party", "include/flatline/results/table.hpp", "#include <nlohmann/json.hpp>"),
     ("third-party", "include/flatline/oracle/nfd_s.hpp", "#include <Eigen/Dense>"),
     ("third-party", "include/flatline/qos/tally.hpp", "#include <boost/math/distributions/normal.hpp>"),
     ("third-party", "include/flatline/trace/line_reader.hpp", "#include <zlib.h>"),
-    ("third-party", "src/world/laws.hpp", "#include <boost/math/distributions/normal.hpp>"),
-    ("third-party", "src/detect/registry.cpp", "#include <boost/math/distributions/normal.hpp>"),
-    ("pure", "src/sim/run.cpp", "#include <chrono>"),
-    ("pure", "src/sim/run.cpp", "#include <random>"),
-    ("pure", "src/sim/run.cpp", "#include <unordered_map>"),
-    ("pure", "src/sim/run.cpp", "auto f() { return std::chrono::steady_clock::now(); }"),
-    ("pure", "src/sim/run.cpp", "auto f() { return std::time(nullptr); }"),
-    ("pure", "src/sim/run.cpp", "auto f() { return std::random_device{}(); }"),
-    ("pure", "src/sim/run.cpp", "int f() { return rand(); }"),
-    ("pure", "src/sim/run.cpp", "std::normal_distribution<double> law;"),
-    ("pure", "src/sim/run.cpp", "std::unordered_set<int> set;"),
-    ("pure", "src/sim/run.cpp", 'auto f() { return std::getenv("SEED"); }'),
-    ("live-only", "src/trace/table/rows.cpp", "#include <sys/socket.h>"),
-    ("live-only", "src/sim/run.cpp", "#include <netinet/in.h>"),
-    ("plugin-only", "src/detect/registry.cpp", "#include <dlfcn.h>"),
+    ("third-party", "src/core/world/laws.hpp", "#include <boost/math/distributions/normal.hpp>"),
+    ("third-party", "src/core/detect/registry.cpp", "#include <boost/math/distributions/normal.hpp>"),
+    ("pure", "src/core/sim/run.cpp", "#include <chrono>"),
+    ("pure", "src/core/sim/run.cpp", "#include <random>"),
+    ("pure", "src/core/sim/run.cpp", "#include <unordered_map>"),
+    ("pure", "src/core/sim/run.cpp", "auto f() { return std::chrono::steady_clock::now(); }"),
+    ("pure", "src/core/sim/run.cpp", "auto f() { return std::time(nullptr); }"),
+    ("pure", "src/core/sim/run.cpp", "auto f() { return std::random_device{}(); }"),
+    ("pure", "src/core/sim/run.cpp", "int f() { return rand(); }"),
+    ("pure", "src/core/sim/run.cpp", "std::normal_distribution<double> law;"),
+    ("pure", "src/core/sim/run.cpp", "std::unordered_set<int> set;"),
+    ("pure", "src/core/sim/run.cpp", 'auto f() { return std::getenv("SEED"); }'),
+    ("live-only", "src/logs/trace/table/rows.cpp", "#include <sys/socket.h>"),
+    ("live-only", "src/core/sim/run.cpp", "#include <netinet/in.h>"),
+    ("plugin-only", "src/core/detect/registry.cpp", "#include <dlfcn.h>"),
     ("third-party", "include/flatline/detect/plugin.h", "#include <dlfcn.h>"),
     ("third-party", "include/flatline/detect/plugin.hpp", "#include <stdint.h>"),
-    ("cli-only", "src/live/clock.cpp", "#include <iostream>"),
-    ("browser", "src/check/screen.cpp", "void f(std::string& a) { std::ranges::rotate(a, a.end()); }"),
-    ("browser", "src/cli/main.cpp", "auto f() { return std::views::iota(0, 2); }"),
-    ("size", "src/sim/run.cpp", "// line\n" * 500),
-    ("size", "tests/unit/base/text_test.cpp", "// line\n" * 500),
+    ("cli-only", "src/logs/live/clock.cpp", "#include <iostream>"),
+    ("browser", "src/advice/check/screen.cpp", "void f(std::string& a) { std::ranges::rotate(a, a.end()); }"),
+    ("browser", "src/cli/core/main.cpp", "auto f() { return std::views::iota(0, 2); }"),
+    ("size", "src/core/sim/run.cpp", "// line\n" * 500),
+    ("size", "tests/core/base/text_test.cpp", "// line\n" * 500),
     ("width", "bench/long.cpp", "// " + "x" * 118),
     ("width", "include/flatline/base/time.hpp", "// " + "x" * 118),
-    ("once", "src/sim/twice.hpp", "int twice();"),
-    ("unbuilt", "tests/unit/base/deeper/forgotten_test.cpp", "int forgotten;"),
+    ("once", "src/core/sim/twice.hpp", "int twice();"),
+    ("unbuilt", "tests/core/base/deeper/forgotten_test.cpp", "int forgotten;"),
     ("unbuilt", "tests/extra_test.cpp", "int forgotten;"),
-    ("unbuilt", "src/sim/deeper/forgotten.cpp", "int forgotten;"),
+    ("unbuilt", "src/core/sim/deeper/forgotten.cpp", "int forgotten;"),
 ]
 
 # None of these breaks a rule.
 INNOCENT = [
-    ("src/sim/run.cpp", '// std::cout << rand(); #include "flatline/report/report.hpp"'),
-    ("src/sim/run.cpp", '/* #include "flatline/report/report.hpp"\n#include <iostream>\n*/'),
-    ("src/sim/run.cpp", 'const char* text = "stderr rand() std::unordered_map";'),
-    ("src/sim/run.cpp", 'const char* text = R"(stderr rand()\n#include <iostream>\n)";'),
-    ("src/sim/run.cpp", "int million = 1'000'000; auto f(int n) { return random(n) + x.time(0) + brand(); }"),
-    ("src/sim/run.cpp", '#include "flatline/scenario/scenario.hpp"\n#include "sim/judge.hpp"'),
-    ("src/sim/run.cpp", "void f(std::string& a) { std::ranges::sort(a); std::ranges::reverse(a); }"),
-    ("src/cli/main.cpp", 'void f() { std::cerr << std::getenv("X"); std::exit(1); }'),
-    ("src/cli/main.cpp", '#include <csignal>\n#include <chrono>\n#include "flatline/report/report.hpp"'),
-    ("src/live/wall.hpp",
+    ("src/core/sim/run.cpp", '// std::cout << rand(); #include "flatline/report/report.hpp"'),
+    ("src/core/sim/run.cpp", '/* #include "flatline/report/report.hpp"\n#include <iostream>\n*/'),
+    ("src/core/sim/run.cpp", 'const char* text = "stderr rand() std::unordered_map";'),
+    ("src/core/sim/run.cpp", 'const char* text = R"(stderr rand()\n#include <iostream>\n)";'),
+    ("src/core/sim/run.cpp", "int million = 1'000'000; auto f(int n) { return random(n) + x.time(0) + brand(); }"),
+    ("src/core/sim/run.cpp", '#include "flatline/scenario/scenario.hpp"\n#include "sim/judge.hpp"'),
+    ("src/core/sim/run.cpp", "void f(std::string& a) { std::ranges::sort(a); std::ranges::reverse(a); }"),
+    ("src/cli/core/main.cpp", 'void f() { std::cerr << std::getenv("X"); std::exit(1); }'),
+    ("src/cli/core/main.cpp", '#include <csignal>\n#include <chrono>\n#include "flatline/report/report.hpp"'),
+    ("src/logs/live/wall.hpp",
      "#pragma once\n#include <time.h>\n#include <sys/socket.h>\nint f() { return clock_gettime(0, nullptr); }"),
     ("include/flatline/base/time.hpp", "// " + "x" * 117),
 ]
@@ -138,7 +146,7 @@ class Planted(unittest.TestCase):
         def clashes(first, second):
             house = House(self.root, COMPILED)
             house.read_table()
-            for name, text in (("src/tune/one.hpp", first), ("src/check/other.hpp", second)):
+            for name, text in (("src/advice/tune/one.hpp", first), ("src/advice/check/other.hpp", second)):
                 path = self.root / name
                 path.write_text(text, encoding="utf-8")
                 house.check_code(path, "src")
@@ -147,7 +155,8 @@ class Planted(unittest.TestCase):
 
         first = "namespace flatline::study {\nint f() { return 1; }\nstruct Twin {\n  int a;\n};\n}\n"
         self.assertEqual(clashes(first, "namespace flatline {\nnamespace study {\nclass Twin final : Base {};\n}\n}"),
-                         ["src/check/other.hpp:3: [one-name] src/tune/one.hpp defines flatline::study::Twin too"])
+                         ["src/advice/check/other.hpp:3: [one-name] src/advice/tune/one.hpp defines "
+                          "flatline::study::Twin too"])
         for innocent in ("struct Twin;", "namespace {\nstruct Twin {};\n}", "struct Outer {\nstruct Twin {};\n};",
                          "}\nnamespace flatline::cli {\nstruct Twin {};"):
             with self.subTest(innocent):
@@ -157,9 +166,9 @@ class Planted(unittest.TestCase):
         path = self.root / "CMakeLists.txt"
         old = path.read_text(encoding="utf-8")
         try:
-            path.write_text(old.replace("flatline_room(detect   USES base)", "flatline_room(detect USES base world)"))
+            path.write_text(old.replace("(core/detect     USES base)", "(core/detect USES base random)"))
             self.assertTrue(any("[table]" in v and "detect" in v for v in violations(self.root, path)))
-            path.write_text("\n".join(line for line in old.split("\n") if "flatline_room(oracle" not in line))
+            path.write_text("\n".join(line for line in old.split("\n") if "flatline_room(core/oracle" not in line))
             self.assertTrue(any("[table]" in v and "oracle is missing" in v for v in violations(self.root, path)))
         finally:
             path.write_text(old, encoding="utf-8")

@@ -1,7 +1,6 @@
 # Pages whose commands are run: each as its reader would, and what the program says is compared to the byte.
-find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
-set(python Python3::Interpreter -B)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
+add_dependencies(tests_manual flatline)
 
 file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/docs/*/*.md)
 foreach(page IN LISTS pages)
@@ -10,10 +9,10 @@ foreach(page IN LISTS pages)
   if(shows_output)
     get_filename_component(name ${page} NAME_WE)
     string(TOLOWER ${name} name)
-    add_test(NAME guide.${name} COMMAND ${python} ${here}/pages.py $<TARGET_FILE:flatline> ${page})
+    flatline_add_test(${name} quick ${python} ${here}/pages.py $<TARGET_FILE:flatline> ${page})
   endif()
 endforeach()
 
-add_test(NAME guide.commands COMMAND ${python} ${here}/commands.py $<TARGET_FILE:flatline>)
-add_test(NAME guide.links COMMAND ${python} ${here}/links.py ${PROJECT_SOURCE_DIR})
-add_test(NAME guide.itself COMMAND ${python} ${here}/itself_test.py)
+flatline_add_test(commands quick ${python} ${here}/commands.py $<TARGET_FILE:flatline>)
+flatline_add_test(links quick ${python} ${here}/links.py ${PROJECT_SOURCE_DIR})
+flatline_add_test(itself quick ${python} ${here}/itself_test.py)

@@ -19,7 +19,7 @@ from pathlib import Path
 
 from links import manuals
 
-SOURCE = Path(__file__).resolve().parents[2]
+SOURCE = Path(__file__).resolve().parents[3]
 BLOCK = re.compile(r"^```(?P<language>\w*)\n(?P<fenced>.*?)^```$|(?P<indented>(?:^ {4,}.*\n)+)",
                    re.MULTILINE | re.DOTALL)
 WHILE_S = 0.3

@@ -15,7 +15,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "scenarios"))
 import claims as of_scenarios
 from rows import Rows, near
 
-SOURCE = Path(__file__).resolve().parents[2]
+SOURCE = Path(__file__).resolve().parents[3]
 UNITS = {"ms": 0.001, "s": 1, "min": 60, "h": 3600}
 
 

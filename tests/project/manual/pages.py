@@ -18,7 +18,7 @@ from pathlib import Path
 
 import page_claims
 
-SOURCE = Path(__file__).resolve().parents[2]
+SOURCE = Path(__file__).resolve().parents[3]
 LEFT_OUT = "..."
 BLOCK = re.compile(r"^```console\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
 PICTURE = re.compile(r"^<!-- picture: (\S+) = (\S+) -->$", re.MULTILINE)
@@ -182,7 +182,7 @@ def main(arguments):
             print(f"{path}: {problem}")
             failed = True
     if failed and "--write" not in options:
-        print("If that is meant: tests/guide/pages.py FLATLINE PAGE --write, and read the page again.")
+        print("If that is meant: tests/project/manual/pages.py FLATLINE PAGE --write, and read the page again.")
     return 1 if failed else 0
 
 

@@ -1,12 +1,5 @@
 #!/usr/bin/env python3
-"""The same scenario and seed give the same bytes, whoever computes them.
-
-    digest_test.py FLATLINE threads
-        Any number of threads, any engine. Another seed gives other bytes.
-    digest_test.py FLATLINE builds SOURCE FOLDER OWN
-        g++ and clang++, with and without optimisation. The builds take minutes, and stay in FOLDER for the next run.
-        OWN says how FLATLINE was built, as in GNU-Release. That build is not made again.
-"""
+"""The same scenario and seed give the same bytes, whoever computes them."""
 
 import json
 import os
@@ -17,18 +10,19 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import program
+from program import SOURCE
+from tiers import exhaustive
+
 SCENARIOS = sorted((Path(__file__).parent / "scenarios").glob("*.json"))
 FILES = ("cells.csv", "detection.csv", "mistakes.csv", "timeline.csv", "scenario.json")
-COMPILERS = {"g++": "GNU", "clang++": "Clang"}
+COMPILERS = ("g++", "clang++")
 BUILD_TYPES = ("Debug", "Release")
 
-PROGRAM = ""
-SOURCE = BUILDS = OWN = ""
 
-
-def results(program, folder, scenario, *arguments):
+def results(flatline, folder, scenario, *arguments):
     """What the program makes of the scenario: the digest and the bytes of its files."""
-    done = subprocess.run([program, "sweep", str(scenario), "--out", str(folder), "--quiet", "--format", "csv",
+    done = subprocess.run([flatline, "sweep", str(scenario), "--out", str(folder), "--quiet", "--format", "csv",
                            *arguments], capture_output=True, check=False)
     if done.returncode != 0:
         raise AssertionError(f"{scenario.name} {arguments}: exit {done.returncode}: {done.stderr.decode()}")
@@ -64,7 +58,8 @@ class Threads(DigestTest):
 
     def usual(self, scenario):
         if scenario not in self.known:
-            self.known[scenario] = results(PROGRAM, self.folder / f"{scenario.stem}-usual", scenario, "--jobs", "1")
+            self.known[scenario] = results(program.FLATLINE, self.folder / f"{scenario.stem}-usual", scenario,
+                                           "--jobs", "1")
         return self.known[scenario]
 
     def test_the_number_of_threads_changes_nothing(self):
@@ -72,7 +67,7 @@ class Threads(DigestTest):
             with self.subTest(scenario=scenario.name):
                 one = self.usual(scenario)
                 for jobs in ("2", "7"):
-                    other = results(PROGRAM, self.folder / f"{scenario.stem}-{jobs}", scenario, "--jobs", jobs)
+                    other = results(program.FLATLINE, self.folder / f"{scenario.stem}-{jobs}", scenario, "--jobs", jobs)
                     self.same(one, other, f"{scenario.name} with {jobs} threads")
 
     def test_the_engine_changes_nothing(self):
@@ -80,7 +75,7 @@ class Threads(DigestTest):
             with self.subTest(scenario=scenario.name):
                 for engine in ("event", "stream"):
                     folder = self.folder / f"{scenario.stem}-{engine}"
-                    self.same(self.usual(scenario), results(PROGRAM, folder, scenario, "--engine", engine),
+                    self.same(self.usual(scenario), results(program.FLATLINE, folder, scenario, "--engine", engine),
                               f"{scenario.name} on {engine}")
                     self.assertEqual(json.loads((folder / "manifest.json").read_text())["engine"], engine)
                 self.assertEqual(self.usual(scenario)["engine"], "stream")
@@ -88,51 +83,50 @@ class Threads(DigestTest):
     def test_another_seed_gives_other_results(self):
         for scenario in SCENARIOS:
             with self.subTest(scenario=scenario.name):
-                other = results(PROGRAM, self.folder / f"{scenario.stem}-seed", scenario, "--seed", "20260")
+                other = results(program.FLATLINE, self.folder / f"{scenario.stem}-seed", scenario, "--seed", "20260")
                 self.assertNotEqual(other["digest"], self.usual(scenario)["digest"])
 
     def test_the_scenarios_use_every_detector_and_law(self):
         text = "".join(path.read_text() for path in SCENARIOS)
-        listed = subprocess.run([PROGRAM, "list", "detectors", "--format", "json"], capture_output=True, text=True,
-                                check=True).stdout
+        listed = subprocess.run([program.FLATLINE, "list", "detectors", "--format", "json"], capture_output=True,
+                                text=True, check=True).stdout
         names = [row["name"] for row in json.loads(listed)]
         self.assertGreater(len(names), 3)
-        laws = subprocess.run([PROGRAM, "list", "distributions"], capture_output=True, text=True, check=True).stdout
+        laws = subprocess.run([program.FLATLINE, "list", "distributions"], capture_output=True, text=True,
+                              check=True).stdout
         names += [line.split('"')[1] for line in laws.splitlines() if line.startswith('{"')]
         for name in [*names, "gilbert_elliott", "crash", "stall", "partition", "jitter", "duplicate", "fifo"]:
             self.assertIn(f'"{name}"', text)
 
 
 class Builds(DigestTest):
+    """The builds stay in the build folder for the next run."""
+
     def build(self, compiler, kind):
-        folder = Path(BUILDS, f"{compiler}-{kind}")
+        folder = program.build_folder() / "builds" / f"{compiler}-{kind}"
         for command in (["cmake", "-S", SOURCE, "-B", str(folder), "-G", "Ninja", f"-DCMAKE_CXX_COMPILER={compiler}",
                          f"-DCMAKE_BUILD_TYPE={kind}", "-DCMAKE_CXX_FLAGS_DEBUG=-O0", "-DFLATLINE_TESTS=OFF",
-                         "-DFLATLINE_BENCH=OFF", "-DCMAKE_UNITY_BUILD=ON", "-DCMAKE_UNITY_BUILD_BATCH_SIZE=0"],
+                         "-DFLATLINE_BENCH=OFF", "-DCMAKE_UNITY_BUILD=ON"],
                         ["cmake", "--build", str(folder), "--target", "flatline", "--parallel",
                          str(os.cpu_count() or 1)]):
             done = subprocess.run(command, capture_output=True, text=True, check=False)
             self.assertEqual(done.returncode, 0, done.stdout[-4000:] + done.stderr[-4000:])
         return str(folder / "flatline")
 
+    @exhaustive
     def test_compilers_and_optimisation_change_nothing(self):
         compilers = [c for c in COMPILERS if shutil.which(c)]
         if len(compilers) < 2:
             print(f"only {compilers} found; the comparison of compilers is left out", file=sys.stderr)
-        expected = {s: results(PROGRAM, self.folder / f"{s.stem}-own", s) for s in SCENARIOS}
+        expected = {s: results(program.FLATLINE, self.folder / f"{s.stem}-own", s) for s in SCENARIOS}
         for compiler in compilers:
             for kind in BUILD_TYPES:
-                if f"{COMPILERS[compiler]}-{kind}" == OWN:
-                    continue
-                program = self.build(compiler, kind)
+                built = self.build(compiler, kind)
                 for scenario in SCENARIOS:
                     with self.subTest(scenario=scenario.name, compiler=compiler, kind=kind):
-                        other = results(program, self.folder / f"{scenario.stem}-{compiler}-{kind}", scenario)
+                        other = results(built, self.folder / f"{scenario.stem}-{compiler}-{kind}", scenario)
                         self.same(expected[scenario], other, f"{scenario.name} by {compiler}, {kind}")
 
 
 if __name__ == "__main__":
-    PROGRAM = str(Path(sys.argv[1]).resolve())
-    if sys.argv[2] == "builds":
-        SOURCE, BUILDS, OWN = sys.argv[3:6]
-    unittest.main(argv=sys.argv[:1], defaultTest={"threads": "Threads", "builds": "Builds"}[sys.argv[2]])
+    program.main()

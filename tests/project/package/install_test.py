@@ -1,18 +1,24 @@
 #!/usr/bin/env python3
-"""Installs the build into an empty folder, and builds and runs another project with what is there.
-
-    install_test.py BUILD_FOLDER COMPILER FLAGS
-"""
+"""Installs the build into an empty folder, and builds and runs another project with what is there."""
 
 import os
 import re
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-BUILD = COMPILER = FLAGS = ""
+from program import SOURCE, build_folder, build_setting, main
+from tiers import exhaustive, slow
+
+BUILD = COMPILER = FLAGS = ""  # setUpModule sets them.
+
+
+def setUpModule():
+    global BUILD, COMPILER, FLAGS
+    BUILD, COMPILER = str(build_folder()), build_setting("CMAKE_CXX_COMPILER")
+    sanitizers = build_setting("FLATLINE_SANITIZE")
+    FLAGS = build_setting("CMAKE_CXX_FLAGS") + (f" -fsanitize={sanitizers}" if sanitizers else "")
 
 
 class Install(unittest.TestCase):
@@ -34,6 +40,7 @@ class Install(unittest.TestCase):
             raise AssertionError(f"{command}: exit {done.returncode}\n{done.stdout[-4000:]}{done.stderr[-4000:]}")
         return done.stdout
 
+    @slow
     def test_another_project_builds_and_runs(self):
         build = Path(self.folder.name) / "consumer"
         # It is set to an older standard, and gets the one that the headers need.
@@ -50,7 +57,7 @@ class Install(unittest.TestCase):
 
     def from_the_manual(self, folder):
         """Writes the program and the CMakeLists.txt of PLUGINS.md into a new folder; gives the commands."""
-        manual = (Path(__file__).resolve().parents[2] / "docs/reference/PLUGINS.md").read_text()
+        manual = (SOURCE / "docs/reference/PLUGINS.md").read_text()
         blocks = {language: re.findall(rf"```{language}\n(.*?)```", manual, re.DOTALL)
                   for language in ("cpp", "cmake", "bash")}
         self.assertEqual([len(found) for found in blocks.values()], [1, 1, 1])
@@ -64,6 +71,7 @@ class Install(unittest.TestCase):
         level = float(re.fullmatch(r"suspected, level (\d+\.\d{3})\n", self.run_quietly([str(program)])).group(1))
         self.assertGreaterEqual(level, 4)
 
+    @slow
     def test_the_program_of_the_manual_builds_against_the_package_and_runs(self):
         folder = Path(self.folder.name) / "embedding"
         self.from_the_manual(folder)
@@ -73,6 +81,7 @@ class Install(unittest.TestCase):
         self.run_quietly(["cmake", "--build", str(folder / "build")])
         self.check_monitor(folder / "build/monitor")
 
+    @slow
     def test_two_libraries_are_all_that_the_program_of_the_manual_links(self):
         folder = Path(self.folder.name) / "by-hand"
         words = self.from_the_manual(folder).split()
@@ -84,15 +93,16 @@ class Install(unittest.TestCase):
         self.run_quietly([COMPILER, *FLAGS.split(), *words])
         self.check_monitor(folder / "monitor")
 
+    @slow
     def test_every_installed_target_asks_for_the_standard_and_the_manuals_name_it(self):
         targets = (next(self.prefix.rglob("flatlineTargets.cmake"))).read_text().split("add_library(")[1:]
         self.assertGreater(len(targets), 15)
         for target in targets:
             self.assertIn('INTERFACE_COMPILE_FEATURES "cxx_std_20"', target, target.split()[0])
-        source = Path(__file__).resolve().parents[2]
         for manual in ("docs/development/DEVELOP.md", "docs/reference/PLUGINS.md"):
-            self.assertIn("C++20", (source / manual).read_text(), manual)
+            self.assertIn("C++20", (SOURCE / manual).read_text(), manual)
 
+    @slow
     def test_a_package_of_another_version_is_refused(self):
         for version in ("0.2", "1.0", "0.0"):
             folder = Path(self.folder.name) / f"version-{version}"
@@ -104,6 +114,7 @@ class Install(unittest.TestCase):
                 self.run_quietly(["cmake", "-S", str(folder), "-B", str(folder / "build"), "-G", "Ninja",
                                   f"-DCMAKE_PREFIX_PATH={self.prefix}", f"-DCMAKE_CXX_COMPILER={COMPILER}"])
 
+    @slow
     def test_the_exported_targets_carry_no_flags_and_no_paths_of_the_build(self):
         files = list(self.prefix.rglob("*.cmake"))
         self.assertGreaterEqual(len(files), 3)
@@ -114,6 +125,7 @@ class Install(unittest.TestCase):
                 self.assertNotIn(leak, text, path.name)
             self.assertEqual(re.findall(r"INTERFACE_COMPILE_(?:OPTIONS|DEFINITIONS)", text), [], path.name)
 
+    @slow
     def test_the_program_and_its_scenarios_are_installed(self):
         program = self.prefix / "bin/flatline"
         self.assertRegex(self.run_quietly([str(program), "version"]), r"\Aflatline \d")
@@ -122,15 +134,21 @@ class Install(unittest.TestCase):
         for scenario in scenarios:
             self.run_quietly([str(program), "validate", str(scenario)])
 
+    @slow
     def test_every_public_header_and_no_private_one_is_installed(self):
-        source = Path(__file__).resolve().parents[2]
-        expected = sorted(str(p.relative_to(source / "include")) for p in (source / "include").rglob("*.h*"))
+        expected = sorted(str(p.relative_to(SOURCE / "include")) for p in (SOURCE / "include").rglob("*.h*"))
         installed = sorted(str(p.relative_to(self.prefix / "include"))
                            for p in (self.prefix / "include").rglob("*.h*"))
         self.assertIn("flatline/detect/plugin.h", installed)
         self.assertEqual(installed, expected)
 
 
+class Headers(unittest.TestCase):
+    @exhaustive
+    def test_each_public_header_compiles_alone(self):
+        """tools/lint does the same for the headers that were changed."""
+        Install.run_quietly(["cmake", "--build", BUILD, "--target", "all_verify_interface_header_sets"])
+
+
 if __name__ == "__main__":
-    BUILD, COMPILER, FLAGS = sys.argv[1:4]
-    unittest.main(argv=sys.argv[:1])
+    main()

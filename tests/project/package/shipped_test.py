@@ -1,8 +1,5 @@
 #!/usr/bin/env python3
-"""The program as its users install it: it runs wherever its folder is moved to, and as a Debian package.
-
-    shipped_test.py BUILD_FOLDER
-"""
+"""The program as its users install it: it runs wherever its folder is moved to, and as a Debian package."""
 
 import os
 import re
@@ -13,8 +10,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-BUILD = Path()
-SOURCE = Path(__file__).resolve().parents[2]
+from program import SOURCE, build_folder, main
+from tiers import slow
+
 PRODUCTS = sorted((SOURCE / "scenarios/systems").glob("*.json"))
 WRITTEN = ("SCENARIO", "DETECTORS", "PROTOCOLS", "MEASURES")  # by the program itself
 
@@ -45,12 +43,13 @@ class Shipped(unittest.TestCase):
                      *(f"share/doc/flatline/docs/reference/{page}.md" for page in ("SYSTEMS", *WRITTEN)),
                      *(f"share/doc/flatline/docs/reference/systems/{file.stem}.md" for file in PRODUCTS)):
             self.assertGreater((prefix / file).stat().st_size, 0, file)
-        links = subprocess.run([sys.executable, SOURCE / "tests/guide/links.py", prefix / "share/doc/flatline"],
-                               capture_output=True, text=True, check=False)
+        links = subprocess.run([sys.executable, SOURCE / "tests/project/manual/links.py",
+                                prefix / "share/doc/flatline"], capture_output=True, text=True, check=False)
         self.assertEqual(links.returncode, 0, links.stdout)
 
+    @slow
     def test_it_runs_products_and_scenarios_after_its_folder_was_moved(self):
-        run(["cmake", "--install", BUILD, "--prefix", self.folder / "first", "--component", "program"])
+        run(["cmake", "--install", build_folder(), "--prefix", self.folder / "first", "--component", "program"])
         prefix = self.folder / "moved" / "elsewhere"
         prefix.parent.mkdir()
         (self.folder / "first").rename(prefix)
@@ -75,8 +74,9 @@ class Shipped(unittest.TestCase):
 
     @unittest.skipIf(shutil.which("dpkg-deb") is None or shutil.which("dpkg-shlibdeps") is None,
                      "dpkg-deb and dpkg-shlibdeps are not installed")
+    @slow
     def test_the_debian_package_holds_the_same_and_names_what_it_needs(self):
-        run(["cpack", "-G", "DEB", "--config", BUILD / "CPackConfig.cmake", "-B", self.folder], self.folder)
+        run(["cpack", "-G", "DEB", "--config", build_folder() / "CPackConfig.cmake", "-B", self.folder], self.folder)
         package, = self.folder.glob("flatline_*.deb")
         tree = self.folder / "tree"
         run(["dpkg-deb", "--extract", package, tree])
@@ -93,5 +93,4 @@ class Shipped(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    BUILD = Path(sys.argv[1]).resolve()
-    unittest.main(argv=sys.argv[:1] + sys.argv[2:])
+    main()

@@ -1,23 +1,28 @@
 #!/usr/bin/env python3
-"""The standalone program works as the only file of a root folder, and gives the same results as the usual one.
-
-    standalone_test.py STANDALONE FLATLINE
-"""
+"""The standalone program works as the only file of a root folder, and gives the same results as the usual one."""
 
 import json
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-STANDALONE = FLATLINE = ""
-SOURCE = Path(__file__).resolve().parents[2]
+import program
+import tiers
+from program import SOURCE
+
 TRACE = "scenarios/traces/busy-host.csv.gz"
 SENTINEL = b"sentinel monitor main 10.0.0.5 6379 2\nsentinel down-after-milliseconds main 30000\n"
 # It has no network either, so no question for a host name leaves it.
 UNSHARE = [shutil.which("unshare") or "unshare", "--map-root-user", "--net"]
+
+
+def standalone():
+    path = program.build_folder() / "standalone/flatline"
+    if not path.exists():
+        raise unittest.SkipTest("this build has no standalone program")
+    return str(path)
 
 
 class EmptyRoot(unittest.TestCase):
@@ -27,7 +32,7 @@ class EmptyRoot(unittest.TestCase):
         self.root, self.outside = Path(folder.name, "root"), Path(folder.name, "outside")
         self.root.mkdir()
         self.outside.mkdir()
-        shutil.copy(STANDALONE, self.root / "flatline")
+        shutil.copy(standalone(), self.root / "flatline")
 
     def inside(self, *words, given=b"", code=0):
         done = subprocess.run([*UNSHARE, f"--root={self.root}", "/flatline", *words], env={}, input=given,
@@ -37,7 +42,7 @@ class EmptyRoot(unittest.TestCase):
 
     def same(self, *words, given=b"", code=0):
         """What both programs print."""
-        usual = subprocess.run([FLATLINE, *words], cwd=self.outside, env={}, input=given, capture_output=True,
+        usual = subprocess.run([program.FLATLINE, *words], cwd=self.outside, env={}, input=given, capture_output=True,
                                check=False)
         said = self.inside(*words, given=given, code=code)
         self.assertEqual(said, usual.stdout.decode(), words)
@@ -95,8 +100,6 @@ class EmptyRoot(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    STANDALONE, FLATLINE = (str(Path(word).resolve()) for word in sys.argv[1:3])
     if not shutil.which("unshare") or subprocess.run([*UNSHARE, "--root=/", "true"], check=False).returncode != 0:
-        print("left out: this needs unshare, and a system that allows user namespaces")
-        sys.exit(77)
-    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
+        tiers.skip_all(["unshare, and a system that allows user namespaces"])
+    program.main()

@@ -2,9 +2,9 @@
 """The page gives the answer of the command line: the same bytes of JSON and of HTML."""
 
 import json
-import os
 
 from site_of_tests import PageTest, main
+from tiers import exhaustive
 
 # Each way of watching is among them: heartbeats, phi, checks, sessions, leases, elections, votes and gossip.
 QUESTIONS = [("kubernetes", "300", "70s", "2/week per cluster"), ("haproxy", "25", "20s", "1/month"),
@@ -22,15 +22,22 @@ class Answers(PageTest):
         for query in ("#result h1", "#result .lead"):
             self.assertIn(self.text(query).strip(), " ".join(done.out.split()))
 
-    def test_products(self):
+    def check_products(self, is_full):
         questions = QUESTIONS
-        if os.environ.get("FLATLINE_LONG"):
+        if is_full:
             products = json.loads(self.succeed("list", "systems", "--format", "json").out)
             questions = [(product["name"], "", "", "1/month") for product in products]
         for product, nodes, within, at_most in questions:
             with self.subTest(product):
                 self.visit(product=product, nodes=nodes, within=within, at_most=at_most)
                 self.assert_same_as_terminal()
+
+    def test_products(self):
+        self.check_products(is_full=False)
+
+    @exhaustive
+    def test_every_product(self):
+        self.check_products(is_full=True)
 
     def test_a_service_of_ones_own_on_rough_machines(self):
         self.visit(product="heartbeat", interval="2s", misses="4", nodes="30", machines="rough", survives="full-gc")

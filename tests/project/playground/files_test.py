@@ -6,7 +6,7 @@ import json
 import random
 from datetime import datetime, timezone
 
-from check_test import haproxy_log, spread
+from checking import haproxy_log, spread
 from program import small
 from site_of_tests import PageTest, main
 

@@ -1,9 +1,8 @@
-# The real products judge the lines to paste, under the label "products": tools/test --products installs them.
-find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
+# The real products judge the lines to paste: tools/test --real-products installs them.
+add_dependencies(tests_real_products flatline)
 foreach(product IN ITEMS bfd corosync corosync-limits erlang etcd galera haproxy keepalived nats patroni rabbitmq
                          redis-cluster redis-sentinel serf tcp-keepalive zookeeper zookeeper-servers)
-  add_test(NAME products.${product}
-           COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/products_test.py $<TARGET_FILE:flatline>
-                   ${product})
-  set_tests_properties(products.${product} PROPERTIES LABELS products SKIP_RETURN_CODE 77 TIMEOUT 600 RUN_SERIAL ON)
+  flatline_add_test(${product} real-products ${python} ${CMAKE_CURRENT_SOURCE_DIR}/products_test.py $<TARGET_FILE:flatline>
+                    ${product})
+  set_tests_properties(real_products.${product} PROPERTIES TIMEOUT 600 RUN_SERIAL ON)
 endforeach()

@@ -268,7 +268,7 @@ def tutorial_monitor(rows):
 
 
 def flapping_causes(rows):
-    # tests/cli/causes_test.py holds the ablation against it.
+    # tests/extras/explain/causes_test.py holds the ablation against it.
     for label, least in (("3 s", 0.8), ("5 s", 0.8), ("phi 8", 0.7)):
         stalls = rows.mistakes("sender_stall", label=label)
         yield (f"{label}: {stalls} mistakes after pauses of nodes, of {rows.mistakes(label=label)}",

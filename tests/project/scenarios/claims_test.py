@@ -1,10 +1,8 @@
-"""Runs one shipped scenario and checks its rows against what it claims.
-
-    check.py FLATLINE SCENARIO [--full]
+"""Runs each shipped scenario and checks its rows against what it claims.
 
 Checked: "why" and "expect" are there; the sweep ends with exit code 0, prints as many rows as
-`validate` announces, stores the same rows, and the claims of claims.py for this file hold. Without
---full the overrides that claims.py gives with them shorten the run.
+`validate` announces, stores the same rows, and the claims of claims.py for this file hold. All but
+the exhaustive test shorten the run by the settings that claims.py gives.
 """
 
 import csv
@@ -12,18 +10,23 @@ import io
 import pathlib
 import re
 import subprocess
-import sys
 import tempfile
+import unittest
 
 import claims
+import program
 from rows import Rows
+from tiers import exhaustive, slow
+
+SHIPPED = sorted((program.SOURCE / "scenarios").glob("*.json"))
+SLOW = {"election-across-an-ocean", "storm-after-a-false-alarm", "gossip-of-cassandra"}
 
 
 def output_of(*command):
     """What the command wrote to stdout and to stderr."""
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode != 0:
-        sys.exit(f"{' '.join(command)}\nexit code {done.returncode}\n{done.stderr}")
+        raise AssertionError(f"{' '.join(command)}\nexit code {done.returncode}\n{done.stderr}")
     return done.stdout, done.stderr
 
 
@@ -32,19 +35,17 @@ def announced_rows(flatline, scenario, overrides):
     _, said = output_of(flatline, "validate", scenario, *overrides)
     found = re.search(r"is valid: .* (\d+) rows?", said)
     if not found:
-        sys.exit(f"validate does not tell the number of rows: {said}")
+        raise AssertionError(f"validate does not tell the number of rows: {said}")
     return int(found.group(1))
 
 
-def main():
-    flatline, scenario = sys.argv[1:3]
-    full = "--full" in sys.argv[3:]
-    path = pathlib.Path(scenario)
+def failures_of(path, full):
+    flatline, scenario = program.FLATLINE, str(path)
     text = path.read_text(encoding="utf-8")
     failures = [f'"{key}" is missing' for key in ("$schema", "name", "why", "expect")
                 if not re.search(rf'^\s*"{re.escape(key)}": "..*"', text, re.MULTILINE)]
     if path.stem not in claims.CLAIMS:
-        sys.exit(f"tests/scenarios/claims.py has no claims for {path.stem}")
+        raise AssertionError(f"claims.py has no claims for {path.stem}")
     claim = claims.CLAIMS[path.stem]
     overrides = [] if full else [word for setting in claim.quick for word in ("--set", setting)]
 
@@ -59,13 +60,31 @@ def main():
     if len(rows) != announced:
         failures.append(f"{len(rows)} rows, validate announces {announced}")
 
-    for what, holds in claim.check(Rows(rows)):
-        print(f"{'ok    ' if holds else 'FAILED'} {what}")
-        if not holds:
-            failures.append(what)
-    if failures:
-        sys.exit("\n".join(["", f"{path.name}:"] + failures))
+    return failures + [what for what, holds in claim.check(Rows(rows)) if not holds]
+
+
+class Claims(unittest.TestCase):
+    def check(self, paths, full):
+        self.assertTrue(paths)
+        for path in paths:
+            with self.subTest(path.name):
+                self.assertEqual(failures_of(path, full), [])
+
+    def test_the_readme_names_every_scenario(self):
+        script = pathlib.Path(__file__).with_name("readme.cmake")
+        output_of("cmake", "-D", f"FOLDER={SHIPPED[0].parent}", "-P", str(script))
+
+    def test_shortened_runs(self):
+        self.check([path for path in SHIPPED if path.stem not in SLOW], full=False)
+
+    @slow
+    def test_shortened_runs_of_large_teams(self):
+        self.check([path for path in SHIPPED if path.stem in SLOW], full=False)
+
+    @exhaustive
+    def test_runs_of_full_length(self):
+        self.check(SHIPPED, full=True)
 
 
 if __name__ == "__main__":
-    main()
+    program.main()

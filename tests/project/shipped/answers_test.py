@@ -7,11 +7,11 @@ With --write, the folders of results/ get what the commands make now.
 import re
 import shlex
 import sys
-from pathlib import Path
 
-from program import ProgramTest, main
+from program import SOURCE, ProgramTest, main
+from tiers import exhaustive
 
-SHIPPED = Path(__file__).resolve().parent.parent.parent / "results"
+SHIPPED = SOURCE / "results"
 COMMANDS = re.findall(r"^ +flatline (.*)$", (SHIPPED / "README.md").read_text(), re.MULTILINE)
 # The large tables of a sweep, and the manifest, which names the commit.
 NOT_SHIPPED = {"detection.csv", "mistakes.csv", "timeline.csv", "manifest.json"}
@@ -54,11 +54,12 @@ class Answers(ProgramTest):
     def test_kubernetes(self):
         self.check_product("kubernetes")
 
-    def test_long_cassandra(self):
+    @exhaustive
+    def test_cassandra(self):
         self.check_product("cassandra")
 
 
 if __name__ == "__main__":
     if WRITE:
-        sys.argv.remove("--write")
+        sys.argv[2:] = [f"Answers.{name}" for name in vars(Answers) if name.startswith("test_")]  # of all tiers
     main()

@@ -5,12 +5,10 @@ import csv
 import re
 import shutil
 import subprocess
-from pathlib import Path
 
 import program
-from program import ProgramTest, main
+from program import SOURCE, ProgramTest, main
 
-SOURCE = Path(__file__).resolve().parents[2]
 
 
 class Demo(ProgramTest):

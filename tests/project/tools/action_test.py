@@ -1,16 +1,16 @@
 #!/usr/bin/env python3
-"""Runs the steps of action.yml as GitHub would, and the jobs that docs/guide/hosted.md shows.
-
-    action_test.py FLATLINE
-"""
+"""Runs the steps of action.yml as GitHub would, and the jobs that docs/guide/hosted.md shows."""
 
 import re
 import shutil
 import unittest
 from dataclasses import dataclass
 
+import program
 import repository
-from repository import SOURCE, RepositoryTest, page_file, sentinel
+from program import SOURCE
+from repository import RepositoryTest, page_file, sentinel
+from tiers import slow
 
 try:
     import yaml
@@ -47,9 +47,9 @@ class Action(RepositoryTest):
         path = self.folder / path
         if step["uses"].startswith("actions/cache/save@"):
             self.cache[key] = path.resolve()
-        elif program := repository.FLATLINE if self.cache is None else self.cache.get(key):
+        elif cached := program.FLATLINE if self.cache is None else self.cache.get(key):
             path.parent.mkdir()
-            path.symlink_to(program)
+            path.symlink_to(cached)
 
     def job(self, base="", **inputs):
         """Runs the action in a clone of the last commit, for a pull request into `base`."""
@@ -89,6 +89,7 @@ class Action(RepositoryTest):
         self.assertEqual((job.code, job.outputs), (code, {"verdict": verdict, "exit-code": str(exit_code or code)}),
                          job.log)
 
+    @slow
     def test_a_setting_that_holds_is_green_and_a_worse_one_is_red(self):
         base = self.commit({"sentinel.conf": sentinel(30000)})
         job = self.job(paths="sentinel.conf", survives="10s\n20s\n", at_most="1/month")
@@ -101,6 +102,7 @@ class Action(RepositoryTest):
         self.assertIn("::error file=sentinel.conf,line=2,", job.log)
         self.assertNotIn("::error", job.summary)
 
+    @slow
     def test_an_old_miss_passes_only_against_a_base_that_is_there(self):
         base = self.commit({"sentinel.conf": sentinel(60000), ".gitattributes": "*.conf export-ignore\n"})
         self.commit({"README": "new"})
@@ -112,6 +114,7 @@ class Action(RepositoryTest):
         self.assertIn("origin did not give it", job.log)
         self.assertIn("no verdict", job.summary)
 
+    @slow
     def test_cannot_tell_fails_unless_it_may_pass(self):
         self.commit({"sentinel.conf": sentinel("{{ wait }}")})
         self.assert_ends(self.job(paths="sentinel.conf"), 12, "cannot-tell")
@@ -119,11 +122,13 @@ class Action(RepositoryTest):
         self.assertEqual(self.job(paths="sentinel.conf", cannot_tell="no").code, 2)
         self.assert_ends(self.job(paths="missing.conf", cannot_tell="pass"), 4, "error")
 
+    @slow
     def test_a_new_file_has_to_meet_the_targets(self):
         base = self.commit({"README": "old"})
         self.commit({"sentinel.conf": sentinel(60000)})
         self.assert_ends(self.job(base, paths="sentinel.conf"), 10, "broken")
 
+    @slow
     def test_a_link_is_compared_with_what_it_led_to(self):
         (self.work / "sentinel.conf").symlink_to("real/one.conf")
         base = self.commit({"real/one.conf": sentinel(30000), "real/two.conf": sentinel(60000)})
@@ -132,6 +137,7 @@ class Action(RepositoryTest):
         self.commit({})
         self.assertIn("before: 30000", self.job(base, paths="sentinel.conf").summary)
 
+    @slow
     def test_inputs_stay_text(self):
         name = "-it's \"the\" $(touch made) [a] *.conf"
         base = self.commit({name: sentinel(60000)})
@@ -143,23 +149,25 @@ class Action(RepositoryTest):
         for wrong in ({"arguments": "--set 'nodes=5"}, {"arguments": "--help"}, {"paths": " "}):
             self.assertEqual(self.job(**{"paths": name, **wrong}).code, 2, wrong)
 
+    @slow
     def test_it_builds_once_for_the_same_sources_even_if_the_gate_is_red(self):
         self.action, self.cache = self.folder / "the action", {}
         shutil.copytree(SOURCE / "tools", self.action / "tools")
         for name in ("CITATION.cff", "CMakeLists.txt", "CMakePresets.json", "cmake", "include", "scenarios", "src"):
             (self.action / name).touch()
         (self.action / "tools/standalone").write_text(
-            f'#!/bin/sh\necho building && mkdir "${{1%/*}}" && ln -s "{repository.FLATLINE}" "$1"\n')
+            f'#!/bin/sh\necho building && mkdir "${{1%/*}}" && ln -s "{program.FLATLINE}" "$1"\n')
         self.commit({"sentinel.conf": sentinel(60000)})
         for source, builds in (("one", True), ("one", False), ("two", True)):
             (self.action / "src").write_text(source)
             job = self.job(paths="sentinel.conf")
             self.assertEqual((job.code, "building" in job.log), (10, builds), job.log)
 
+    @slow
     def test_the_jobs_of_the_page(self):
         inputs = yaml.safe_load(page_file(WORKFLOW))["jobs"]["timeouts"]["steps"][-1]["with"]
         script = "\n".join(yaml.safe_load(page_file(".gitlab-ci.yml"))["timeouts"]["script"])
-        self.put_on_path(flatline=repository.FLATLINE, flatline_gate=SOURCE / "tools/gate")
+        self.put_on_path(flatline=program.FLATLINE, flatline_gate=SOURCE / "tools/gate")
         base = self.commit({"deploy/sentinel.conf": sentinel(30000)})
         for wait, code in ((30000, 0), (35000, 0), (3000, 10), (60000, 10), ("{{ wait }}", 12)):
             self.commit({"deploy/sentinel.conf": sentinel(wait)})
@@ -168,6 +176,7 @@ class Action(RepositoryTest):
             done = self.attempt("sh", "-ec", script, folder=self.shallow_clone(), CI_MERGE_REQUEST_DIFF_BASE_SHA=base)
             self.assertEqual(done.returncode, code, done.stdout)
 
+    @slow
     def test_by_default_it_judges_the_repository_and_a_new_folder_is_new(self):
         base = self.commit({"README": "old"})
         self.assert_ends(self.job(), 3, "error")
@@ -178,6 +187,7 @@ class Action(RepositoryTest):
             self.assertIn("::error file=our deploy/sentinel.conf,line=2,", job.log)
             self.assert_ends(self.job(later, **paths), 0, "held")
 
+    @slow
     @unittest.skipUnless(shutil.which("actionlint"), "actionlint is not installed")
     def test_actionlint_accepts_the_workflow_of_the_page(self):
         # actionlint reads only actions that are in the repository.

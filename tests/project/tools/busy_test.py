@@ -1,19 +1,17 @@
 #!/usr/bin/env python3
-"""tools/busy ends what it started, and nothing else.
-
-    busy_test.py SOURCE_FOLDER
-"""
+"""tools/busy ends what it started, and nothing else."""
 
 import os
 import signal
 import subprocess
-import sys
 import time
 import unittest
 import uuid
 from pathlib import Path
 
-BUSY = ""
+from program import SOURCE, main
+
+BUSY = str(SOURCE / "tools/busy")
 MARK = "FLATLINE_BUSY_TEST"
 
 
@@ -77,5 +75,4 @@ class Busy(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    BUSY = str(Path(sys.argv[1]) / "tools/busy")
-    unittest.main(argv=sys.argv[:1])
+    main()

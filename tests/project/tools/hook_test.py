@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""Commits with the hook of .pre-commit-hooks.yaml, which real pre-commit installs from a local repository.
-
-    hook_test.py FLATLINE
-"""
+"""Commits with the hook of .pre-commit-hooks.yaml, which real pre-commit installs from a local repository."""
 
 import shutil
 
+import program
 import repository
-from repository import SOURCE, RepositoryTest, page_file, sentinel
+from program import SOURCE
+from repository import RepositoryTest, page_file, sentinel
+from tiers import slow
 
 CONFIG = ".pre-commit-config.yaml"
 
@@ -22,7 +22,7 @@ class Hook(RepositoryTest):
             self.git(*words, folder=hooks)
         self.config = page_file(CONFIG).replace("https://github.com/OWNER/flatline", str(hooks))
         self.assertIn(str(hooks), self.config)
-        self.put_on_path(flatline=repository.FLATLINE)
+        self.put_on_path(flatline=program.FLATLINE)
         self.stage({CONFIG: self.config})
         self.assertEqual(self.attempt("pre-commit", "install").returncode, 0)
 
@@ -36,22 +36,26 @@ class Hook(RepositoryTest):
             self.assertIn(refusal, done.stdout)
             self.git("reset", "--hard")
 
+    @slow
     def test_it_refuses_what_gets_worse_from_the_first_commit_on(self):
         self.assert_commit({"deploy/my sentinel.conf": sentinel(30000)})
         self.assert_commit({"deploy/my sentinel.conf": sentinel(60000)}, "before: 30000")
         self.assert_commit({"deploy/my sentinel.conf": sentinel("{{ wait }}")}, "exit code: 12")
 
+    @slow
     def test_a_commit_without_a_configuration_passes_beside_one_that_cannot_be_judged(self):
         self.commit({"deploy/sentinel.conf": sentinel("{{ wait }}"), "deploy/hosts": "db1\n"})
         self.assert_commit({"README": "new", "deploy/hosts": "db2\n"})
         self.assert_commit({"deploy/sentinel.conf": None}, "exit code: 3")
 
+    @slow
     def test_it_sees_a_change_behind_a_link(self):
         (self.work / "deploy").mkdir()
         (self.work / "deploy/sentinel.conf").symlink_to("../shared/one.conf")
         self.commit({"shared/one.conf": sentinel(30000)})
         self.assert_commit({"shared/one.conf": sentinel(60000)}, "before: 30000")
 
+    @slow
     def test_by_hand_it_judges_all_and_for_a_branch_all_its_commits(self):
         first = self.commit({"deploy/sentinel.conf": sentinel(30000)})
         self.commit({"deploy/sentinel.conf": sentinel(60000)})
@@ -61,6 +65,7 @@ class Hook(RepositoryTest):
         self.assertIn("before: 30000", done.stdout)
         self.assertEqual(done.returncode, 1)
 
+    @slow
     def test_a_path_that_is_misspelt_or_left_out_is_not_green(self):
         self.commit({"deploy/sentinel.conf": sentinel(30000)})
         self.assert_commit({CONFIG: self.config.replace("[deploy,", "[delpoy,")}, "delpoy")

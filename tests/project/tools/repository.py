@@ -3,14 +3,14 @@
 import os
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-SOURCE = Path(__file__).resolve().parents[2]
-FLATLINE = Path()
-SKIPPED = 77
+import program
+from program import SOURCE
+from tiers import skip_all
+
 
 
 def sentinel(wait):
@@ -72,17 +72,11 @@ class RepositoryTest(unittest.TestCase):
     def put_on_path(self, **programs):
         folder = self.folder / "programs"
         folder.mkdir()
-        for name, program in programs.items():
-            (folder / name.replace("_", "-")).symlink_to(program)
+        for name, path in programs.items():
+            (folder / name.replace("_", "-")).symlink_to(path)
         self.environment["PATH"] = f"{folder}:{self.environment['PATH']}"
 
 
 def main(missing=()):
-    """First argument: the program. The others are unittest's."""
-    global FLATLINE
-    missing = [*missing, *([] if shutil.which("git") else ["git"])]
-    if missing:
-        print(f"left out: this needs {' and '.join(missing)}")
-        sys.exit(SKIPPED)
-    FLATLINE = Path(sys.argv[1]).resolve()
-    unittest.main(module="__main__", argv=sys.argv[:1] + sys.argv[2:])
+    skip_all([*missing, *([] if shutil.which("git") else ["git"])])
+    program.main()

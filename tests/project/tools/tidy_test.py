@@ -11,8 +11,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-SOURCE = Path(__file__).resolve().parents[2]
-SKIPPED = 77
+from program import SOURCE, main
+from tiers import skip_all, slow
+
 CLEAN = "int one() { return 1; }\n"
 NULL = "int read_null() {\n  int* nothing = nullptr;\n  return *nothing;\n}\n"
 TYPE = "#pragma once\nnamespace room {\nstruct Thing {};\n}\n"
@@ -49,24 +50,29 @@ class Tidy(unittest.TestCase):
         self.assertEqual((run.returncode, run.stderr), (1 if found else 0, ""), run.stdout)
         return found
 
+    @slow
     def test_the_analyzer_enters_a_joined_source(self):
         self.assertEqual(self.findings({"a.cpp": CLEAN, "b.cpp": NULL}),
                          {("b.cpp", 3, "clang-analyzer-core.NullDereference")})
 
+    @slow
     def test_the_analyzer_follows_a_call_into_another_source(self):
         files = {"a.cpp": "int share(int parts) { return 6 / parts; }\n",
                  "b.cpp": "int share(int parts);\nint none() { return share(0); }\n"}
         self.assertEqual(self.findings(files), {("a.cpp", 1, "clang-analyzer-core.DivideZero")})
 
+    @slow
     def test_a_source_does_not_borrow_an_include(self):
         files = {"thing.hpp": TYPE, "a.cpp": '#include "thing.hpp"\n', "b.cpp": "int size(room::Thing thing);\n"}
         self.assertEqual(self.findings(files), {("b.cpp", 1, "clang-diagnostic-error")})
 
+    @slow
     def test_a_source_does_not_borrow_the_use_of_a_name(self):
         start = '#include "thing.hpp"\nusing room::Thing;\n'
         files = {"thing.hpp": TYPE, "a.cpp": start, "b.cpp": start + "Thing made() { return {}; }\n"}
         self.assertEqual(self.findings(files), {("a.cpp", 2, "misc-unused-using-decls")})
 
+    @slow
     def test_only_named_headers_count(self):
         files = {"new.hpp": "#pragma once\nint NewName();\n", "old.hpp": "#pragma once\nint OldName();\n",
                  "a.cpp": "#include <new.hpp>\n#include <old.hpp>\n", "b.cpp": "int OwnName();\n"}
@@ -74,14 +80,17 @@ class Tidy(unittest.TestCase):
                          {("new.hpp", 2, "readability-identifier-naming"),
                           ("b.cpp", 1, "readability-identifier-naming")})
 
+    @slow
     def test_two_programs_stay_apart(self):
         main = "int main() { return 0; }\n"
         self.assertEqual(self.findings({"a.cpp": main, "b.cpp": main}, targets={"b.cpp": "other"}), set())
 
+    @slow
     def test_a_source_outside_the_build_gets_every_check(self):
         self.assertEqual(self.findings({"a.cpp": CLEAN, "b.cpp": NULL}, targets={"b.cpp": None}),
                          {("b.cpp", 3, "clang-analyzer-core.NullDereference")})
 
+    @slow
     def test_it_does_not_pass_without_checking(self):
         def refuses(cause, *files, **tool):
             run = self.tidy(*files, **tool)
@@ -100,7 +109,5 @@ class Tidy(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if not shutil.which("clang-tidy"):
-        print("left out: this needs clang-tidy")
-        sys.exit(SKIPPED)
-    unittest.main()
+    skip_all([] if shutil.which("clang-tidy") else ["clang-tidy"])
+    main()

@@ -1,7 +1,7 @@
 // What a world that is not finished has come to, as a results folder keeps it.
 
 #include "flatline/qos/tally_bytes.hpp"
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

@@ -4,8 +4,8 @@
 
 #include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
-#include "fuzz/fuzz.hpp"
 #include "results/part_log.hpp"
+#include "support/fuzz.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

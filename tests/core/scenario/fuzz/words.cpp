@@ -3,7 +3,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/scenario/scenario.hpp"
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

@@ -4,12 +4,12 @@
 
 #include <cstring>
 
+#include "core/sweep/fuzz/scenario_mutator.hpp"
 #include "flatline/scenario/troubles.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "flatline/sweep/rows.hpp"
-#include "fuzz/fuzz.hpp"
-#include "fuzz/scenario_mutator.hpp"
+#include "support/fuzz.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

@@ -9,9 +9,9 @@
 
 #include "flatline/detect/registry.hpp"
 #include "flatline/scenario/node.hpp"
-#include "fuzz/fuzz.hpp"
 #include "scenario/keys.hpp"
 #include "scenario/write.hpp"
+#include "support/fuzz.hpp"
 
 // Of libFuzzer; without it nobody calls the mutator.
 extern "C" __attribute__((weak)) std::size_t LLVMFuzzerMutate(std::uint8_t* data, std::size_t size,

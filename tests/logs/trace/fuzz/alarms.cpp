@@ -3,7 +3,7 @@
 #include "flatline/trace/alarms.hpp"
 
 #include "flatline/trace/observe.hpp"
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 
 namespace trace = flatline::trace;
 using flatline::Duration;

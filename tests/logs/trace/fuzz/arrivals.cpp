@@ -7,7 +7,7 @@
 #include <map>
 #include <vector>
 
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

@@ -3,7 +3,7 @@
 #include "flatline/trace/deadlines.hpp"
 
 #include "flatline/base/time.hpp"
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using flatline::fuzz::expect;

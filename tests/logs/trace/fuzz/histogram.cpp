@@ -2,8 +2,8 @@
 // by itself: the header of a histogram and its counts.
 
 #include "flatline/trace/pauses.hpp"
-#include "fuzz/fuzz.hpp"
-#include "unit/trace/hdr_encoder.hpp"
+#include "logs/trace/hdr_encoder.hpp"
+#include "support/fuzz.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

@@ -5,7 +5,7 @@
 #include "flatline/trace/pauses.hpp"
 #include "flatline/trace/rtt_matrix.hpp"
 #include "flatline/trace/times.hpp"
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

@@ -2,7 +2,7 @@
 // cells.
 
 #include "flatline/trace/observe.hpp"
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 #include "trace/table/cells.hpp"
 #include "trace/table/column_words.hpp"
 #include "trace/text/encoding.hpp"

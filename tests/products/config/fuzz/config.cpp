@@ -5,7 +5,7 @@
 
 #include "flatline/config/finder.hpp"
 #include "flatline/systems/system.hpp"
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 
 namespace config = flatline::config;
 namespace fuzz = flatline::fuzz;

@@ -3,7 +3,7 @@
 #include "flatline/systems/system.hpp"
 
 #include "flatline/scenario/scenario.hpp"
-#include "fuzz/fuzz.hpp"
+#include "support/fuzz.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;
