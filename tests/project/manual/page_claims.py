@@ -185,5 +185,5 @@ def ci(reader):
 
 CLAIMS = {"RESULTS": results_page, "RECORDING": recording, "kubernetes": kubernetes, "cassandra": cassandra,
           "consul": consul, "elections": elections, "redis-sentinel": redis_sentinel, "first-answer": first_answer,
-          "flapping": flapping, "who-watches": who_watches, "research": research, "ci": ci,
+          "alarms": flapping, "who-watches": who_watches, "research": research, "ci": ci,
           "your-own-cluster": own_cluster}
