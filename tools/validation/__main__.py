@@ -24,7 +24,7 @@ from charts import distributions, steps
 from lab import Lab, summary
 
 DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs" / "reference"
-HEAD = """How well the simulation matches real systems and published figures. `python3 tools/validation` simulates every case \
+HEAD = """This page shows how well the simulation matches real systems and published figures. `python3 tools/validation` simulates every case \
 again and writes this page. The real times are in `tests/data`, and tests compare the simulation with them."""
 PICTURE = "validation/memberlist.svg"
 # The parts that have sections of their own, and no line in the table of times.

@@ -14,7 +14,7 @@ def compare(page: Any, _lab: Any) -> None:
     page.heading("Outages below a leader of Kubernetes")
     page.text(f"The programs were {trials['version']}. Each led without a standby, while its API server or etcd was "
               "away. The bound is (floor(renew deadline / retry period) - 1) x retry period. Leaders with the same "
-              "settings were often in step, so they are no independent trials.")
+              "settings were often in step, so the trials are not independent.")
     groups: dict[tuple[str, int, int], list[Any]] = {}
     for case in trials["cases"]:
         deadline, retry = (int(case["settings"][f"leader-elect-{name}"].rstrip("s"))
