@@ -22,9 +22,8 @@ def compare(page: Any, flatline: str, clusters: int) -> None:
                for one in promised.answers(flatline, record, seed)]
     page.heading("Promises from a record")
     page.text(f"`tune` reads the records of generated clusters ({clusters} for each kind of record), whose true rates "
-              "follow from their distributions (`tests/cli/troubled_clusters.py`). Nodes send every 2 s, and the "
-              "product is `kafka-broker` or none. `FLATLINE_LONG=1 python3 tests/cli/promises_test.py "
-              "build/release/flatline` checks such figures.")
+              "follow from their distributions (`tests/support/troubled_clusters.py`). Nodes send every 2 s, and the "
+              "product is `kafka-broker` or none. `./tools/test from_records --exhaustive` checks such figures.")
     page.text("- Alarms: 24 nodes for 30 days. The limits are 1 and 0.25 a month; the record is too short for 0.1.\n"
               "- GC logs: 6 nodes for 5 days. The limit is 10 a month; the record is too short for 1.\n"
               "- Heartbeats: 6 nodes for 12 hours. The limit is 100 a month; the record is too short for 1.\n"
