@@ -83,7 +83,7 @@ flatline_room(core/protocol   USES base detect                     PRIVATE Boost
 flatline_room(core/qos        USES base                            PRIVATE Boost::headers)
 flatline_room(core/oracle     USES base                            PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
 flatline_room(core/scenario   USES base random detect world protocol PRIVATE ${json} COLD -Og)
-flatline_room(core/sim        USES base random detect engine world protocol qos scenario PRIVATE Boost::headers UNITS 2)
+flatline_room(core/sim        USES base random detect engine world protocol qos scenario PRIVATE Boost::headers)
 flatline_room(core/rare       USES base random detect world protocol qos scenario sim COLD -O2)
 flatline_room(core/results    USES base                            PRIVATE ${json} COLD -Og)
 flatline_room(core/sweep      USES base random detect engine world protocol qos scenario sim rare results
@@ -107,7 +107,7 @@ if(NOT FLATLINE_CORE_ONLY)
   flatline_room(products/product_study USES base random detect world qos oracle scenario sim results sweep report study
                                             systems PRIVATE ${json} ${fmt} COLD -Og IN_STUDY)
 
-  flatline_room(logs/trace             USES base random               PRIVATE ZLIB::ZLIB ${json} COLD -O1 UNITS 3)
+  flatline_room(logs/trace             USES base random               PRIVATE ZLIB::ZLIB ${json} COLD -O1)
   flatline_room(logs/fit               USES base random world qos trace PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
   flatline_room(logs/live              USES base trace                COLD -Og)
   flatline_room(logs/scenario_readers  USES base study trace          COLD -Og IN_STUDY)

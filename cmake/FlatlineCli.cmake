@@ -13,7 +13,7 @@ function(flatline_commands target)
   target_link_libraries(${target} PRIVATE flatline_build_flags Boost::program_options nlohmann_json::nlohmann_json)
   set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
   flatline_cold_level(${target} -Og)
-  flatline_join(${target} SOURCES ${ARGN})
+  flatline_join(${target} ${ARGN})
 endfunction()
 
 add_library(flatline_core_commands OBJECT)

@@ -24,16 +24,15 @@ function(flatline_publish name)
   set_property(GLOBAL APPEND PROPERTY FLATLINE_LIBRARIES ${name})
 endfunction()
 
-# flatline_room(GROUP/NAME [USES room...] [PRIVATE library...] [COLD LEVEL] [UNITS COUNT] [IN_STUDY])
+# flatline_room(GROUP/NAME [USES room...] [PRIVATE library...] [COLD LEVEL] [IN_STUDY])
 #
 # The static library of the sources in and below src/GROUP/NAME. They are globbed, so that no file can be forgotten.
 # flatline::NAME::embedded_files() gives the files of its folder embedded/.
 #   PRIVATE   third parties, which stay inside src
 #   COLD      its level of optimisation in a quick build
-#   UNITS     a unity build compiles it in so many parts, so that none takes much more than half a minute
 #   IN_STUDY  it is installed as a part of the library study (flatline_study_library)
 function(flatline_room path)
-  cmake_parse_arguments(ROOM "IN_STUDY" "COLD;UNITS" "USES;PRIVATE" ${ARGN})
+  cmake_parse_arguments(ROOM "IN_STUDY" "COLD" "USES;PRIVATE" ${ARGN})
   cmake_path(GET path FILENAME name)
   cmake_path(GET path PARENT_PATH group)
   set(folder ${PROJECT_SOURCE_DIR}/src/${path})
@@ -59,7 +58,7 @@ function(flatline_room path)
   if(ROOM_COLD)
     flatline_cold_level(${target} ${ROOM_COLD})
   endif()
-  flatline_join(${target} UNITS ${ROOM_UNITS} SOURCES ${sources})
+  flatline_join(${target} ${sources})
   file(GLOB embedded CONFIGURE_DEPENDS RELATIVE ${folder}/embedded ${folder}/embedded/*)
   if(embedded)
     flatline_embed(${target} flatline::${name}::embedded_files ${folder}/embedded ${embedded})

@@ -50,7 +50,7 @@ function(flatline_test_program target)
   if(TARGET flatline_${subject} AND NOT TARGET flatline_${subject}_part)
     target_link_libraries(${target} PRIVATE flatline_${subject})
   endif()
-  flatline_join(${target} SOURCES ${ARGN})
+  flatline_join(${target} ${ARGN})
   add_dependencies(tests_${subject} ${target})
 endfunction()
 
