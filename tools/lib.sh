@@ -20,7 +20,7 @@ product_packages=(corosync default-jdk-headless erlang-base etcd-client etcd-ser
   serf zookeeper)
 lint_commands=(clang-tidy:clang-tidy flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
   eslint:eslint tsc:node-typescript)
-playground_commands=(emcmake:emscripten node:nodejs esbuild:esbuild xz:xz-utils bzip2:bzip2)
+playground_commands=(emcmake:emscripten node:nodejs xz:xz-utils bzip2:bzip2)
 
 is_installed() { [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
 

@@ -18,18 +18,7 @@ const read = (/** @type {string[]} */ ...parts) => fs.readFileSync(path.join(...
 const write = (/** @type {string} */ name, /** @type {string} */ text) => fs.writeFileSync(path.join(site, name), text);
 const escaped = (/** @type {string} */ text) => text.replace(/[&<>"]/g, sign => `&#${sign.charCodeAt(0)};`);
 
-const unpacker = read(here, "streams.js") + read(here, "unpack.js");
-
-/** The program as the page will unpack it, which must be what was built. */
-function unpackedProgram() {
-  const unpack = vm.runInThisContext(`packed => { let onmessage; ${unpacker}; return joinStreams(unpack(packed)); }`);
-  const bytes = unpack(new Uint8Array(fs.readFileSync(path.join(site, "flatline.wasm.lzma"))));
-  if (!fs.readFileSync(path.join(built, "flatline.wasm")).equals(bytes))
-    throw new Error("unpack.js does not give back flatline.wasm");
-  return new WebAssembly.Module(bytes);
-}
-
-const program = unpackedProgram();
+const program = new WebAssembly.Module(fs.readFileSync(path.join(built, "flatline.wasm")));
 
 /**
  * Runs the page's own worker.
@@ -114,7 +103,6 @@ async function assemble() {
   write("report.css", inside(page, "style"));
   write("report.js", `function enlivenReport() {\n${inside(page, "script")}\n}\n`);
   write("flatline.js", read(built, "flatline.js"));
-  write("unpack.js", unpacker);
   for (const name of AS_THEY_ARE) write(name, read(here, name));
 }
 

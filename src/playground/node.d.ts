@@ -1,4 +1,4 @@
-// What assemble.js and split.js use of Node.js. Not every package of it brings its own types.
+// What assemble.js uses of Node.js. Not every package of it brings its own types.
 declare module "node:buffer";
 declare module "node:fs";
 declare module "node:path";

@@ -39,11 +39,11 @@ class Handler(SimpleHTTPRequestHandler):
         super().end_headers()
 
     def do_GET(self):
-        if not (self.server.cuts_off and self.path.endswith(".lzma")):
+        if not (self.server.cuts_off and self.path.endswith(".gz")):
             return super().do_GET()
         self.send_response(200)
         self.end_headers()
-        self.wfile.write((SITE / "flatline.wasm.lzma").read_bytes()[:100_000])
+        self.wfile.write((SITE / "flatline.wasm.gz").read_bytes()[:100_000])
 
     def copyfile(self, source, outputfile):
         self.server.sent.append((self.path, os.fstat(source.fileno()).st_size))
