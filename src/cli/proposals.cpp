@@ -16,7 +16,7 @@ namespace {
 
 struct Proposed {
   std::string what;                 // "a scenario"
-  std::vector<Arguments> commands;  // each without the name, which comes before its options
+  std::vector<Arguments> commands;  // The file's name goes after each first word.
 };
 
 constexpr std::int64_t kEnoughToFit = 1000;
@@ -34,7 +34,7 @@ Proposed proposed_for_record(const std::string& file) {
     case trace::Kind::heartbeats:
       break;
   }
-  // Without senders, the file has more heartbeats than fit into memory.
+  // The list of senders is empty if the heartbeats do not fit into memory.
   const auto& senders = observed.found().heartbeats.front().senders;
   if (senders.empty() || senders.front()->arrivals.size() >= kEnoughToFit)
     return {"a file of heartbeats", {{"inspect"}, {"fit"}, {"tune"}}};

@@ -58,7 +58,7 @@ std::vector<study::ConfigFile> config_files(const po::variables_map& values, con
   return out;
 }
 
-// Options that may be repeated, as a command line has them; each begins with a blank.
+// Writes repeatable options as they were typed, each after a blank.
 std::string as_typed(const po::variables_map& values, std::initializer_list<const char*> options) {
   std::string out;
   for (const char* option : options) {
@@ -68,7 +68,7 @@ std::string as_typed(const po::variables_map& values, std::initializer_list<cons
   return out;
 }
 
-// The evidence as `tune` would be given it.
+// The arguments that give the same logs to `tune`.
 std::string evidence_arguments(const po::variables_map& values,
                                const std::vector<std::string>& names) {
   constexpr std::size_t kMostNamed = 6;
@@ -84,7 +84,7 @@ std::string evidence_arguments(const po::variables_map& values,
   return out + as_typed(values, {"down", "up"});
 }
 
-// Takes the logs out of the configurations.
+// Separates the logs from the configurations among the given files.
 study::EvidenceInput evidence_of(const po::variables_map& values,
                                  std::vector<study::ConfigFile>& files) {
   study::EvidenceInput out;
@@ -113,7 +113,7 @@ study::EvidenceInput evidence_of(const po::variables_map& values,
   return out;
 }
 
-// GitHub reads these marks in its commands.
+// Escapes the characters that have a meaning in a workflow command of GitHub.
 std::string for_github(const std::string& text, bool is_property) {
   std::string out;
   for (const char c : text) {
@@ -138,7 +138,7 @@ std::string path_in_repository(const std::string& file) {
 
 void annotate(const study::Checked& checked, const Delivery& delivery) {
   for (const study::Complaint& one : checked.complaints) {
-    // GitHub reads both streams, and the answer may be data, or go into a summary.
+    // GitHub reads annotations on both streams. Any format but the table needs a clean stdout.
     (delivery.format == "table" ? std::cout : std::cerr)
         << (one.promise == study::Promise::broken ? "::error" : "::warning")
         << " file=" << for_github(path_in_repository(one.file), true) << ",line=" << one.line

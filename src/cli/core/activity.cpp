@@ -25,14 +25,14 @@ constexpr std::string_view kClearLine = "\r\033[K";
 class Activity {
  public:
   explicit Activity(std::string command) : command_(std::move(command)) {
-    // Signals have to interrupt the threads that do the work.
+    // The new thread blocks all signals, so that they reach the threads that do the work.
     sigset_t all, before;
     sigfillset(&all);
     pthread_sigmask(SIG_SETMASK, &all, &before);
     try {
       thread_ = std::thread([this] { tick(); });
     } catch (const std::system_error&) {
-      is_over_ = true;  // the work goes on without a line
+      is_over_ = true;  // The work goes on without a status line.
     }
     pthread_sigmask(SIG_SETMASK, &before, nullptr);
   }
@@ -58,7 +58,7 @@ class Activity {
  private:
   using Clock = std::chrono::steady_clock;
 
-  // Stands between a stream and its buffer, so that the line makes way for what is written.
+  // Wraps the buffer of a stream, and clears the status line before any other output.
   class Tap : public std::streambuf {
    public:
     Tap(Activity& activity, std::ostream& stream, bool is_seen)
@@ -73,7 +73,7 @@ class Activity {
     }
 
    private:
-    // The lock is held while a write waits for a pager, which the line would scribble over.
+    // Holds the lock while a write waits for a pager, so that no status line overwrites the pager.
     std::streamsize xsputn(const char* bytes, std::streamsize count) override {
       const std::string_view text(bytes, static_cast<std::size_t>(count));
       const std::lock_guard lock(activity_.mutex_);
@@ -97,7 +97,7 @@ class Activity {
     Activity& activity_;
     std::ostream& stream_;
     std::streambuf* buffer_;
-    bool is_seen_;  // it shares its lines with stderr
+    bool is_seen_;  // The stream writes to the same screen as stderr.
   };
 
   void clear() {

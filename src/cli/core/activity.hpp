@@ -10,8 +10,7 @@ namespace flatline::cli {
 /// call counts, so a command that runs another one decides for both.
 void begin_activity(const std::string& command, bool quiet);
 
-/// What the line says for the next few seconds: "reading big.log", and the share of it that is
-/// done.
+/// Shows a step and its progress in the status line for the next few seconds.
 void note_activity(const std::string& what, double share);
 
 /// Clears the line and ends its thread. Called before the program ends.

@@ -73,7 +73,7 @@ bool is_of_unlisted_answer(const Delivery& delivery, const std::string& name) {
          plain_page(delivery).find(text_in(delivery, name)) != std::string::npos;
 }
 
-// Shards that look for the answer together may be at work there.
+// Whether the folder holds only the files of shards that share the search for the answer.
 bool holds_only_work(const fs::path& folder) {
   std::error_code error;
   return std::all_of(fs::directory_iterator(folder, error), {}, [](const auto& entry) {
@@ -88,7 +88,7 @@ std::vector<std::string> known_names(const Delivery& delivery) {
   return names;
 }
 
-// The paths that the answer writes or deletes must be no other files of the command line.
+// Refuses to write or delete a file that the command line names for another purpose.
 void require_not_named(const Delivery& delivery, const std::vector<std::string>& names) {
   std::vector<std::string> paths = files_of_answer(delivery).paths();
   for (const std::string& name : names) paths.push_back(in_folder(delivery, name));
@@ -141,7 +141,7 @@ std::string write_answer_folder(const study::Answer& answer, const std::string& 
   for (const study::SideFile& file : answer.files) add(file.name, file.text);
   for (results::OwnFile& file : report::chart_page_files(answer.page))
     files.push_back(std::move(file));
-  add(delivery.document, json);  // It comes last: a new folder that has it is whole.
+  add(delivery.document, json);  // Written last, so it marks the folder as complete.
   std::vector<std::string> names;
   names.reserve(files.size());
   for (const results::OwnFile& file : files) names.push_back(file.name);

@@ -10,7 +10,7 @@ namespace flatline::cli {
 /// Whether the folder is new, empty, or holds an answer of this kind, even an unfinished one.
 bool takes_answer(const Delivery& delivery);
 
-/// A refusal for each file of the user's that the answer is known to need the name of.
+/// One problem for each of the user's files that the answer would overwrite.
 Problems protected_files(const Delivery& delivery);
 
 /// Throws Failure if the folder cannot take the answer, as far as that is known before the work.

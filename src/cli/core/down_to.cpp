@@ -31,7 +31,7 @@ Duration rounded_up(Duration time) {
 
 std::optional<Duration> shorter_duration(const sweep::Plan& plan) {
   const scenario::Scenario& scenario = plan.base;
-  // Who says how detection times are taken has thought about the length of the run.
+  // A scenario that sets "detection_times" keeps its duration.
   if (!scenario.down_to || scenario.times_all) return std::nullopt;
   const auto is_length = [](const std::string& axis) { return axis.ends_with("duration"); };
   if (std::any_of(plan.world_axes.begin(), plan.world_axes.end(), is_length)) return std::nullopt;
@@ -96,19 +96,20 @@ void count_only(scenario::Document& document, scenario::Scenario& scenario, cons
 }
 
 std::string remark_on_estimates(const std::string& folder) {
-  constexpr std::size_t kLot = 1000;
+  constexpr std::size_t kBatchRows = 1000;
   std::uint64_t wide = 0, unheard = 0;
-  const auto count = [&](const results::Table& lot) -> Result<std::monostate> {
-    for (std::size_t r = 0; r < lot.rows.size(); ++r) {
-      if (!results::cell_text(lot.at(r, "estimated")).starts_with(sweep::kNotTight)) continue;
+  const auto count = [&](const results::Table& batch) -> Result<std::monostate> {
+    for (std::size_t r = 0; r < batch.rows.size(); ++r) {
+      if (!results::cell_text(batch.at(r, "estimated")).starts_with(sweep::kNotTight)) continue;
       // Neither the estimate nor the ordinary run had a moment in which a node was judged.
-      const bool is_unheard = !results::cell_number(lot.at(r, "false_alarms_per_node_month_hi")) &&
-                              !results::cell_number(lot.at(r, "query_accuracy"));
+      const bool is_unheard =
+          !results::cell_number(batch.at(r, "false_alarms_per_node_month_hi")) &&
+          !results::cell_number(batch.at(r, "query_accuracy"));
       ++(is_unheard ? unheard : wide);
     }
     return std::monostate{};
   };
-  value_or_fail(results::read_csv_lots(folder + "/cells.csv", kLot, count), kInputOutput);
+  value_or_fail(results::read_csv_lots(folder + "/cells.csv", kBatchRows, count), kInputOutput);
   std::string out;
   if (unheard > 0)
     out += "In " + report::plural(unheard, "row") +

@@ -60,7 +60,7 @@ std::vector<NamedPath> input_files(const po::variables_map& values) {
     std::error_code error;
     if (fs::is_regular_file(path, error)) out.push_back({"", path});
   };
-  // Every other word counts, so that no new option can be forgotten.
+  // Any other argument may name an input. So a new option needs no entry here.
   for (const auto& [name, value] : values) {
     if (name == "out" || name == "format" || value.defaulted() ||
         std::find(kOutputOptions.begin(), kOutputOptions.end(), name) != kOutputOptions.end())

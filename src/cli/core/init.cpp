@@ -44,7 +44,7 @@ std::string as_argument(const std::string& path) {
        path + ": exists already, and init replaces no file; expected the name of a new file");
 }
 
-// The system refuses a name that is taken, even by a link that leads nowhere.
+// O_EXCL refuses a name that exists, even that of a dangling link.
 void write_new_file(const std::string& path, std::string_view text) {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
   if (file < 0 && errno == EEXIST) refuse_existing(path);

@@ -33,7 +33,7 @@ std::optional<std::size_t> known_width(Stream stream) {
   return static_cast<std::size_t>(std::clamp(width, kNarrowest, kWidest));
 }
 
-// Whether it has ":12: " in it.
+// Whether the text holds a line number, as in "file:12: ".
 bool names_a_line(std::string_view text) {
   for (std::size_t at = text.find(':'); at != std::string_view::npos; at = text.find(':', at + 1)) {
     std::size_t end = at + 1;

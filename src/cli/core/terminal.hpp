@@ -16,7 +16,7 @@ bool is_terminal(Stream stream);
 /// The columns that text may take: COLUMNS, else the size of the terminal, else 80.
 std::size_t terminal_width(Stream stream = Stream::out);
 
-/// Notes the command line. A line break inside one of its names then begins no line of a message.
+/// Remembers the arguments, so that a line break in a file name cannot start a line of a message.
 void note_names(const std::vector<std::string>& arguments);
 
 /// Prints finished output on stdout, in one of the formats of --format. No control character of a

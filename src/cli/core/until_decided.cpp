@@ -15,14 +15,14 @@ namespace flatline::cli {
 namespace {
 
 constexpr double kMostWorkNs = 60e9;
-// A run that is just as long as was estimated decides in every other case only.
+// A run of exactly the estimated length decides only half of the time.
 constexpr double kMargin = 1.5;
 constexpr double kLeastGrowth = 2;
-constexpr double kMostReplications = 10'000;  // that a scenario can have
-// What the engine of events takes for a message. It cannot tell beforehand how many will be sent.
+constexpr double kMostReplications = 10'000;  // The limit of a scenario.
+// The event engine's time for one message. The number of messages is known only after a run.
 constexpr double kMessageNs = 120;
 
-// What it took to simulate these rows.
+// The estimated CPU time of the simulation behind these rows.
 double work_ns(const sweep::Plan& plan, const report::TableLots& rows) {
   if (sweep::suitable_engine(plan) != sweep::Engine::event) return sweep::expected_ns(plan);
   double per_second = 0;
@@ -38,8 +38,8 @@ double work_ns(const sweep::Plan& plan, const report::TableLots& rows) {
          static_cast<double>(plan.base.team ? plan.cells : plan.worlds.size());
 }
 
-// How many replications to simulate next; nothing if there is no point in more, or no room for at
-// least twice as many. `worked_ns`: what was done so far.
+// How many replications to simulate next. Nothing if more would decide nothing, or if the budget
+// does not allow twice as many. `worked_ns` is the part of the budget that is spent.
 std::optional<std::uint32_t> next_replications(const sweep::Plan& plan,
                                                const report::TableLots& rows, double worked_ns) {
   const double times =
@@ -49,7 +49,7 @@ std::optional<std::uint32_t> next_replications(const sweep::Plan& plan,
   const double wanted = std::ceil(now * std::max(kLeastGrowth, times * kMargin));
   const double room = std::min(kMostReplications,
                                std::floor((kMostWorkNs - worked_ns) / (work_ns(plan, rows) / now)));
-  // Where no second attempt would fit, the first one takes all the room there is.
+  // If the budget allows no further round after this one, this one uses all of it.
   const double next = wanted * (1 + kLeastGrowth) > room ? room : wanted;
   if (next < now * kLeastGrowth) return std::nullopt;
   return static_cast<std::uint32_t>(next);
@@ -106,7 +106,7 @@ SimulatedPlan simulate_until_decided(const PlanOf& plan_of, const sweep::Plan& f
 
 bool is_decided(const std::string& folder, const sweep::Plan& first, const sweep::Plan& plan) {
   constexpr std::size_t kLot = 1000;
-  // Nobody else makes more replications than the scenario has.
+  // Only --until-decided stores more replications than the scenario asks for.
   if (plan.base.replications > first.base.replications) return true;
   const report::TableLots rows = [&](const report::UseLot& use) {
     return results::read_csv_lots(folder + "/cells.csv", kLot, use);

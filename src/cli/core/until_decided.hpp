@@ -20,8 +20,8 @@ struct SimulatedPlan {
 /// The same scenario with so many replications.
 using PlanOf = std::function<sweep::Plan(std::uint32_t replications)>;
 
-/// The duration to simulate instead, if runs of the plan end before a trouble has come in full and
-/// longer ones are affordable.
+/// A longer duration, if the plan's runs are too short for one of its troubles and the budget
+/// allows longer runs.
 std::optional<Duration> longer_runs(const sweep::Plan& plan);
 
 /// Simulates more and more replications, until each target is met or missed, or until the work is

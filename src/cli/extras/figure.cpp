@@ -89,7 +89,7 @@ void write_figure_files(const std::string& folder, const std::vector<study::Side
   own.reserve(files.size());
   for (const study::SideFile& file : files) own.push_back({file.name, file.text});
   tell_of(value_or_fail(results::OwnFiles(folder, "figure").replace(own), kInputOutput), quiet);
-  // An earlier flatline's further figures have no digest, so they stay. They would pass for new.
+  // Figures of an earlier flatline have no digest, so they are not deleted, and would look current.
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
     const std::string name = entry.path().filename().string();
     const auto is_it = [&](const study::SideFile& file) { return file.name == name; };

@@ -18,7 +18,7 @@ namespace po = boost::program_options;
 
 namespace {
 
-// While it lives, nothing reaches stdout.
+// Discards all output to stdout during its lifetime.
 class MutedOutput : private std::streambuf {
  public:
   MutedOutput() : before_(std::cout.rdbuf(this)) {}

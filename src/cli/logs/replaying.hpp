@@ -10,7 +10,7 @@
 
 namespace flatline::cli {
 
-/// Adds what says how traces are read, and who judges them.
+/// Adds the options for reading traces and for choosing detectors.
 void add_replay_options(boost::program_options::options_description& options);
 
 /// Throws Failure(kUsage) for a detector that is unknown. REQUIRES: the plug-ins are loaded.
