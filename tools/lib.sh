@@ -105,12 +105,13 @@ cores() { nproc 2>/dev/null || echo 1; }
 # configure PRESET COMPILER [FOLDER]: sets build_folder. Benchmarks only with FLATLINE_BENCH=ON. Several sources at once
 # (a unity build) are quicker from nothing, and CMake leaves out of them the sources that are being edited.
 configure() {
-  local preset=$1 compiler=$2
+  local preset=$1 compiler=$2 options=(-DCMAKE_UNITY_BUILD=ON "-DFLATLINE_BENCH=${FLATLINE_BENCH:-OFF}")
   build_folder=$root/build/${3:-${preset/quick/release}}
   [ "$compiler" = g++ ] || build_folder+=-$(basename "$compiler")
   say "building into ${build_folder#"$root"/} ($preset, $compiler)"
-  cmake -S "$root" --preset "$preset" -B "$build_folder" -DCMAKE_CXX_COMPILER="$compiler" -DCMAKE_UNITY_BUILD=ON \
-    -DFLATLINE_BENCH="${FLATLINE_BENCH:-OFF}" --log-level=WARNING | sed '/^Preset CMake variables:/,/^-- /d; /^-- /d'
+  # CMake would forget the other options if it got another name for the compiler that it has.
+  [ -e "$build_folder/CMakeCache.txt" ] || options+=("-DCMAKE_CXX_COMPILER=$compiler")
+  cmake -S "$root" --preset "$preset" -B "$build_folder" "${options[@]}" >/dev/null
 }
 
 # build TARGET...: in the folder that was configured last.

@@ -76,7 +76,8 @@ class Shipped(unittest.TestCase):
                      "dpkg-deb and dpkg-shlibdeps are not installed")
     @slow
     def test_the_debian_package_holds_the_same_and_names_what_it_needs(self):
-        run(["cpack", "-G", "DEB", "--config", build_folder() / "CPackConfig.cmake", "-B", self.folder], self.folder)
+        run(["cpack", "-G", "DEB", "--config", build_folder() / "CPackConfig.cmake", "-B", self.folder,
+             "-D", "FLATLINE_PACK_AS_BUILT=ON"], self.folder)
         package, = self.folder.glob("flatline_*.deb")
         tree = self.folder / "tree"
         run(["dpkg-deb", "--extract", package, tree])
