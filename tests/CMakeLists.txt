@@ -29,7 +29,6 @@ set(study_links flatline_study_part flatline_without_add_ons)
 set(conclusion_links flatline_conclusion_part flatline_without_add_ons)
 set(config_links flatline_systems)
 set(product_study_links flatline_study)
-set(scenario_readers_links flatline_study)
 set(trace_links ZLIB::ZLIB)
 set(fit_links Eigen3::Eigen)
 

@@ -1,12 +1,16 @@
 """Runs the program for the Python tests: each test in a folder of its own, nothing inherited that matters."""
 
 import copy
+import fcntl
 import json
 import os
+import pty
 import re
+import struct
 import subprocess
 import sys
 import tempfile
+import termios
 import unittest
 from pathlib import Path
 
@@ -79,6 +83,22 @@ class ProgramTest(unittest.TestCase):
         done = self.flatline(*arguments, **environment)
         self.assertEqual(done.code, 0, done)
         return done
+
+    def on_terminal(self, *arguments):
+        """The exit code, and the lines that stay on a terminal of 80 x 24."""
+        outer, inner = pty.openpty()
+        fcntl.ioctl(inner, termios.TIOCSWINSZ, struct.pack("HHHH", 24, 80, 0, 0))
+        shown = b""
+        with subprocess.Popen([FLATLINE, *arguments], cwd=self.folder, env=self.environment,
+                              stdin=subprocess.DEVNULL, stdout=inner, stderr=inner) as running:
+            os.close(inner)
+            try:
+                while piece := os.read(outer, 4096):
+                    shown += piece
+            except OSError:  # The program has closed the terminal.
+                pass
+        os.close(outer)
+        return running.returncode, [line.rpartition("\r\033[K")[2] for line in shown.decode().split("\r\n")[:-1]]
 
     def helps(self):
         """The help of every command, and of the topics of explain that have options of their own."""

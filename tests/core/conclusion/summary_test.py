@@ -1,15 +1,8 @@
 #!/usr/bin/env python3
-"""run, sweep, replay and merge conclude on a terminal, and print every row elsewhere."""
+"""run and sweep conclude on a terminal, and print every row elsewhere."""
 
-import fcntl
 import json
-import os
-import pty
-import struct
-import subprocess
-import termios
 
-import program
 from program import ProgramTest, flowing, main, small
 
 GRID = small(down_to="1/year", sweep={"interval": ["500ms", "1s"], "timeout": ["2s", "3s", "5s", "8s"]})
@@ -17,22 +10,6 @@ TARGETS = ("--within", "4s", "--at-most", "1/month")
 
 
 class Summary(ProgramTest):
-    def on_terminal(self, *arguments):
-        """The exit code, and the lines that stay on a terminal of 80 x 24."""
-        outer, inner = pty.openpty()
-        fcntl.ioctl(inner, termios.TIOCSWINSZ, struct.pack("HHHH", 24, 80, 0, 0))
-        shown = b""
-        with subprocess.Popen([program.FLATLINE, *arguments], cwd=self.folder, env=self.environment,
-                              stdin=subprocess.DEVNULL, stdout=inner, stderr=inner) as running:
-            os.close(inner)
-            try:
-                while piece := os.read(outer, 4096):
-                    shown += piece
-            except OSError:  # The program has closed the terminal.
-                pass
-        os.close(outer)
-        return running.returncode, [line.rpartition("\r\033[K")[2] for line in shown.decode().split("\r\n")[:-1]]
-
     def test_a_terminal_gets_one_screen_and_the_page(self):
         self.write("s.json", GRID)
         for command in ("sweep", "run"):
@@ -79,18 +56,6 @@ class Summary(ProgramTest):
                             "--no-detection-csv")
         self.assertIn("flatline report r", done.out)
         self.assertFalse((self.folder / "r" / "report.html").exists())
-
-    def test_replay_and_merge_conclude_too(self):
-        self.write("beats.csv", "arrival_ms\n" + "".join(f"{1000 * i}\n" for i in range(3000) if i % 100 != 7))
-        replay = ("replay", "beats.csv", "--detector", "fixed_timeout", "--axis", "timeout=1.5s,3s")
-        code, lines = self.on_terminal(*replay)
-        self.assertEqual(code, 0)
-        self.assertIn("Curves: add --out FOLDER", lines)
-        self.assertIn("Curves: kept/report.html", self.on_terminal(*replay, "--out", "kept")[1])
-        self.assertIn("Curves: kept/report.html", self.on_terminal("sweep", "kept/scenario.json", "--out", "kept")[1])
-        self.write("s.json", GRID)
-        self.succeed("sweep", "s.json", "--out", "r", "--shard", "1/1")
-        self.assertIn("Curves: r/report.html", self.on_terminal("merge", "r")[1])
 
 
 if __name__ == "__main__":

@@ -66,27 +66,6 @@ class Targets(ProgramTest):
         self.assertEqual(done.code, 10)
         self.assertIn("flatline tune", done.err)
 
-    def test_a_replayed_trace_is_judged_too(self):
-        self.succeed("run", "s.json", "--out", "one", "--record", "beats.csv", "--quiet")
-        replay = ["replay", "beats.csv", "--detector", "fixed_timeout", "--axis", "timeout=1500ms,2500ms",
-                  "--format", "json", "--at-most", "3000/month"]
-        for folder in ([], ["--out", "replayed"], ["--out", "replayed"]):
-            done = self.succeed(*replay, *folder)
-            self.assertEqual([row["targets"] for row in json.loads(done.out)], ["missed", "met"])
-            self.assertIn("1 of 2 settings meets the targets", done.err)
-
-    def test_run_and_tune_judge_a_time_alike(self):
-        # A crash comes up to 5 s after the last heartbeat: 99 % are noticed within 21 s less 50 ms.
-        self.write("s.json", small(detectors=[{"fixed_timeout": {"timeout": "21s"}}], duration="2d",
-                                   link={"loss": 0.01},
-                                   watch={"push": {"from": "worker", "to": "monitor", "interval": "5s"}}))
-        (row,) = json.loads(self.succeed("run", "s.json", "--within", "21s", "--format", "json").out)
-        self.assertEqual(row["targets"], "met")
-        self.assertAlmostEqual(row["detection_time_p99_s"], 20.95, delta=0.01)
-        tuned = json.loads(self.succeed("tune", "s.json", "--within", "21s", "--axis", "timeout=21s",
-                                        "--format", "json").out)
-        self.assertEqual(tuned["verdict"], "met")
-
     def test_run_goes_on_until_it_is_decided(self):
         # 2 % loss make 0.0196 false alarms a second, 50,800 a month: an hour of two nodes knows them to a fifth.
         self.write("s.json", small())

@@ -106,7 +106,6 @@ class DownTo(ProgramTest):
             self.assertEqual(*((self.folder / folder / name).read_bytes() for folder in ("counted", "estimated")))
         self.assertGreater(estimated[0]["share_by_loss"], 0.5)
         self.assertGreater(estimated[2]["share_by_sender_stall"], 0.8)
-        self.refuse(3, ["compare", "counted", "estimated"], "are estimated", "estimated/scenario.json")
         self.rows({**GRID, "down_to": "1/year"}, "--out", "off", "--down-to", "none")
         self.assertEqual(digest(self.folder / "off"), digest(self.folder / "counted"))
 
@@ -153,25 +152,6 @@ class DownTo(ProgramTest):
         self.assertIn("In 1 row no heartbeat ever arrives", said)
         self.assertNotIn("limit of work", said)
 
-    def test_threads_shards_and_verify_give_the_same_bytes(self):
-        self.write("s.json", {**GRID, "down_to": "1/year"})
-        self.succeed("sweep", "s.json", "--out", "one", "-j1")
-        self.succeed("sweep", "s.json", "--out", "events", "-j2", "--engine", "event")
-        for shard in (1, 2, 3):
-            self.succeed("sweep", "s.json", "--out", "shared", "--shard", f"{shard}/3")
-        self.succeed("merge", "shared")
-        self.assertEqual(len({digest(self.folder / name) for name in ("one", "events", "shared")}), 1)
-        self.assertIn("Verified", self.succeed("verify", "shared").out)
-
-    def test_a_world_that_shards_share_is_estimated_by_the_merge(self):
-        self.write("s.json", small(nodes={"worker": 40, "monitor": 1}, duration="20d", down_to="1/year",
-                                   detectors=[{"fixed_timeout": {"timeout": "4.5s"}}]))
-        self.succeed("sweep", "s.json", "--out", "one")
-        for shard in (1, 2):
-            self.succeed("sweep", "s.json", "--out", "shared", "--shard", f"{shard}/2")
-        self.succeed("merge", "shared")
-        self.assertEqual(digest(self.folder / "one"), digest(self.folder / "shared"))
-
     def test_an_interrupted_estimate_goes_on(self):
         self.write("s.json", counted_worlds.scenario_of("all watch all", duration="1m", down_to="1/year"))
         with subprocess.Popen([program.FLATLINE, "sweep", "s.json", "--out", "cut", "-q"], cwd=self.folder,
@@ -191,7 +171,6 @@ class DownTo(ProgramTest):
         done = self.succeed("run", "s.json", "--down-to", "1/year", "--out", "short", "--format", "csv")
         self.assertIn("The run lasts 3d, not 400d", flowing(done.err))
         self.assertEqual(next(csv.DictReader(io.StringIO(done.out)))["heartbeats"], str(100 * 3 * 86400))
-        self.assertIn("Verified", self.succeed("verify", "short").out)
         whole = self.succeed("sweep", "s.json", "--down-to", "1/year", "--set", "detection_times=sample", "--dry-run")
         self.assertIn("3,456,000,300 heartbeats", whole.out)
 

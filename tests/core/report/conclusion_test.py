@@ -171,11 +171,6 @@ class Simulated(Concluding):
             seen.add(code)
         self.assertEqual(seen, {0, 10})
 
-    def test_a_product_is_judged_later_by_the_state_that_it_was_judged_by(self):
-        first = self.flatline("run", "etcd", "--set", "duration=1h", "--within", "9s", "--out", "r", "--summary")
-        self.assertIn("(state replaced)", words(first.out))
-        self.assertIn("(state replaced)", self.summary("r"))
-
     def test_one_scripted_partition_is_no_rate(self):
         calm = {"link": {"delay": "20ms"}, "sweep": {"timeout": ["3s", "5s", "40s"]}}
         partition = {"partition": {"a": "worker", "b": "monitor", "at": "1h", "length": "30s"}}

@@ -71,7 +71,7 @@ class Init(ProgramTest):
                                (["--nodes", "2000000"], "too many"),
                                (["--interval", "1ms", "--timeout", "1h"], "1000 heartbeats"),
                                (["--interval", "5s", "--timeout", "5s"], "before the next heartbeat"),
-                               (["etcd"], "flatline tune etcd"), ([""], "empty")):
+                               ([""], "empty")):
             self.refuse(2, ["init", *options], cause)
 
     def test_it_never_replaces_a_file(self):

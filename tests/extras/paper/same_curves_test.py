@@ -1,0 +1,46 @@
+#!/usr/bin/env python3
+"""figure prints the curves of a sweep's page."""
+
+import re
+
+from grids import GRIDS
+from program import ProgramTest, main
+from tiers import slow
+
+
+class SameCurves(ProgramTest):
+    def read(self, name):
+        return (self.folder / "r" / name).read_text(encoding="utf-8")
+
+    @slow
+    def test_figure_marks_the_choice_and_says_that_rates_are_estimated(self):
+        self.succeed("init")
+        self.succeed("sweep", "scenario.json", "--out", "own", "--summary")
+        self.assertIn("estimated with --down-to", " ".join(self.succeed("figure", "own").out.split()))
+        page, printed = ((self.folder / "own" / name).read_text(encoding="utf-8")
+                         for name in ("latency_mistakes.svg", "curves.svg"))
+        choice = re.search(r'class="chosen inside"[^>]*(>[^<]+<)', page).group(1)
+        for text in (choice, "what you asked for", "(estimated)"):
+            self.assertIn(text, printed)
+        self.assertRegex(printed, r'fill="#0B6BB8"[^>]*>every 500 ms<')
+
+    def test_figure_prints_the_same_curves_with_bands_on_request(self):
+        self.succeed("sweep", self.write("s.json", GRIDS["three-detectors"]), "--out", "r", "--quiet")
+        self.succeed("figure", "r", "--label", "phi_normal=Hayashibara", "--only", "interval=250ms", "--only",
+                     "interval=2s")
+        for name in ("curves.svg", "curves.tex"):
+            for label in ("Fixed timeout", "Hayashibara", "every 250 ms", "every 2 s", "once an hour", "3.5 s"):
+                self.assertIn(label, self.read(name))
+            self.assertNotIn("every 1 s", self.read(name))
+        for bands in ((), ("--bands",)):
+            self.succeed("figure", "r", *bands)
+            for name, band in (("curves.svg", 'opacity="0.12"'), ("figure.svg", 'opacity=".12"'),
+                               ("figure.tex", "opacity=.12")):
+                self.assertEqual(band in self.read(name), bool(bands), name)
+        # Nine lines are too many for one panel of a paper, so each detector has its own.
+        self.assertIn(">interval 250 ms<", self.read("figure.svg"))
+        self.assertIn(">fixed timeout<", self.read("figure.svg"))
+
+
+if __name__ == "__main__":
+    main()
