@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <string_view>
 
 #include "config/spelling.hpp"
 #include "flatline/base/words.hpp"
@@ -49,14 +50,6 @@ std::size_t read_arguments(std::string_view code, std::size_t at, Call& call) {
   return at;
 }
 
-}  // namespace
-
-std::optional<Argument> argument_named(const std::string& name) {
-  const std::size_t open = name.find('(');
-  if (open == std::string::npos || !name.ends_with(')')) return std::nullopt;
-  return Argument{name.substr(0, open), name.substr(open + 1, name.size() - open - 2)};
-}
-
 std::vector<Call> calls_in(const Text& text, std::string_view function) {
   const std::string_view code = text.content();
   const std::vector<Word>& words = text.words();
@@ -86,6 +79,21 @@ std::vector<Call> calls_in(const Text& text, std::string_view function) {
     }
   }
   return out;
+}
+
+}  // namespace
+
+std::optional<Argument> argument_named(const std::string& name) {
+  const std::size_t open = name.find('(');
+  if (open == std::string::npos || !name.ends_with(')')) return std::nullopt;
+  const std::string key = name.substr(open + 1, name.size() - open - 2);
+  return Argument{name.substr(0, open), key.empty() ? std::nullopt : std::optional(key)};
+}
+
+const std::vector<Call>& CallIndex::calls_of(const std::string& function) {
+  const auto [entry, is_new] = by_function_.try_emplace(function);
+  if (is_new) entry->second = calls_in(text_, function);
+  return entry->second;
 }
 
 std::string assigned_at(const Text& text, std::size_t word) {

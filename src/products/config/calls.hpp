@@ -5,7 +5,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "flatline/config/text.hpp"
@@ -24,14 +23,26 @@ struct Call {
 
 /// A setting that is an argument of a call.
 struct Argument {
-  std::string function, key;
+  std::string function;
+  std::optional<std::string> key;  ///< Nothing for "Function()", the call without any argument.
 };
 
 /// Reads a name that a product's file writes as "Function(key)"; nothing for any other name.
 std::optional<Argument> argument_named(const std::string& name);
 
-/// All calls of a function whose name ends so, in the order of the file.
-std::vector<Call> calls_in(const Text& text, std::string_view function);
+/// The calls of one file. The file is searched only once for each function.
+class CallIndex {
+ public:
+  /// REQUIRES: `text` outlives the index.
+  explicit CallIndex(const Text& text) : text_(text) {}
+
+  /// The calls of all functions whose names end with `function`, in file order.
+  const std::vector<Call>& calls_of(const std::string& function);
+
+ private:
+  const Text& text_;
+  std::map<std::string, std::vector<Call>> by_function_;
+};
 
 /// The variable that the statement around this word assigns to; empty if there is none.
 std::string assigned_at(const Text& text, std::size_t word);

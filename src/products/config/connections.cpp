@@ -6,7 +6,6 @@
 #include <string>
 #include <string_view>
 
-#include "config/calls.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {
@@ -26,25 +25,37 @@ std::string why_unseen(const Call& call, const std::string& function, bool takes
   return call.unnamed > kMostUnnamed ? "may be among the unnamed arguments of " + function : "";
 }
 
+// What the way's names say about one function that makes a connection.
+struct Signature {
+  std::string setting;
+  std::set<std::string> keys;     // The arguments that give the setting, in lower case.
+  bool only_empty_calls = false;  // Only a call without any argument lacks the setting.
+
+  [[nodiscard]] bool takes_uri() const {
+    return !only_empty_calls && keys.begin()->find('?') != std::string::npos;
+  }
+};
+
 class Connections {
  public:
-  Connections(const Text& text, const Way& way, std::vector<Hit>& hits)
-      : text_(text), words_(text.words()), way_(way), hits_(hits) {}
+  Connections(const Text& text, const Way& way, CallIndex& calls, std::vector<Hit>& hits)
+      : text_(text), words_(text.words()), way_(way), calls_(calls), hits_(hits) {}
 
   void add_silent() {
-    std::map<std::string, std::set<std::string>> keys;  // by function
-    std::map<std::string, std::string> settings;
+    std::map<std::string, Signature> signatures;  // by function
     for (const auto& [setting, name] : way_.names) {
       const auto argument = argument_named(name);
       if (!argument) continue;
-      keys[argument->function].insert(lower_case(argument->key));
-      settings[argument->function] = setting;
+      Signature& signature = signatures[argument->function];
+      signature.setting = setting;
+      if (argument->key) signature.keys.insert(lower_case(*argument->key));
+      if (!argument->key) signature.only_empty_calls = true;
     }
     std::set<std::size_t> uris;
     for (const Hit& hit : hits_) {
       if (words_[hit.word].name.find_first_of("?&") != std::string::npos) uris.insert(hit.word);
     }
-    for (const auto& [function, own] : keys) add_silent(settings[function], function, own, uris);
+    for (const auto& [function, signature] : signatures) add_silent(function, signature, uris);
     std::ranges::stable_sort(hits_, {}, &Hit::word);
   }
 
@@ -57,10 +68,10 @@ class Connections {
   }
 
  private:
-  void add_silent(const std::string& setting, const std::string& function,
-                  const std::set<std::string>& keys, const std::set<std::size_t>& uris) {
-    const bool takes_uri = keys.begin()->find('?') != std::string::npos;
-    const std::vector<Call> calls = calls_in(text_, function);
+  void add_silent(const std::string& function, const Signature& signature,
+                  const std::set<std::size_t>& uris) {
+    const bool takes_uri = signature.takes_uri();
+    const std::vector<Call>& calls = calls_.calls_of(function);
     std::set<std::string> with_uri;  // variables
     for (const std::size_t at : uris) with_uri.insert(assigned_at(text_, at));
     for (std::size_t c = 0; c < calls.size(); ++c) {
@@ -68,9 +79,9 @@ class Connections {
       const Word& word = words_[call.word];
       const auto is_named = [&](const std::string& key) { return call.named.contains(key); };
       const bool is_it = word.text == function || word.text.ends_with("." + function);
-      if (!is_it || call.is_quoted || std::ranges::any_of(keys, is_named)) continue;
-      // "Function()" stands for a call without any argument.
-      if (keys.contains("") && (call.unnamed > 0 || call.unpacks || !call.named.empty())) continue;
+      if (!is_it || call.is_quoted || std::ranges::any_of(signature.keys, is_named)) continue;
+      const bool has_arguments = call.unnamed > 0 || call.unpacks || !call.named.empty();
+      if (signature.only_empty_calls && has_arguments) continue;
       const auto uri = uris.upper_bound(call.word);
       const bool has_uri = uri != uris.end() && words_[*uri].line <= call.last_line &&
                            (c + 1 == calls.size() || *uri < calls[c + 1].word);
@@ -78,11 +89,16 @@ class Connections {
           call.word + 1 < words_.size() && with_uri.contains(words_[call.word + 1].text);
       if (takes_uri && (has_uri || gets_uri)) continue;
       const std::string why = why_unseen(call, function, takes_uri);
-      const Given given{
-          setting, why.empty() ? "" : function, text_.file(), call.line, !why.empty(), 0, false,
-          why};
+      const Given given{signature.setting,
+                        why.empty() ? "" : function,
+                        text_.file(),
+                        call.line,
+                        !why.empty(),
+                        0,
+                        false,
+                        why};
       hits_.push_back({given, call.word, word.scope, word.scope, word.arm, false, true, false});
-      calls_.insert(call.word);
+      silent_calls_.insert(call.word);
     }
   }
 
@@ -105,7 +121,7 @@ class Connections {
   // What holds the value: "params" of "params.heartbeat = 5" and of "params = f(heartbeat=5)".
   [[nodiscard]] std::string holder_of(const Hit& hit) const {
     const Word& word = words_[hit.word];
-    const bool is_key = !word.is_quoted && !calls_.contains(hit.word);
+    const bool is_key = !word.is_quoted && !silent_calls_.contains(hit.word);
     if (is_key && !object_of(word.text).empty()) return std::string(object_of(word.text));
     return is_key && is_statement(hit.word) ? word.text : assigned_at(text_, hit.word);
   }
@@ -154,16 +170,18 @@ class Connections {
   const Text& text_;
   const std::vector<Word>& words_;
   const Way& way_;
+  CallIndex& calls_;
   std::vector<Hit>& hits_;
-  std::set<std::size_t> calls_;                    // words of the calls that lack the setting
+  std::set<std::size_t> silent_calls_;             // words of the calls that lack the setting
   std::map<std::size_t, std::string> setting_at_;  // by word
 };
 
 }  // namespace
 
-void follow_connections(const Text& text, const Way& way, std::vector<Hit>& hits) {
+void follow_connections(const Text& text, const Way& way, CallIndex& calls,
+                        std::vector<Hit>& hits) {
   if (hits.empty()) return;
-  Connections connections(text, way, hits);
+  Connections connections(text, way, calls, hits);
   connections.add_silent();
   connections.drop_replaced();
 }

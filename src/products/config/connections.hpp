@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "config/calls.hpp"
 #include "config/hits.hpp"
 
 namespace flatline::config {
@@ -10,6 +11,6 @@ namespace flatline::config {
 /// Adds a hit for each call of a function among the way's names that lacks the setting. Its value
 /// is empty, or unknown. Then drops the values that a later line replaces, and makes those unknown
 /// that it may replace. `hits` are in the order of the file, and stay so.
-void follow_connections(const Text& text, const Way& way, std::vector<Hit>& hits);
+void follow_connections(const Text& text, const Way& way, CallIndex& calls, std::vector<Hit>& hits);
 
 }  // namespace flatline::config

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -37,7 +38,8 @@ std::size_t owner_of(const Text& text, const Word& word) {
 
 class Finder {
  public:
-  Finder(const Text& text, const Way& way) : text_(text), words_(text.words()), way_(way) {}
+  Finder(const Text& text, const Way& way)
+      : text_(text), words_(text.words()), way_(way), calls_(text) {}
 
   std::vector<Hit> hits(const std::vector<Wanted>& wanted) && {
     for (const Wanted& setting : wanted) {
@@ -56,16 +58,17 @@ class Finder {
     drop_mentions();
     if (way_.refuses_both) refuse_both();
     for (Hit& hit : hits_) mark_unknown(hit);
-    if (way_.by_line && text_.is_code()) follow_connections(text_, way_, hits_);
+    if (way_.by_line && text_.is_code()) follow_connections(text_, way_, calls_, hits_);
     return std::move(hits_);
   }
 
  private:
   void look_for(const Wanted& setting, const std::string& name) {
-    if (const auto argument = argument_named(name))
-      return look_in_calls(setting, argument->function, argument->key);
-    if (const std::size_t mark = name.find('?'); mark != std::string::npos)
-      return look_in_uris(setting, name.substr(0, mark), name.substr(mark));
+    if (const auto argument = argument_named(name)) {
+      if (argument->key) look_in_calls(setting, argument->function, *argument->key);
+      return;
+    }
+    if (name.find('?') != std::string::npos) return look_in_uris(setting, name, std::nullopt);
     const std::size_t first = hits_.size();
     if (name.starts_with('/')) take(setting, name.substr(1), false);
     if (!name.starts_with('/') && way_.under.empty()) take(setting, name, false);
@@ -84,15 +87,11 @@ class Finder {
   }
 
   void look_in_calls(const Wanted& setting, const std::string& function, const std::string& key) {
-    if (key.empty()) return;
-    if (const std::size_t mark = key.find('?'); mark != std::string::npos) {
-      look_for(setting, key);
-      return look_in_added_queries(setting, function, key.substr(mark));
-    }
+    if (key.find('?') != std::string::npos) return look_in_uris(setting, key, function);
     const std::vector<Text::Match> matches = text_.find(key);
     std::set<std::size_t> arguments;
     bool unpacks = false;
-    for (const Call& call : calls_in(text_, function)) {
+    for (const Call& call : calls_.calls_of(function)) {
       const auto named = call.named.find(lower_case(key));
       unpacks = unpacks || (call.unpacks && named == call.named.end());
       if (named == call.named.end()) continue;
@@ -116,45 +115,43 @@ class Finder {
     }
   }
 
-  // A parameter of a URI. Its scheme is another word of the same row.
-  void look_in_uris(const Wanted& setting, const std::string& scheme, const std::string& key) {
-    const std::size_t first = hits_.size();
+  // Finds a URI parameter such as "amqp?heartbeat". `function`, if given, takes such a URI, so a
+  // query without a scheme counts too.
+  void look_in_uris(const Wanted& setting, const std::string& name,
+                    const std::optional<std::string>& function) {
+    const std::size_t mark = name.find('?');
+    const std::string scheme = name.substr(0, mark), key = name.substr(mark);
     const std::vector<Parameter> parameters = parameters_named(text_, key);
     if (parameters.empty()) return;
     const UriUses uses(text_, key.substr(1) + "=");
+    std::vector<std::size_t> in_whole_uris;  // indices into hits_
     for (const Parameter& found : parameters) {
-      if (!found.scheme) continue;
-      const std::string& name = words_[*found.scheme].name;
-      if (!name.ends_with(scheme) && !name.ends_with(scheme + "s")) continue;
-      take_parameter(setting, found.word,
-                     uses.is_sure(words_[found.word].line)
-                         ? ""
-                         : "stands in a URI that may not be the one in use");
+      const int line = words_[found.word].line;
+      if (found.scheme) {
+        const std::string& written = words_[*found.scheme].name;
+        if (!written.ends_with(scheme) && !written.ends_with(scheme + "s")) continue;
+        in_whole_uris.push_back(hits_.size());
+        take_parameter(setting, found.word,
+                       uses.is_sure(line) ? "" : "stands in a URI that may not be the one in use");
+      } else if (function && !calls_.calls_of(*function).empty()) {
+        // url + "?heartbeat=5" surely reaches the function only if it is written inside the call.
+        const bool is_in_call = uses.receiver_in(line).ends_with(*function);
+        take_parameter(setting, found.word,
+                       is_in_call ? "" : "may be added to the URI that " + *function + " is given");
+      }
     }
-    // A later URI does not replace an earlier one.
-    const auto differs = [&](const Hit& hit) {
-      return hit.given.value != hits_[first].given.value;
-    };
-    if (std::none_of(hits_.begin() + static_cast<std::ptrdiff_t>(first), hits_.end(), differs))
-      return;
-    for (std::size_t i = first; i < hits_.size(); ++i) {
-      hits_[i].given.is_variable = true;
-      hits_[i].given.why_unknown = "differs between the URIs of the file";
-    }
+    doubt_unless_equal(in_whole_uris);
   }
 
-  // url + "?heartbeat=5" is sure to be meant for the function only if it stands in the call.
-  void look_in_added_queries(const Wanted& setting, const std::string& function,
-                             const std::string& key) {
-    if (calls_in(text_, function).empty()) return;
-    const std::vector<Parameter> parameters = parameters_named(text_, key);
-    if (parameters.empty()) return;
-    const UriUses uses(text_, key.substr(1) + "=");
-    for (const Parameter& found : parameters) {
-      if (found.scheme) continue;
-      const bool is_in_call = uses.receiver_in(words_[found.word].line).ends_with(function);
-      take_parameter(setting, found.word,
-                     is_in_call ? "" : "may be added to the URI that " + function + " is given");
+  // A later URI does not replace an earlier one, so different values make all of them unknown.
+  void doubt_unless_equal(const std::vector<std::size_t>& in_uris) {
+    const auto differs = [&](std::size_t i) {
+      return hits_[i].given.value != hits_[in_uris.front()].given.value;
+    };
+    if (std::ranges::none_of(in_uris, differs)) return;
+    for (const std::size_t i : in_uris) {
+      hits_[i].given.is_variable = true;
+      hits_[i].given.why_unknown = "differs between the URIs of the file";
     }
   }
 
@@ -353,6 +350,7 @@ class Finder {
   const Text& text_;
   const std::vector<Word>& words_;
   const Way& way_;
+  CallIndex calls_;
   std::vector<Hit> hits_;
   std::set<std::size_t> taken_;
 };
