@@ -1,14 +1,11 @@
 #include "config/arms.hpp"
 
 #include <algorithm>
-#include <initializer_list>
+
+#include "config/spelling.hpp"
 
 namespace flatline::config {
 namespace {
-
-bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
-  return std::find(words.begin(), words.end(), word) != words.end();
-}
 
 std::string_view without_padding(std::string_view text) {
   constexpr std::string_view kPadding = "-+~ \t\r\n";

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <initializer_list>
 
+#include "config/spelling.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {
@@ -11,13 +12,7 @@ namespace {
 // A longer phrase, or a deeper nest, is read only so far.
 constexpr std::size_t kLongestPhrase = 60, kDeepestNest = 8;
 
-using Spellings = std::initializer_list<std::string_view>;
-
-bool is_any_of(std::string_view text, Spellings all) {
-  return std::find(all.begin(), all.end(), text) != all.end();
-}
-
-bool ends_as_any_of(std::string_view name, Spellings endings) {
+bool ends_as_any_of(std::string_view name, std::initializer_list<std::string_view> endings) {
   const std::string lower = lower_case(name);
   return std::any_of(endings.begin(), endings.end(),
                      [&](std::string_view ending) { return lower.ends_with(ending); });
@@ -25,7 +20,7 @@ bool ends_as_any_of(std::string_view name, Spellings endings) {
 
 // It stands between two values, of which the program takes only one.
 bool chooses(std::string_view text) {
-  return is_any_of(text, {"or", "||", "??", "?", "else", "||=", "?\?="});
+  return is_one_of(text, {"or", "||", "??", "?", "else", "||=", "?\?="});
 }
 
 bool assigns(std::string_view text) {
@@ -33,13 +28,13 @@ bool assigns(std::string_view text) {
 }
 
 bool steers(std::string_view text) {
-  return is_any_of(text, {"if", "elif", "else", "while"});
+  return is_one_of(text, {"if", "elif", "else", "while"});
 }
 
 // Its result holds its arguments. Parentheses without a name do that too.
 bool passes_on(std::string_view function) {
   return function.empty() || chooses(function) ||
-         is_any_of(function, {"str", "String", "return", "Uri", "URI", "URL", "URI.create"}) ||
+         is_one_of(function, {"str", "String", "return", "Uri", "URI", "URL", "URI.create"}) ||
          ends_as_any_of(function, {"format", "formatted", "sprintf", "concat"});
 }
 
@@ -59,10 +54,10 @@ std::string_view Courses::text_at(std::size_t at) const {
 // next.
 bool Courses::is_cut_before(std::size_t at, bool by_lines) const {
   const Token &before = tokens_[at - 1], &token = tokens_[at];
-  if (is_any_of(before.text, {",", ";"}) || is_any_of(token.text, {",", ";"})) return true;
+  if (is_one_of(before.text, {",", ";"}) || is_one_of(token.text, {",", ";"})) return true;
   if (!by_lines || before.last_line == token.line) return false;
   const auto links = [](std::string_view text) {
-    return assigns(text) || is_any_of(text, {"or", "||", "??", "?", "+", "\\"});
+    return assigns(text) || is_one_of(text, {"or", "||", "??", "?", "+", "\\"});
   };
   const bool ends_choice =
       token.text == ":" || (before.text == ":" && token.kind == Token::Kind::string);
@@ -93,14 +88,14 @@ std::string_view Courses::callee_of(std::size_t opener) const {
   if (opener == 0) return "";
   const Token& before = tokens_[opener - 1];
   const bool is_call =
-      before.kind == Token::Kind::name || is_any_of(before.text, {">", ")", "]", "?.", "!"});
+      before.kind == Token::Kind::name || is_one_of(before.text, {">", ")", "]", "?.", "!"});
   return is_call ? before.text : "";
 }
 
 // Go's `const (` opens a block.
 bool Courses::is_in_parentheses(std::size_t at) const {
   const std::size_t opener = tokens_[at].opener;
-  return text_at(opener) == "(" && !is_any_of(callee_of(opener), {"const", "var"});
+  return text_at(opener) == "(" && !is_one_of(callee_of(opener), {"const", "var"});
 }
 
 // The parameters of a function are no call.
@@ -115,8 +110,8 @@ bool Courses::gives_default(std::size_t opener) const {
   const std::size_t closer = tokens_[opener].partner;
   const std::string_view behind = closer == Token::kNone ? "" : text_at(closer + 1);
   if (text_at(opener) != "(") return behind == "=";
-  return is_any_of(text_at(opener - 2), {"def", "fun", "class"}) ||
-         is_any_of(behind, {"{", "=>", ":"});
+  return is_one_of(text_at(opener - 2), {"def", "fun", "class"}) ||
+         is_one_of(behind, {"{", "=>", ":"});
 }
 
 // The name that gets the value at this token: a of `a = b`, of `a: T = b` and of `a: b`.
@@ -147,7 +142,7 @@ bool Courses::is_one_of_several(const Phrase& phrase, std::size_t at) const {
       has_choice = false;
     }
     if (text == "?" && i + 1 == phrase.size()) break;  // Rust passes an error on.
-    has_choice = has_choice || chooses(text) || (is_assigned && is_any_of(text, {"if", "unless"}));
+    has_choice = has_choice || chooses(text) || (is_assigned && is_one_of(text, {"if", "unless"}));
   }
   return has_choice;
 }
@@ -167,8 +162,8 @@ Course Courses::course_of(std::size_t at) const {
       // In a bracket, `a: b` is an entry of a table.
       const bool is_stored =
           has_target && (!is_in_bracket || value_given_to(target) != Token::kNone);
-      if (is_stored && is_prepared) course.keeper = target;
-      return is_carried && is_stored ? Course{Course::End::variable, target} : course;
+      if (is_stored && is_prepared) course.holder = target;
+      return is_carried && is_stored ? Course{Course::End::variable, Token::kNone, target} : course;
     }
     const std::string_view function = callee_of(opener);
     if (is_carried && connects(function)) course = {Course::End::connection, opener - 1};
@@ -193,7 +188,7 @@ std::size_t Courses::value_given_to(std::size_t at) const {
 }
 
 bool Courses::is_empty_value(std::size_t at) const {
-  return is_any_of(text_at(at), {"None", "null", "nil", "\"\"", "''"}) &&
+  return is_one_of(text_at(at), {"None", "null", "nil", "\"\"", "''"}) &&
          phrase_around(at).back() == at;
 }
 
@@ -212,24 +207,24 @@ bool Courses::is_tested(std::size_t at) const {
 }
 
 bool Courses::names_argument(std::size_t at) const {
-  return is_any_of(text_at(at + 1), {"=", ":"}) && is_any_of(text_at(at - 1), {"(", ","}) &&
+  return is_one_of(text_at(at + 1), {"=", ":"}) && is_one_of(text_at(at - 1), {"(", ","}) &&
          is_in_call(at);
 }
 
 bool Courses::is_argument(std::size_t at) const {
   if (text_at(at - 1) == "puts") return true;
-  return is_in_call(at) && is_any_of(text_at(at - 1), {"(", ",", "+", "%", "=", ":"}) &&
-         is_any_of(text_at(at + 1), {")", ",", "+"});
+  return is_in_call(at) && is_one_of(text_at(at - 1), {"(", ",", "+", "%", "=", ":"}) &&
+         is_one_of(text_at(at + 1), {")", ",", "+"});
 }
 
 bool Courses::is_only_listed(std::size_t at) const {
   const std::size_t opener = tokens_[at].opener;
   if (text_at(opener) == "{" &&
-      is_any_of(text_at(phrase_around(opener)[0]), {"export", "module.exports"}) &&
-      is_any_of(text_at(opener - 1), {"export", "="}))
+      is_one_of(text_at(phrase_around(opener)[0]), {"export", "module.exports"}) &&
+      is_one_of(text_at(opener - 1), {"export", "="}))
     return true;
   return !is_in_parentheses(at) &&
-         is_any_of(text_at(at - 1), {"let", "var", "private", "String"}) &&
+         is_one_of(text_at(at - 1), {"let", "var", "private", "String"}) &&
          value_given_to(at) == Token::kNone && text_at(at + 1) != ",";
 }
 

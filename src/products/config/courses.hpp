@@ -13,13 +13,14 @@ struct Course {
   enum class End {
     unknown,     ///< in a list, a result, or a function that flatline does not know
     choice,      ///< as one of several values
-    variable,    ///< `at` is its name
-    connection,  ///< `at` is the name of the function that connects
+    variable,    ///< in the variable `holder`
+    connection,  ///< in a call of `function`, which connects
   };
   End end = End::unknown;
-  std::size_t at = Token::kNone;
-  /// The variable that keeps a connection's parameters for a later call: a of `a = Parameters(b)`.
-  std::size_t keeper = Token::kNone;
+  std::size_t function = Token::kNone;  ///< The token of its name.
+  /// The token of the variable that holds the value afterwards: a in `a = b`, and also in
+  /// `a = URLParameters(b)`, which keeps the value for a later call.
+  std::size_t holder = Token::kNone;
 };
 
 /// Whether a function of this name opens a connection to the URI that it is given, or prepares one.

@@ -6,6 +6,7 @@
 
 #include "config/gaps.hpp"
 #include "config/hits.hpp"
+#include "config/spelling.hpp"
 #include "config/syntaxes.hpp"
 #include "config/tree.hpp"
 #include "flatline/base/text.hpp"
@@ -18,10 +19,6 @@ constexpr std::string_view kPrompt = "$ ";
 
 bool names_program(std::string_view mention) {
   return mention.starts_with(kPrompt);
-}
-
-bool holds_flags(const std::string& key) {
-  return key == "command" || key == "args";
 }
 
 // The words that start the program of "$ name", by any path, in a container's command or arguments.
@@ -42,30 +39,30 @@ std::vector<std::size_t> starts_of(const Text& text, std::string_view mention) {
   return out;
 }
 
-// "a & b=x": the file mentions a, and sets b to x and to nothing more.
-bool fulfils(const Text& text, std::string_view condition) {
+// Whether the key at word `at` has the value that "key=value" asks for. A condition without "="
+// accepts any value.
+bool has_value_of(const Text& text, std::size_t at, std::string_view condition) {
   const std::size_t equals = condition.find('=');
-  if (!text.mentions(condition.substr(0, equals))) return false;
   if (equals == std::string_view::npos) return true;
-  const std::string_view key = condition.substr(0, equals);
-  const std::vector<Word>& words = text.words();
-  const std::vector<Text::Match> matches = text.find(key.substr(key.rfind(' ') + 1));
-  return std::any_of(matches.begin(), matches.end(), [&](const Text::Match& match) {
-    const std::size_t at = match.word + 1;
-    return at < words.size() && words[at].text == condition.substr(equals + 1) &&
-           words[at].behind != ',';
-  });
+  return at + 1 < text.words().size() && text.words()[at + 1].text == condition.substr(equals + 1);
 }
 
-// The words that mention "a", or that set it as "a=x" says.
+// "a & b=x" holds if the file mentions a and sets b to x. The list "b=x,y" does not count.
+bool fulfils(const Text& text, std::string_view condition) {
+  const std::string_view path = condition.substr(0, condition.find('='));
+  if (!text.mentions(path)) return false;
+  if (path == condition) return true;
+  const auto is_set_so = [&](const Text::Match& match) {
+    return has_value_of(text, match.word, condition) && text.words()[match.word + 1].behind != ',';
+  };
+  return std::ranges::any_of(text.find(path.substr(path.rfind(' ') + 1)), is_set_so);
+}
+
+// The words that mention "a", or that set a to x for "a=x". A comma may follow the value, because
+// it separates the flags of a container.
 std::vector<std::size_t> words_fulfilling(const Text& text, std::string_view condition) {
   std::vector<std::size_t> out = text.mentioning(condition);
-  const std::size_t equals = condition.find('=');
-  std::erase_if(out, [&](std::size_t at) {
-    return equals != std::string_view::npos &&
-           (at + 1 == text.words().size() ||
-            text.words()[at + 1].text != condition.substr(equals + 1));
-  });
+  std::erase_if(out, [&](std::size_t at) { return !has_value_of(text, at, condition); });
   return out;
 }
 
@@ -75,7 +72,7 @@ bool is_named(const Text& text, const std::string& pattern) {
   const std::size_t star = wanted.find('*');
   if (star == std::string::npos) return name.ends_with(wanted);
   return name.ends_with(wanted.substr(star + 1)) &&
-         name.find(wanted.substr(0, star), name.rfind('/') + 1) != std::string::npos;
+         without_folders(name).find(wanted.substr(0, star)) != std::string::npos;
 }
 
 bool is_about_programs(const Way& way) {

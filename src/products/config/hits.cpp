@@ -32,7 +32,7 @@ bool lists(const Paths& paths, const std::string& path) {
 std::size_t owner_of(const Text& text, const Word& word) {
   const std::size_t list = named_around(text, word.scope);
   const std::string& name = text.scopes()[list].name;
-  const bool is_list = name.starts_with("env") || name == "args" || name == "command";
+  const bool is_list = name.starts_with("env") || holds_flags(name);
   return is_list ? text.scopes()[list].parent : word.scope;
 }
 

@@ -9,6 +9,10 @@
 
 namespace flatline::config {
 
+bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
+  return std::find(words.begin(), words.end(), word) != words.end();
+}
+
 bool is_english(const Word& word) {
   constexpr std::array<std::string_view, 24> kWords{
       "the",    "was",  "were",  "we",   "our",  "you",    "your",    "is",
@@ -40,9 +44,13 @@ bool holds_prose(std::string_view name) {
       "_comment",    "summary", "message", "msg",       "help",        "remarks",
       "doc",         "title",   "todo",    "changelog", "change-cause"};
   // kubectl keeps a copy of the manifest as it once was.
-  name.remove_prefix(name.rfind('/') + 1);
+  name = without_folders(name);
   return name == "last-applied-configuration" ||
          std::find(kNames.begin(), kNames.end(), name) != kNames.end();
+}
+
+bool holds_flags(std::string_view name) {
+  return name == "command" || name == "args";
 }
 
 bool inserts_block(std::string_view text) {
@@ -65,6 +73,12 @@ std::size_t size_of_name(std::string_view code) {
 
 std::string_view last_part(std::string_view path) {
   return path.substr(path.rfind('.') + 1);
+}
+
+std::string last_key(const Word& word) {
+  const std::size_t mark = word.name.find_last_of(".?&");
+  if (mark == std::string::npos) return word.name;
+  return (word.name[mark] == '.' ? "" : "?") + word.name.substr(mark + 1);
 }
 
 std::string letters_of(std::string_view name) {

@@ -2,6 +2,7 @@
 // What a single word tells by the way it is written.
 
 #include <cstddef>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,6 +10,8 @@
 #include "flatline/config/text.hpp"
 
 namespace flatline::config {
+
+bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words);
 
 /// As Word::name.
 std::string name_of(std::string_view word);
@@ -22,6 +25,9 @@ std::size_t size_of_name(std::string_view code);
 /// "url" of "self.url".
 std::string_view last_part(std::string_view path);
 
+/// The key as a condition names it: the last part of a path, or "?name" in a URI.
+std::string last_key(const Word& word);
+
 /// The same for "tickTime", "tick-time" and "TICK_TIME".
 std::string letters_of(std::string_view name);
 
@@ -33,6 +39,9 @@ bool is_english(const Word& word);
 
 /// Whether a key of this name holds text for people: "description".
 bool holds_prose(std::string_view name);
+
+/// Whether a key of this name holds the command line of a container.
+bool holds_flags(std::string_view name);
 
 /// Whether the text begins with a directive of Helm that inserts a whole block.
 bool inserts_block(std::string_view text);

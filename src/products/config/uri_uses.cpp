@@ -27,11 +27,6 @@ std::string_view without_this(std::string_view name) {
   return name.starts_with(kThis) ? name.substr(kThis.size()) : name;
 }
 
-// The variable that holds the string at the end of this course, if there is one.
-std::size_t holder_of(const Course& course) {
-  return course.end == Course::End::variable ? course.at : course.keeper;
-}
-
 // The names that a string may fill in: a and b of "{a} ${b || c}".
 void add_names_in(std::string_view string, std::set<std::string_view>& names) {
   string.remove_prefix(std::min(string.find_first_of("{$"), string.size()));
@@ -73,7 +68,7 @@ UriUses::UriUses(const Text& text, std::string_view part) {
   for (const auto& [at, course] : strings) {
     const bool is_sure = ends_surely(course);
     const std::string_view function =
-        course.end == Course::End::connection ? courses_.text_at(course.at) : "";
+        course.end == Course::End::connection ? courses_.text_at(course.function) : "";
     for (int line = tokens_[at].line; line <= tokens_[at].last_line; ++line) {
       if (!is_sure) unsure_lines_.insert(line);
       std::string_view& receiver = receivers_.emplace(line, function).first->second;
@@ -91,18 +86,20 @@ std::string_view UriUses::receiver_in(int line) const {
   return found == receivers_.end() ? std::string_view() : found->second;
 }
 
-std::string_view UriUses::variable_at(std::size_t at) const {
-  return last_part(courses_.text_at(at));
+// The name of the variable that holds the string at this destination, if there is one.
+std::optional<std::string_view> UriUses::variable_of(const Course& course) const {
+  if (course.holder == Token::kNone) return std::nullopt;
+  return last_part(courses_.text_at(course.holder));
 }
 
 // Notes that the string gets to the end of this course.
 void UriUses::note(const Course& course) {
   if (course.end == Course::End::connection)
-    other_calls_[family_of(courses_.text_at(course.at))].erase(course.at);
-  const std::size_t holder = holder_of(course);
-  if (holder == Token::kNone) return;
-  const auto [variable, is_new] = variables_.try_emplace(variable_at(holder));
-  variable->second.targets.insert(holder);
+    other_calls_[family_of(courses_.text_at(course.function))].erase(course.function);
+  const auto name = variable_of(course);
+  if (!name) return;
+  const auto [variable, is_new] = variables_.try_emplace(*name);
+  variable->second.targets.insert(course.holder);
   if (is_new) unfollowed_.push_back(variable->first);
 }
 
@@ -123,8 +120,8 @@ void UriUses::follow(std::string_view name) {
     if (without_this(courses_.text_at(at)) != spelling) continue;
     note(course);
     if (course.end == Course::End::connection)
-      variable.connectors.insert(courses_.text_at(course.at));
-    if (holder_of(course) != Token::kNone) variable.copies.insert(variable_at(holder_of(course)));
+      variable.connectors.insert(courses_.text_at(course.function));
+    if (const auto copy = variable_of(course)) variable.copies.insert(*copy);
   }
 }
 
@@ -154,9 +151,9 @@ bool UriUses::ends_surely(const Course& course) const {
     return other_calls_.at(family_of(function)).empty();
   };
   bool is_used = course.end == Course::End::connection;
-  if (is_used && !has_no_other_call(courses_.text_at(course.at))) return false;
+  if (is_used && !has_no_other_call(courses_.text_at(course.function))) return false;
   std::vector<std::string_view> holders;
-  if (holder_of(course) != Token::kNone) holders.push_back(variable_at(holder_of(course)));
+  if (const auto name = variable_of(course)) holders.push_back(*name);
   for (std::size_t i = 0; i < holders.size(); ++i) {
     const Variable& variable = variables_.at(holders[i]);
     if (variable.is_doubted || !std::ranges::all_of(variable.connectors, has_no_other_call))

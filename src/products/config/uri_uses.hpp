@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string_view>
 #include <vector>
@@ -36,7 +37,7 @@ class UriUses {
     bool is_read = false, is_doubted = false;
   };
 
-  [[nodiscard]] std::string_view variable_at(std::size_t at) const;
+  [[nodiscard]] std::optional<std::string_view> variable_of(const Course& course) const;
   void note(const Course& course);
   void follow(std::string_view name);
   [[nodiscard]] bool has_other_source(std::string_view name) const;

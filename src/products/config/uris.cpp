@@ -1,12 +1,8 @@
 #include "config/uris.hpp"
 
-namespace flatline::config {
+#include "config/spelling.hpp"
 
-std::string last_key(const Word& word) {
-  const std::size_t mark = word.name.find_last_of(".?&");
-  if (mark == std::string::npos) return word.name;
-  return (word.name[mark] == '.' ? "" : "?") + word.name.substr(mark + 1);
-}
+namespace flatline::config {
 
 std::vector<Parameter> parameters_named(const Text& text, const std::string& key) {
   const std::vector<Word>& words = text.words();

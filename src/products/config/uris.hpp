@@ -10,9 +10,6 @@
 
 namespace flatline::config {
 
-/// The key as a condition names it: the last part of a path, or "?name" in a URI.
-std::string last_key(const Word& word);
-
 struct Parameter {
   std::size_t word = 0;               ///< Its key. A word follows.
   std::optional<std::size_t> scheme;  ///< The word of the last scheme before it in its row.

@@ -34,8 +34,8 @@ std::vector<T> evenly_from(const std::vector<T>& all, std::size_t most) {
 
 template <typename T>
 T in_turn(const std::vector<T>& all, std::size_t turn) {
-  const std::size_t count = std::min(kMostVictims, all.size());
-  return all[turn % count * all.size() / count];
+  const std::vector<T> few = evenly_from(all, kMostVictims);
+  return few[turn % few.size()];
 }
 
 std::vector<NodeId> all_but(std::vector<NodeId> nodes, const std::vector<NodeId>& left_out) {
