@@ -344,7 +344,7 @@ class Search {
   bool is_optional(const Given& given) {
     if (!given.value.starts_with("${?")) return false;
     note(given.name + " is judged without " + given.value + " (" + given.file + ":" +
-         std::to_string(given.line) + "); if that is set, give its value with --set.");
+         std::to_string(given.line) + "); to judge a value, add --set " + given.name + "=VALUE.");
     return true;
   }
 
