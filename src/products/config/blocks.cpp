@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "config/gaps.hpp"
+#include "config/hidden_settings.hpp"
 #include "config/syntaxes.hpp"
 #include "flatline/base/text.hpp"
 

@@ -4,7 +4,7 @@
 #include <cctype>
 #include <string_view>
 
-#include "config/spelling.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {

@@ -4,11 +4,11 @@
 #include <map>
 #include <set>
 
-#include "config/gaps.hpp"
+#include "config/hidden_settings.hpp"
 #include "config/hits.hpp"
-#include "config/spelling.hpp"
 #include "config/syntaxes.hpp"
 #include "config/tree.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 

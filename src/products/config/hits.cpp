@@ -8,10 +8,10 @@
 
 #include "config/calls.hpp"
 #include "config/connections.hpp"
-#include "config/spelling.hpp"
 #include "config/uri_uses.hpp"
 #include "config/uris.hpp"
 #include "config/value.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 

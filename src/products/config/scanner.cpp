@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "config/arms.hpp"
-#include "config/spelling.hpp"
+#include "config/template_branches.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {

@@ -5,9 +5,9 @@
 #include <string>
 #include <utility>
 
-#include "config/spelling.hpp"
 #include "config/syntaxes.hpp"
 #include "config/value.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::config {

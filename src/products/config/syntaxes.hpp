@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "config/gaps.hpp"
+#include "config/hidden_settings.hpp"
 #include "config/hits.hpp"
 #include "flatline/config/finder.hpp"
 

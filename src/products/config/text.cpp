@@ -5,11 +5,11 @@
 #include <set>
 #include <utility>
 
-#include "config/arms.hpp"
-#include "config/layout.hpp"
 #include "config/scanner.hpp"
-#include "config/spelling.hpp"
+#include "config/template_branches.hpp"
 #include "config/tree.hpp"
+#include "config/tree_to_words.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {

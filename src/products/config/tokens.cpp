@@ -4,8 +4,8 @@
 #include <array>
 #include <cctype>
 
-#include "config/spelling.hpp"
 #include "config/tree.hpp"
+#include "config/word_kinds.hpp"
 
 namespace flatline::config {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "config/spelling.hpp"
 #include "config/tree.hpp"
+#include "config/word_kinds.hpp"
 
 namespace flatline::config {
 namespace {

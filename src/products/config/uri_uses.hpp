@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "config/courses.hpp"
 #include "config/tokens.hpp"
+#include "config/value_flow.hpp"
 #include "flatline/config/text.hpp"
 
 namespace flatline::config {

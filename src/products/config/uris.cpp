@@ -1,6 +1,6 @@
 #include "config/uris.hpp"
 
-#include "config/spelling.hpp"
+#include "config/word_kinds.hpp"
 
 namespace flatline::config {
 

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <utility>
 
-#include "config/spelling.hpp"
 #include "config/tree.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 

@@ -8,7 +8,7 @@
 #include <limits>
 
 #include "flatline/base/holds.hpp"
-#include "systems/meeting.hpp"
+#include "systems/relation_evaluation.hpp"
 
 namespace flatline::systems {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/words.hpp"
-#include "systems/filled.hpp"
+#include "systems/placeholders.hpp"
 
 namespace flatline::systems {
 namespace {

@@ -7,9 +7,9 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
 #include "systems/embedded.hpp"
-#include "systems/meeting.hpp"
 #include "systems/reader.hpp"
 #include "systems/relation.hpp"
+#include "systems/relation_evaluation.hpp"
 
 namespace flatline::systems {
 namespace {

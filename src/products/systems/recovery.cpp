@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "flatline/base/check.hpp"
-#include "systems/meeting.hpp"
+#include "systems/relation_evaluation.hpp"
 
 namespace flatline::systems {
 namespace {

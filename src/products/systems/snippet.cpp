@@ -4,7 +4,7 @@
 
 #include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
-#include "systems/filled.hpp"
+#include "systems/placeholders.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {

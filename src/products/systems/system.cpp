@@ -10,7 +10,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/scenario/node.hpp"
 #include "systems/embedded.hpp"
-#include "systems/filled.hpp"
+#include "systems/placeholders.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {

@@ -1,8 +1,8 @@
-#include "config/arms.hpp"
+#include "config/template_branches.hpp"
 
 #include <algorithm>
 
-#include "config/spelling.hpp"
+#include "config/word_kinds.hpp"
 
 namespace flatline::config {
 namespace {

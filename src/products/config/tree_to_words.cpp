@@ -1,11 +1,11 @@
-#include "config/layout.hpp"
+#include "config/tree_to_words.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
 
-#include "config/spelling.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::config {

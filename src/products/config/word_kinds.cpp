@@ -1,4 +1,4 @@
-#include "config/spelling.hpp"
+#include "config/word_kinds.hpp"
 
 #include <algorithm>
 #include <array>

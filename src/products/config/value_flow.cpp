@@ -1,9 +1,9 @@
-#include "config/courses.hpp"
+#include "config/value_flow.hpp"
 
 #include <algorithm>
 #include <initializer_list>
 
-#include "config/spelling.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {

@@ -1,12 +1,12 @@
-#include "config/gaps.hpp"
+#include "config/hidden_settings.hpp"
 
 #include <algorithm>
 #include <array>
 #include <set>
 #include <string_view>
 
-#include "config/spelling.hpp"
 #include "config/value.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {

@@ -1,4 +1,4 @@
-#include "systems/meeting.hpp"
+#include "systems/relation_evaluation.hpp"
 
 #include <fmt/format.h>
 
