@@ -132,22 +132,22 @@ void add_filled_in(const Text& text, const Way& way, std::vector<Block>& blocks)
   std::size_t count = 0;
   for (const std::string& under : way.under) {
     for (const Text::Match& match : text.find(under)) {
-      const std::optional<Given> gap = filled_in(text, match.word);
+      const std::optional<Given> doubt = filled_in(text, match.word);
       const Word& key = text.words()[match.word];
-      if (!gap || ++count > kMost || !counts(text, way, way.inside.empty() ? 0 : key.scope))
+      if (!doubt || ++count > kMost || !counts(text, way, way.inside.empty() ? 0 : key.scope))
         continue;
       // Lines below such a key go on with its block.
       const auto is_it = [&](const Block& one) { return one.line == key.line; };
       if (std::none_of(blocks.begin(), blocks.end(), is_it))
         blocks.push_back({title_of(text, key.scope), text.file(), key.line, {}});
-      std::find_if(blocks.begin(), blocks.end(), is_it)->set(*gap);
+      std::find_if(blocks.begin(), blocks.end(), is_it)->set(*doubt);
     }
   }
 }
 
 }  // namespace
 
-std::vector<Block> each_block(const Gaps& gaps, const Text& text, const Way& way,
+std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,
                               const std::vector<Hit>& hits) {
   std::map<std::size_t, std::vector<Hit>> inside;
   std::vector<Hit> outside;
@@ -156,11 +156,11 @@ std::vector<Block> each_block(const Gaps& gaps, const Text& text, const Way& way
   for (auto& [scope, block] : own_blocks(text, way)) {
     const std::size_t arm = arm_of_head(text, scope);
     keep_largest(inside[scope], way.largest);
-    block.settings = settled(text, inside[scope], arm);
-    for (const Given& given : settled(text, near_to(text, outside, scope), arm)) {
+    block.settings = final_values(text, inside[scope], arm);
+    for (const Given& given : final_values(text, near_to(text, outside, scope), arm)) {
       if (block.find(given.name) == nullptr) block.set(given);
     }
-    for (const Given& gap : gaps.in_block(text, scope)) fill(block, gap);
+    for (const Given& doubt : hidden.in_block(text, scope)) fill(block, doubt);
     mark_not_simulated(text, way, scope, block);
     out.push_back(std::move(block));
   }

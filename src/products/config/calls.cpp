@@ -11,7 +11,7 @@ namespace flatline::config {
 namespace {
 
 // The end of the string or the comment that begins here. Neither goes on in the next line.
-std::size_t end_of_aside(std::string_view code, std::size_t at) {
+std::size_t end_of_string_or_comment(std::string_view code, std::size_t at) {
   const char until = code[at] == '#' ? '\n' : code[at];
   for (++at; at < code.size() && code[at] != '\n'; ++at) {
     if (code[at] == until && code[at - 1] != '\\') return at;
@@ -38,13 +38,13 @@ std::size_t read_arguments(std::string_view code, std::size_t at, Call& call) {
   for (int depth = 1; ++at < code.size();) {
     const char c = code[at];
     if (c == '\n') ++call.last_line;
-    if (c == '#') at = end_of_aside(code, at);
+    if (c == '#') at = end_of_string_or_comment(code, at);
     if (c == '#' || std::isspace(static_cast<unsigned char>(c)) != 0) continue;
     if ((c == ')' || c == ']' || c == '}') && --depth == 0) break;
     if (begins) add_argument(code.substr(at), call.last_line, call);
     begins = depth == 1 && c == ',';
     if (c == '(' || c == '[' || c == '{') ++depth;
-    if (c == '"' || c == '\'') at = end_of_aside(code, at);
+    if (c == '"' || c == '\'') at = end_of_string_or_comment(code, at);
     call.has_variable = call.has_variable || belongs_to_name(c);
   }
   return at;
@@ -64,7 +64,7 @@ std::vector<Call> calls_in(const Text& text, std::string_view function) {
       is_in_long_string = !is_in_long_string;
       at += 2;
     } else if (code[at] == '#' && !is_in_long_string) {
-      at = end_of_aside(code, at);
+      at = end_of_string_or_comment(code, at);
     } else if (code[at] == '(' && code.substr(0, at).ends_with(function)) {
       Call call{0, line, line};
       at = read_arguments(code, at, call);

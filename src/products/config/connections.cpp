@@ -18,7 +18,7 @@ std::string_view object_of(std::string_view name) {
 }
 
 // Why a call without the setting may still have it; empty if it cannot.
-std::string why_unseen(const Call& call, const std::string& function, bool takes_uri) {
+std::string why_hidden(const Call& call, const std::string& function, bool takes_uri) {
   constexpr int kMostUnnamed = 4;  // host, port, virtual host and credentials
   if (call.unpacks) return "may be among the arguments that * or ** gives to " + function;
   if (takes_uri && call.has_variable) return "may stand in the URI that " + function + " is given";
@@ -88,7 +88,7 @@ class Connections {
       const bool gets_uri =
           call.word + 1 < words_.size() && with_uri.contains(words_[call.word + 1].text);
       if (takes_uri && (has_uri || gets_uri)) continue;
-      const std::string why = why_unseen(call, function, takes_uri);
+      const std::string why = why_hidden(call, function, takes_uri);
       const Given given{signature.setting,
                         why.empty() ? "" : function,
                         text_.file(),

@@ -147,7 +147,7 @@ class Search {
  public:
   Search(const std::vector<Text>& files, const Way& way, const std::vector<Wanted>& wanted,
          const Paths& others)
-      : files_(files), way_(way), wanted_(wanted), gaps_(files, way, wanted, others) {}
+      : files_(files), way_(way), wanted_(wanted), hidden_(files, way, wanted, others) {}
 
   void read(const Text& text) {
     if (is_about_programs(way_)) return read_silent_programs(text);
@@ -161,19 +161,19 @@ class Search {
     std::vector<Hit> hits = hits_in(text, way_, wanted_);
     std::erase_if(hits, [&](const Hit& hit) { return is_optional(hit.given); });
     if (way_.syntax == Syntax::sentinel)
-      return add(text, sentinel_blocks(gaps_, files_, text, wanted_, hits));
-    if (way_.each) return add(text, each_block(gaps_, text, way_, hits));
+      return add(text, sentinel_blocks(hidden_, files_, text, wanted_, hits));
+    if (way_.each) return add(text, each_block(hidden_, text, way_, hits));
     const auto is_own = [](const Hit& hit) { return hit.is_own && !hit.is_vague; };
     const bool has_own = std::any_of(hits.begin(), hits.end(), is_own);
     found_.has_own = found_.has_own || has_own;
     if (places_.empty()) places_.push_back({"", text.file(), 1, {}});
     read_places(text, hits);
-    read_surroundings(text);
+    read_context(text);
     if (!has_sign && !has_own) return;
     for (const Hit& hit : hits) {
       if (hit.is_vague) doubts_.push_back(hit.given);
     }
-    for (Given& gap : gaps_.in_file(text, hits)) doubts_.push_back(std::move(gap));
+    for (Given& doubt : hidden_.in_file(text, hits)) doubts_.push_back(std::move(doubt));
   }
 
   void add(const std::vector<Block>& blocks) {
@@ -198,7 +198,7 @@ class Search {
       for (const Given& doubt : doubts_) fill(block, doubt);
       const bool was_set = !block.settings.empty();
       found_.has_setting = found_.has_setting || was_set;
-      for (const Given& given : surroundings_.settings) block.set(given);
+      for (const Given& given : context_.settings) block.set(given);
       std::erase_if(block.settings, [&](const Given& given) { return is_unset(given); });
       // Only its place tells of a connection that leaves the value to the other side.
       if (way_.by_line && was_set && block.settings.empty() && found_.blocks.size() > 1)
@@ -226,20 +226,20 @@ class Search {
       for (const std::size_t at : starts_of(text, sign)) programs[at] = sign.substr(kPrompt.size());
     }
     if (programs.empty()) return;
-    std::set<std::size_t> telling;
+    std::set<std::size_t> deciding_words;
     for (const Hit& hit : hits_in(text, way_, wanted_)) {
-      if (!hit.is_vague) telling.insert(hit.word);
+      if (!hit.is_vague) deciding_words.insert(hit.word);
     }
     for (const std::string& condition : way_.unless) {
-      for (const std::size_t at : words_fulfilling(text, condition)) telling.insert(at);
+      for (const std::size_t at : words_fulfilling(text, condition)) deciding_words.insert(at);
     }
     const std::vector<Word>& words = text.words();
     const std::string file(without_folders(text.file()));
     std::set<std::size_t> containers;
     for (const auto& [at, program] : programs) {
       const std::size_t own = text.scopes()[named_around(text, words[at].scope)].parent;
-      const auto told = telling.lower_bound(text.scopes()[own].first);
-      if (told != telling.end() && *told < text.scopes()[own].end) continue;
+      const auto deciding = deciding_words.lower_bound(text.scopes()[own].first);
+      if (deciding != deciding_words.end() && *deciding < text.scopes()[own].end) continue;
       if (!containers.insert(own).second) continue;
       std::string name = file.find(program) == std::string::npos ? program + " of " : "";
       found_.blocks.push_back({name.append(file), text.file(), words[at].line, {}});
@@ -247,7 +247,7 @@ class Search {
       found_.has_sign = true;
     }
     if (containers.empty()) return;
-    for (Given& gap : gaps_.in_file(text, {})) doubts_.push_back(std::move(gap));
+    for (Given& doubt : hidden_.in_file(text, {})) doubts_.push_back(std::move(doubt));
   }
 
   // A variable in the place of a whole flag, or of all arguments, may bring any setting.
@@ -300,7 +300,8 @@ class Search {
       if (way_.is_rooted) note_root(text, hit);
     }
     const std::size_t arm = arm_of_product(text, way_.signs, hits);
-    for (const auto& [number, own] : by_place) places_[number].settings = settled(text, own, arm);
+    for (const auto& [number, own] : by_place)
+      places_[number].settings = final_values(text, own, arm);
   }
 
   void note_root(const Text& text, const Hit& hit) {
@@ -317,12 +318,12 @@ class Search {
   }
 
   // What is no setting, but decides what the settings do.
-  void read_surroundings(const Text& text) {
+  void read_context(const Text& text) {
     const std::vector<std::size_t> nodes =
         way_.nodes.empty() ? std::vector<std::size_t>() : text.blocks(way_.nodes);
     if (nodes.size() > 1)
-      surroundings_.set({"nodes", std::to_string(nodes.size()), text.file(),
-                         text.scopes()[nodes[0]].line, false});
+      context_.set({"nodes", std::to_string(nodes.size()), text.file(),
+                    text.scopes()[nodes[0]].line, false});
     const std::vector<Word>& words = text.words();
     for (const std::string& ending : way_.version) {
       for (std::size_t i = 0; i + 1 < words.size(); ++i) {
@@ -333,9 +334,9 @@ class Search {
         const std::string major = release.substr(release.starts_with('v') ? 1 : 0, 2);
         if ((major != "1." && (major != "0." || !way_.has_release_zero)) || release.back() == '.')
           continue;
-        const Given* const earlier = surroundings_.find("version");
+        const Given* const earlier = context_.find("version");
         has_two_releases_ = has_two_releases_ || (earlier != nullptr && earlier->value != release);
-        surroundings_.set({"version", release, text.file(), words[i].line, false});
+        context_.set({"version", release, text.file(), words[i].line, false});
       }
     }
   }
@@ -362,11 +363,11 @@ class Search {
   const std::vector<Text>& files_;
   const Way& way_;
   const std::vector<Wanted>& wanted_;
-  Gaps gaps_;
+  HiddenSettings hidden_;
   Found found_;
   std::vector<Given> doubts_;  // They count for what no file sets.
   std::vector<Block> places_;
-  Block surroundings_;
+  Block context_;
   bool has_two_releases_ = false;
   std::map<std::string, std::size_t> numbers_;
 };

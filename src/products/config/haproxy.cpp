@@ -72,10 +72,10 @@ constexpr auto kWithoutServers =
     std::to_array<std::string_view>({"global", "frontend", "peers", "resolvers", "ring", "mailers",
                                      "log-forward", "program", "userlist", "cache", "http-errors"});
 // Checks that wait for an answer of the server's program, and not only of its kernel.
-constexpr auto kAsking = std::to_array<std::string_view>(
+constexpr auto kApplicationChecks = std::to_array<std::string_view>(
     {"httpchk", "smtpchk", "mysql-check", "pgsql-check", "redis-check", "ldap-check",
      "ssl-hello-chk", "spop-check", "external-check"});
-constexpr auto kOfServer =
+constexpr auto kServerSettings =
     std::to_array<std::string_view>({"inter", "fall", "rise", "fastinter", "downinter"});
 // What a template inserts may set anything.
 constexpr const char* kInserted = "<<";
@@ -242,7 +242,7 @@ class HaproxyReader {
       set("timeout_connect", words[1], now_);
     } else if (words[0].text == "option" && words[1].has_variable) {
       set("asks", words[1], now_);
-    } else if (words[0].text == "option" && is_keyword(kAsking, words[1].text)) {
+    } else if (words[0].text == "option" && is_keyword(kApplicationChecks, words[1].text)) {
       set_to("asks", words[1].text);
       if (words[1].text != "httpchk") return set_to("path", "");
       if (has_uri_) return;
@@ -300,7 +300,7 @@ class HaproxyReader {
       return now_.find(std::string(name), head_branches_).has_value();
     };
     if (servers_.empty() && section_ != Section::other &&
-        std::any_of(kOfServer.begin(), kOfServer.end(), is_set))
+        std::any_of(kServerSettings.begin(), kServerSettings.end(), is_set))
       without_servers_.push_back(block_of({now_, head_branches_, head_.file, head_.line}));
     servers_.clear();
     expected_ = "anything";
@@ -311,7 +311,7 @@ class HaproxyReader {
     Block block{head_.name, server.file, server.line, {}};
     const auto find = [&](const std::string& name) {
       const bool is_own =
-          is_keyword(kOfServer, name) || name.ends_with("port") || name.starts_with("on-");
+          is_keyword(kServerSettings, name) || name.ends_with("port") || name.starts_with("on-");
       return (is_own ? server.options : now_).find(name, server.branches);
     };
     for (const Wanted& setting : wanted_) {
@@ -352,8 +352,8 @@ class HaproxyReader {
         set("ssl", option, options);
       } else if (is_keyword(kWithValue, option.text)) {
         const bool has_value = ++at < words.size();
-        if (is_keyword(kOfServer, option.text) || option.text == "port" || option.text == "track" ||
-            option.text == "on-marked-down")
+        if (is_keyword(kServerSettings, option.text) || option.text == "port" ||
+            option.text == "track" || option.text == "on-marked-down")
           set(option.text, has_value ? words[at] : HaproxyWord{"nothing", false, option.branches},
               options);
       }
@@ -384,8 +384,8 @@ class HaproxyReader {
   Assignments last_defaults_, now_;
   Section section_ = Section::none;  // Lines before any section are a part of one.
   std::string section_name_;
-  std::string expected_ = "anything";  // the role that a tcp-check of this section asks for
-  bool has_uri_ = false;               // An http-check of this section names one.
+  std::string expected_ = "anything";         // the role that a tcp-check of this section asks for
+  bool has_uri_ = false;                      // An http-check of this section names one.
   std::map<std::string, Given> of_trackers_;  // on-marked-down, by the backend that is tracked
   Block head_;
   Branches head_branches_;

@@ -10,7 +10,7 @@ namespace flatline::config {
 namespace {
 
 using Enclosure = std::pair<std::string_view, std::string_view>;
-constexpr std::array<Enclosure, 3> kTemplateRemarks{{{"{#", "#}"}, {"<%#", "%>"}, {"{{/*", "}}"}}};
+constexpr std::array<Enclosure, 3> kTemplateComments{{{"{#", "#}"}, {"<%#", "%>"}, {"{{/*", "}}"}}};
 constexpr std::array<Enclosure, 6> kTemplateTags{
     {{"{{", "}}"}, {"{%", "%}"}, {"<%", "%>"}, {"%{ ", "}"}, {"%{~", "}"}, {"${", "}"}}};
 
@@ -30,7 +30,7 @@ class HaproxySplitter {
  private:
   void step() {
     const char c = rest_.front();
-    if (!enclosed(kTemplateRemarks).empty()) return;
+    if (!enclosed(kTemplateComments).empty()) return;
     if (const std::string_view tag = enclosed(kTemplateTags); !tag.empty()) return take_tag(tag);
     if (c == '\n') {
       ++number_;
@@ -69,26 +69,29 @@ class HaproxySplitter {
   }
 
   void take_tag(std::string_view tag) {
-    std::string_view verb = tag.substr(std::min(tag.size(), tag.find_first_not_of("{%<-+~ \t\n")));
+    std::string_view keyword =
+        tag.substr(std::min(tag.size(), tag.find_first_not_of("{%<-+~ \t\n")));
     const bool opens_ruby_block = tag.find(" do") != std::string_view::npos;
-    const bool is_assignment = verb.starts_with('$') && verb.find(":=") != std::string_view::npos;
-    verb = verb.substr(0, verb.find_first_of(" \t\n(-~%}"));
-    const bool only_steers = tag.starts_with("{%") || tag.starts_with("%{") || is_assignment ||
-                             (tag.starts_with("<%") && !tag.starts_with("<%="));
-    const bool is_steering = !tag.starts_with("${") && steer(verb, only_steers && opens_ruby_block);
-    if (is_comment_ || is_steering || (only_steers && verb != "include")) return;
+    const bool is_assignment =
+        keyword.starts_with('$') && keyword.find(":=") != std::string_view::npos;
+    keyword = keyword.substr(0, keyword.find_first_of(" \t\n(-~%}"));
+    const bool writes_nothing = tag.starts_with("{%") || tag.starts_with("%{") || is_assignment ||
+                                (tag.starts_with("<%") && !tag.starts_with("<%="));
+    const bool is_branch_tag =
+        !tag.starts_with("${") && follow_branch(keyword, writes_nothing && opens_ruby_block);
+    if (is_comment_ || is_branch_tag || (writes_nothing && keyword != "include")) return;
     word_.text += tag;
     word_.has_variable = true;
   }
 
   // A loop is a branch too, because it may have no round.
-  bool steer(std::string_view verb, bool opens) {
+  bool follow_branch(std::string_view keyword, bool opens) {
     constexpr std::array<std::string_view, 6> kOpening{"if",  "unless", "range",
                                                        "for", "with",   "define"};
     constexpr std::array<std::string_view, 3> kOther{"else", "elif", "elsif"};
     constexpr std::array<std::string_view, 4> kClosing{"end", "endif", "endfor", "endwith"};
-    opens = opens || is_keyword(kOpening, verb);
-    if (!opens && !is_keyword(kOther, verb) && !is_keyword(kClosing, verb)) return false;
+    opens = opens || is_keyword(kOpening, keyword);
+    if (!opens && !is_keyword(kOther, keyword) && !is_keyword(kClosing, keyword)) return false;
     // A word that goes on behind the tag differs with the branch.
     if (rest_.find_first_of(" \t\r\n") == 0 || rest_.empty()) end_word();
     word_.has_variable = word_.has_variable || !word_.text.empty();
@@ -96,7 +99,7 @@ class HaproxySplitter {
       if (branches_.size() < Text::kMostDepth) branches_.push_back({++choices_, 0});
     } else if (!branches_.empty()) {
       ++branches_.back().arm;
-      if (is_keyword(kClosing, verb)) branches_.pop_back();
+      if (is_keyword(kClosing, keyword)) branches_.pop_back();
     }
     return true;
   }
@@ -111,7 +114,7 @@ class HaproxySplitter {
     end_word();
     const std::string first = line_.words.empty() ? "" : line_.words.front().text;
     if (first.starts_with('.')) {
-      steer(first.substr(1), false);
+      follow_branch(first.substr(1), false);
     } else if (!first.empty()) {
       lines_.push_back(std::move(line_));
     }

@@ -86,15 +86,15 @@ void fill(Block& block, const Given& given) {
   if (block.find(given.name) == nullptr) block.settings.push_back(given);
 }
 
-void Gaps::add_main(const Text& text, const Word& word, const std::string& why,
-                    std::vector<Given>& out) const {
+void HiddenSettings::add_main(const Text& text, const Word& word, const std::string& why,
+                              std::vector<Given>& out) const {
   for (const Wanted& setting : wanted_) {
     if (setting.is_main)
       out.push_back({setting.name, word.text, text.file(), word.line, true, 0, false, why});
   }
 }
 
-void Gaps::add_include(const Text& text, std::size_t at, std::vector<Given>& out) const {
+void HiddenSettings::add_include(const Text& text, std::size_t at, std::vector<Given>& out) const {
   constexpr std::size_t kNear = 4;
   const std::vector<Word>& words = text.words();
   const Word& word = words[at];
@@ -128,7 +128,7 @@ void Gaps::add_include(const Text& text, std::size_t at, std::vector<Given>& out
 }
 
 // A variable in the place of a key, or of whole lines.
-void Gaps::add_inserted(const Text& text, std::size_t at, std::vector<Given>& out) const {
+void HiddenSettings::add_inserted(const Text& text, std::size_t at, std::vector<Given>& out) const {
   const std::vector<Word>& words = text.words();
   const Word& word = words[at];
   if (word.name == "<<" && word.assigns)
@@ -152,7 +152,7 @@ void Gaps::add_inserted(const Text& text, std::size_t at, std::vector<Given>& ou
 }
 
 // Options that stand in one string may be filled in as a whole, or in part.
-void Gaps::add_resets(const Text& text, std::vector<Given>& out) const {
+void HiddenSettings::add_resets(const Text& text, std::vector<Given>& out) const {
   const std::vector<Word>& words = text.words();
   Paths keys = way_.also_resets;
   keys.push_back(way_.resets);
@@ -162,7 +162,7 @@ void Gaps::add_resets(const Text& text, std::vector<Given>& out) const {
   }
   if (!last) return;
   // The options are here, so they are not looked for in other files.
-  std::erase_if(out, [](const Given& gap) { return gap.name != "<<"; });
+  std::erase_if(out, [](const Given& doubt) { return doubt.name != "<<"; });
   for (std::size_t at = *last + 1; at < words.size() && words[at].row == words[*last].row; ++at) {
     const bool is_option = at == *last + 1 || words[at].begins;
     if (is_option && !words[at].is_directive && has_variable(words[at].text) &&
@@ -172,7 +172,7 @@ void Gaps::add_resets(const Text& text, std::vector<Given>& out) const {
   }
 }
 
-void Gaps::add_not_simulated(const Text& text, std::vector<Given>& out) const {
+void HiddenSettings::add_not_simulated(const Text& text, std::vector<Given>& out) const {
   for (const auto& pair : way_.only) {
     const std::string& key = pair.first;
     Wanted choice{key.substr(key.starts_with("*.") ? 2 : 0)};
@@ -188,7 +188,7 @@ void Gaps::add_not_simulated(const Text& text, std::vector<Given>& out) const {
   }
 }
 
-std::vector<Given> Gaps::in_block(const Text& text, std::size_t scope) const {
+std::vector<Given> HiddenSettings::in_block(const Text& text, std::size_t scope) const {
   std::vector<Given> out;
   for (std::size_t at = text.scopes()[scope].first; at < text.scopes()[scope].end; ++at) {
     const Word& word = text.words()[at];
@@ -205,7 +205,7 @@ std::vector<Given> Gaps::in_block(const Text& text, std::size_t scope) const {
   return out;
 }
 
-std::vector<Given> Gaps::in_file(const Text& text, const std::vector<Hit>& hits) const {
+std::vector<Given> HiddenSettings::in_file(const Text& text, const std::vector<Hit>& hits) const {
   constexpr std::size_t kMost = 100;
   const std::vector<Word>& words = text.words();
   std::vector<Given> out;
@@ -216,7 +216,7 @@ std::vector<Given> Gaps::in_file(const Text& text, const std::vector<Hit>& hits)
   for (const std::string& path : paths) {
     for (const std::size_t scope : text.blocks(path)) places.insert(scope);
     for (const Text::Match& match : text.find(path)) {
-      if (const std::optional<Given> gap = filled_in(text, match.word)) out.push_back(*gap);
+      if (const std::optional<Given> doubt = filled_in(text, match.word)) out.push_back(*doubt);
     }
   }
   for (const Hit& hit : hits) places.insert(named_around(text, hit.scope));

@@ -21,11 +21,11 @@ std::optional<Given> filled_in(const Text& text, std::size_t key);
 void fill(Block& block, const Given& given);
 
 /// Each gap is an unknown Given: of the whole block, or of the product's main setting.
-class Gaps {
+class HiddenSettings {
  public:
   /// REQUIRES: the arguments outlive it.
-  Gaps(const std::vector<Text>& files, const Way& way, const std::vector<Wanted>& wanted,
-       const Paths& others)
+  HiddenSettings(const std::vector<Text>& files, const Way& way, const std::vector<Wanted>& wanted,
+                 const Paths& others)
       : files_(files), way_(way), wanted_(wanted), others_(others) {}
 
   /// Those that stand right in this block.

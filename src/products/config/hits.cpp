@@ -191,16 +191,16 @@ class Finder {
     taken_.insert(match.word);
     if (key.joined && !way_.not_behind.empty() && words_[match.word - 1].name == way_.not_behind)
       return;
-    Seen seen = value_behind(text_, match.word, setting, way_.same);
+    KeyValue value = value_behind(text_, match.word, setting, way_.same);
     const bool is_common = lists(way_.common, setting.name);
     // Everyday words such as "interval" and "quorum" are often only mentioned.
     const bool is_word = setting.name.find_first_of(".-_") == std::string::npos || is_common;
-    if (!seen.given || (seen.is_vague && is_word && !key.assigns &&
-                        key.name == lower_case(setting.name) && !is_under))
+    if (!value.given || (value.is_vague && is_word && !key.assigns &&
+                         key.name == lower_case(setting.name) && !is_under))
       return;
-    hits_.push_back({std::move(*seen.given), match.word, key.scope, match.outer,
-                     std::max(key.arm, words_[seen.word].arm), is_under, !is_common,
-                     seen.is_vague});
+    hits_.push_back({std::move(*value.given), match.word, key.scope, match.outer,
+                     std::max(key.arm, words_[value.word].arm), is_under, !is_common,
+                     value.is_vague});
   }
 
   // "patroni_loop_wait" is read. A longer or another spelling, such as "electionTimeout", may set
@@ -229,7 +229,7 @@ class Finder {
   }
 
   void compare(const Wanted& setting, std::size_t at, const std::string& letters, bool has_role) {
-    constexpr std::size_t kTelling = 8;  // Shorter names end many others.
+    constexpr std::size_t kShortestDistinct = 8;  // Shorter names end many others.
     const std::string own = letters_of(setting.name);
     if (!letters.ends_with(own)) return;
     const std::string front = letters.substr(0, letters.size() - own.size());
@@ -242,7 +242,7 @@ class Finder {
     }
     const bool is_common =
         lists(way_.common, setting.name) || lists(way_.common, "/" + setting.name);
-    if (own.size() < kTelling || (is_common && !has_role && !front.empty()) ||
+    if (own.size() < kShortestDistinct || (is_common && !has_role && !front.empty()) ||
         !setting.words.empty() || is_unlike(front))
       return;
     take(setting, Text::Match{at, words_[at].scope}, false);
@@ -254,11 +254,11 @@ class Finder {
 
   // A pattern of sed, or "${NAME:=5}", has the name within a word.
   void look_inside(const Wanted& setting, std::size_t at, const std::string& letters) {
-    constexpr std::size_t kTelling = 14;
+    constexpr std::size_t kShortestDistinct = 14;
     const std::string own = letters_of(setting.name);
     const Word& word = words_[at];
-    if (own.size() < kTelling || letters.find(own) == std::string::npos || taken_.contains(at) ||
-        lists(way_.common, setting.name) || is_unlike(letters))
+    if (own.size() < kShortestDistinct || letters.find(own) == std::string::npos ||
+        taken_.contains(at) || lists(way_.common, setting.name) || is_unlike(letters))
       return;
     const Given given{
         setting.name, word.text, text_.file(), word.line,
@@ -375,7 +375,7 @@ bool covers(const Text& text, const std::vector<const Hit*>& hits, std::size_t a
 }
 
 // `hits`: those of one setting.
-Given one_of(const Text& text, const std::vector<const Hit*>& hits, std::size_t arm) {
+Given final_value(const Text& text, const std::vector<const Hit*>& hits, std::size_t arm) {
   std::vector<const Hit*> possible;
   bool is_certain = false;
   for (const Hit* hit : hits) {
@@ -467,13 +467,13 @@ std::size_t arm_of_product(const Text& text, const Paths& signs, const std::vect
   return has_sign ? std::max(of_signs, of_file) : of_file;
 }
 
-std::vector<Given> settled(const Text& text, const std::vector<Hit>& hits, std::size_t arm) {
+std::vector<Given> final_values(const Text& text, const std::vector<Hit>& hits, std::size_t arm) {
   std::map<std::string, std::vector<const Hit*>> by_name;
   for (const Hit& hit : hits) by_name[hit.given.name].push_back(&hit);
   std::vector<Given> out;
   for (const Hit& hit : hits) {
     const std::vector<const Hit*>& own = by_name[hit.given.name];
-    if (own.back() == &hit) out.push_back(one_of(text, own, arm));
+    if (own.back() == &hit) out.push_back(final_value(text, own, arm));
   }
   return out;
 }

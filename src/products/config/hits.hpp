@@ -38,6 +38,6 @@ std::size_t arm_of_product(const Text& text, const Paths& signs, const std::vect
 
 /// One value for each setting, of the hits in a block that begins in this arm. The last one counts.
 /// It is unknown if it depends on the branches that a template takes.
-std::vector<Given> settled(const Text& text, const std::vector<Hit>& hits, std::size_t arm);
+std::vector<Given> final_values(const Text& text, const std::vector<Hit>& hits, std::size_t arm);
 
 }  // namespace flatline::config

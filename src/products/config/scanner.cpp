@@ -26,7 +26,7 @@ class Scanner {
       : all_(content),
         form_(form),
         last_closer_(content.rfind("*/")),
-        last_remark_end_(content.rfind("#}")) {
+        last_jinja_closer_(content.rfind("#}")) {
     const std::size_t first = all_.find_first_not_of(" \t\r\n");
     is_all_xml_ = first != kNowhere && all_[first] == '<' && all_.substr(first, 2) != "<%";
     has_xml_ = all_.find("</property>") != kNowhere;
@@ -245,7 +245,7 @@ class Scanner {
   // "{{ name }}: value"
   [[nodiscard]] bool has_key_here() const { return peek(variable_length()) == ':'; }
   [[nodiscard]] bool is_directive_here() const {
-    return steering_of(rest().substr(0, variable_length())) != Steers::no;
+    return directive_kind_of(rest().substr(0, variable_length())) != DirectiveKind::none;
   }
 
   // A line is the head of those below it that are indented further, and of items at its own level.
@@ -281,9 +281,9 @@ class Scanner {
       begin_text();
       if (peek(0) == '\n') return;
     }
-    if (rest().starts_with("{{/*") || rest().starts_with("{{- /*")) return skip_remark();
+    if (rest().starts_with("{{/*") || rest().starts_with("{{- /*")) return skip_go_comment();
     if (rest().starts_with("<!--")) return skip_past("-->");
-    if (rest().starts_with("{#") && last_remark_end_ != kNowhere && last_remark_end_ > at_)
+    if (rest().starts_with("{#") && last_jinja_closer_ != kNowhere && last_jinja_closer_ > at_)
       return skip_past("#}");
     if (quote_ == 0 && after_blank() && rest().starts_with("/*") && last_closer_ != kNowhere &&
         last_closer_ > at_ && (ends_word(2) || peek(2) == '*' || head_ == kNowhere))
@@ -295,7 +295,7 @@ class Scanner {
     ++at_;
   }
 
-  void skip_remark() {
+  void skip_go_comment() {
     skip_past("*/");
     skip_blanks();
     if (rest().starts_with("-}}")) ++at_;
@@ -435,7 +435,7 @@ class Scanner {
 
   std::string_view all_;
   Form form_;
-  std::size_t last_closer_, last_remark_end_;  // of comments of C and of Jinja
+  std::size_t last_closer_, last_jinja_closer_;  // of comments of C and of Jinja
   bool is_all_xml_ = false, has_xml_ = false;
   bool is_xml_ = false;  // this line
   std::size_t at_ = 0;

@@ -18,7 +18,8 @@ class SentinelReader {
   SentinelReader(const Text& text, const std::vector<Wanted>& wanted)
       : text_(text), words_(text.words()), wanted_(wanted) {}
 
-  std::vector<Block> blocks(const Gaps& gaps, const std::vector<Hit>& named, bool is_alone) && {
+  std::vector<Block> blocks(const HiddenSettings& hidden, const std::vector<Hit>& named,
+                            bool is_alone) && {
     const bool is_printed = text_.mentions("num-other-sentinels");
     for (std::size_t at = 0; at < words_.size(); ++at) {
       if (words_[at].name == "sentinel" && !words_[at].is_prose && on_line(at) >= 3) {
@@ -32,14 +33,14 @@ class SentinelReader {
     for (const Hit& hit : named) {
       if (!used_rows_.contains(words_[hit.word].row)) doubt(hit.given.name, words_[hit.word]);
     }
-    for (const Given& gap : gaps.in_block(text_, first_scope_)) fill(doubts_, gap);
+    for (const Given& doubt : hidden.in_block(text_, first_scope_)) fill(doubts_, doubt);
     const bool knows_all =
         is_alone && !has_variable_name_ && doubts_.settings.empty() && is_whole();
     const std::size_t arm_of_file = arm_of_product(text_, {}, masters_.front().hits);
     std::vector<Block> out;
     for (Master& one : masters_) {
       if (one.hits.empty() && !one.monitor) continue;
-      one.block.settings = settled(text_, one.hits, one.monitor.value_or(arm_of_file));
+      one.block.settings = final_values(text_, one.hits, one.monitor.value_or(arm_of_file));
       if (knows_all && !one.monitor && one.needs_monitor && !one.block.settings.empty())
         one.block.settings.front().refusal = "a line \"sentinel monitor\" for this " +
                                              one.block.name +
@@ -192,13 +193,13 @@ class SentinelReader {
 
 }  // namespace
 
-std::vector<Block> sentinel_blocks(const Gaps& gaps, const std::vector<Text>& files,
+std::vector<Block> sentinel_blocks(const HiddenSettings& hidden, const std::vector<Text>& files,
                                    const Text& text, const std::vector<Wanted>& wanted,
                                    const std::vector<Hit>& named) {
   const bool is_alone = std::none_of(files.begin(), files.end(), [&](const Text& other) {
     return &other != &text && other.mentions("sentinel & monitor");
   });
-  return SentinelReader(text, wanted).blocks(gaps, named, is_alone && !text.mentions("include"));
+  return SentinelReader(text, wanted).blocks(hidden, named, is_alone && !text.mentions("include"));
 }
 
 }  // namespace flatline::config

@@ -16,12 +16,12 @@ std::vector<Block> haproxy_blocks(const std::vector<Text>& files,
 
 /// A block for each master: of sentinel.conf, of SENTINEL SET, or of what SENTINEL MASTERS prints.
 /// `named` are all places at which the text names a setting.
-std::vector<Block> sentinel_blocks(const Gaps& gaps, const std::vector<Text>& files,
+std::vector<Block> sentinel_blocks(const HiddenSettings& hidden, const std::vector<Text>& files,
                                    const Text& text, const std::vector<Wanted>& wanted,
                                    const std::vector<Hit>& named);
 
 /// A block for each one `under` the way's paths.
-std::vector<Block> each_block(const Gaps& gaps, const Text& text, const Way& way,
+std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,
                               const std::vector<Hit>& hits);
 
 }  // namespace flatline::config

@@ -10,18 +10,18 @@
 
 namespace flatline::config {
 
-enum class Steers : std::uint8_t {
-  no,         ///< It is no directive, or one that writes something.
-  quietly,    ///< It writes nothing and opens nothing: an assignment.
-  groups,     ///< It opens a part that is always there: "define".
-  opens,      ///< "if", "for"
-  next,       ///< "elif"
-  otherwise,  ///< "else"
-  ends,
+enum class DirectiveKind : std::uint8_t {
+  none,          ///< It is no directive, or one that writes something.
+  statement,     ///< It writes nothing and opens nothing: an assignment.
+  group,         ///< It opens a part that is always there: "define".
+  first_branch,  ///< "if", "for"
+  next_branch,   ///< "elif"
+  else_branch,   ///< "else"
+  end,
 };
 
 /// What a piece such as "{% if x %}" does.
-Steers steering_of(std::string_view piece);
+DirectiveKind directive_kind_of(std::string_view piece);
 
 /// Gives each word its arm, and returns all arms. An arm stands behind its parent.
 std::vector<Arm> mark_arms(std::vector<Word>& words);

@@ -54,22 +54,22 @@ Result<Text> Text::read(std::string_view content, const std::string& file) {
   for (std::size_t at = 0; (at = plain.find("\xc2\xa0", at)) != std::string::npos;)
     plain[at] = plain[at + 1] = ' ';
   const Tree tree = parse_tree(plain, file);
-  Layout layout = tree.is_read() ? lay_out(tree, plain) : Layout{};
-  if (tree.too_large_at > 0 || layout.too_large_at > 0)
-    return problem_in(file, std::max(tree.too_large_at, layout.too_large_at),
+  TreeWords converted = tree.is_read() ? tree_to_words(tree, plain) : TreeWords{};
+  if (tree.too_large_at > 0 || converted.too_large_at > 0)
+    return problem_in(file, std::max(tree.too_large_at, converted.too_large_at),
                       "its aliases repeat too much", "at most 4 MB of repeated text");
   const bool is_for_yaml =
       has_ending(file, {"yaml", "yml"}) || plain.find("apiVersion: ") != std::string::npos;
   if (!tree.is_read() && tree.too_deep_at == 0)
-    layout.scanned = scan(plain, is_for_yaml ? Form::yaml : Form::any);
-  if (const int line = std::max(tree.too_deep_at, layout.scanned.too_deep_at); line > 0)
+    converted.scanned = scan(plain, is_for_yaml ? Form::yaml : Form::any);
+  if (const int line = std::max(tree.too_deep_at, converted.scanned.too_deep_at); line > 0)
     return problem_in(file, line, "blocks lie too deep within each other",
                       "at most " + std::to_string(kMostDepth) + " levels");
   Text text;
   text.is_parsed_ = tree.is_read();
   text.is_yaml_ = tree.is_read() ? !tree.is_json : has_ending(file, {"yaml", "yml"});
-  const bool is_broken =
-      text.is_yaml_ ? !tree.error.empty() : layout.scanned.is_cut_off && has_ending(file, {"json"});
+  const bool is_broken = text.is_yaml_ ? !tree.error.empty()
+                                       : converted.scanned.is_cut_off && has_ending(file, {"json"});
   if (is_broken && !is_template(plain)) {
     text.flaw_ = text.is_yaml_ ? "the file is no valid YAML: " + tree.error
                                : "the file ends before its brackets are closed";
@@ -77,9 +77,9 @@ Result<Text> Text::read(std::string_view content, const std::string& file) {
   }
   text.file_ = file;
   text.content_ = std::move(plain);
-  text.words_ = std::move(layout.scanned.words);
-  text.scopes_ = std::move(layout.scanned.scopes);
-  text.embedded_ = std::move(layout.embedded);
+  text.words_ = std::move(converted.scanned.words);
+  text.scopes_ = std::move(converted.scanned.scopes);
+  text.embedded_ = std::move(converted.embedded);
   text.index();
   return text;
 }
@@ -89,8 +89,10 @@ void Text::index() {
   for (std::size_t i = 0; i < words_.size(); ++i) {
     const Word& word = words_[i];
     if (!word.is_prose) by_last_part_[std::string(last_part(word.name))].push_back(i);
-    const Steers steers = word.is_directive ? steering_of(word.text) : Steers::no;
-    if (steers == Steers::next || steers == Steers::otherwise) branch_lines_.push_back(word.line);
+    const DirectiveKind directive =
+        word.is_directive ? directive_kind_of(word.text) : DirectiveKind::none;
+    if (directive == DirectiveKind::next_branch || directive == DirectiveKind::else_branch)
+      branch_lines_.push_back(word.line);
   }
   std::sort(branch_lines_.begin(), branch_lines_.end());
   paths_ = paths_in(0);

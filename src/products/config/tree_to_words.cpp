@@ -60,7 +60,7 @@ bool is_schema(const Entries& entries) {
 }
 
 // Such a key only holds an anchor. Its settings count where the aliases stand.
-bool is_store(const std::string& key) {
+bool only_holds_anchor(const std::string& key) {
   return key.starts_with("x-") || key.starts_with('.') || key.starts_with('_') || key == "base" ||
          key == "common" || key == "defaults";
 }
@@ -86,10 +86,10 @@ int first_line_of(const Node& node) {
   return std::min(node.last_line, node.line + (is_block ? 1 : 0));
 }
 
-class Writer {
+class TreeWalker {
  public:
   // `level`: so many texts lie around this one. `budget`: so many bytes may still be written.
-  Writer(const Tree& tree, std::string_view content, int level, std::size_t& budget)
+  TreeWalker(const Tree& tree, std::string_view content, int level, std::size_t& budget)
       : tree_(tree), content_(content), level_(level), budget_(budget) {
     scopes().emplace_back();
     for (std::size_t at = 0; at < content.size(); ++at) {
@@ -97,7 +97,7 @@ class Writer {
     }
   }
 
-  Layout run() && {
+  TreeWords run() && {
     for (const std::size_t document : tree_.documents) {
       const Node& root = tree_.nodes[document];
       if (tree_.documents.size() > 1) open("", root.line);
@@ -146,7 +146,8 @@ class Writer {
     const Entries entries = entries_of(tree_, node);
     if (is_schema(entries)) return;
     for (const auto& [key, value] : entries) {
-      if (!(is_document && value->is_aliased && is_store(key->text))) write_entry(*key, *value);
+      if (!(is_document && value->is_aliased && only_holds_anchor(key->text)))
+        write_entry(*key, *value);
     }
   }
 
@@ -208,14 +209,14 @@ class Writer {
       out_.embedded.push_back({text, first_line_of(node), node.last_line});
     const bool may_parse = level_ < kMostLevels && (is_long || text.starts_with("{\""));
     const Tree inner = may_parse ? parse_tree(text, key) : Tree{};
-    Layout layout =
+    TreeWords converted =
         inner.is_read()
-            ? Writer(inner, text, level_ + 1, budget_).run()
-            : Layout{scan(text, is_long ? Form::any : Form::string), {}, inner.too_large_at};
-    if (layout.too_large_at > 0) out_.too_large_at = node.line;
-    if (layout.scanned.too_deep_at > 0) out_.scanned.too_deep_at = node.line;
-    move_lines(layout.scanned, node);
-    insert(std::move(layout.scanned), is_long);
+            ? TreeWalker(inner, text, level_ + 1, budget_).run()
+            : TreeWords{scan(text, is_long ? Form::any : Form::string), {}, inner.too_large_at};
+    if (converted.too_large_at > 0) out_.too_large_at = node.line;
+    if (converted.scanned.too_deep_at > 0) out_.scanned.too_deep_at = node.line;
+    move_lines(converted.scanned, node);
+    insert(std::move(converted.scanned), is_long);
   }
 
   // From the lines of a text to those of the file around it.
@@ -266,18 +267,18 @@ class Writer {
   int level_;
   std::size_t& budget_;
   std::vector<std::size_t> line_begins_{0};
-  Layout out_;
+  TreeWords out_;
   std::set<const Node*> listed_;  // among the embedded texts
   std::size_t scope_ = 0, row_ = 0;
 };
 
 }  // namespace
 
-Layout lay_out(const Tree& tree, std::string_view content) {
+TreeWords tree_to_words(const Tree& tree, std::string_view content) {
   // A text is counted once more for each level at which it is read.
   constexpr std::size_t kTimes = 6;
   std::size_t budget = kTimes * content.size() + Text::kMostBytes;
-  return Writer(tree, content, 0, budget).run();
+  return TreeWalker(tree, content, 0, budget).run();
 }
 
 }  // namespace flatline::config

@@ -9,7 +9,7 @@
 
 namespace flatline::config {
 
-struct Layout {
+struct TreeWords {
   Scanned scanned;
   std::vector<Embedded> embedded;
   int too_large_at = 0;  ///< The line at which aliases had repeated too much; 0: they did not.
@@ -17,6 +17,6 @@ struct Layout {
 
 /// Aliases and merges are written out, and of two equal keys the last one stays. A text that holds
 /// a configuration is read as one. `content` is what the tree was parsed from.
-Layout lay_out(const Tree& tree, std::string_view content);
+TreeWords tree_to_words(const Tree& tree, std::string_view content);
 
 }  // namespace flatline::config

@@ -41,14 +41,14 @@ void add_names_in(std::string_view string, std::set<std::string_view>& names) {
 
 UriUses::UriUses(const Text& text, std::string_view part) {
   if (text.is_code() && !has_ending(text.file(), {"config", "toml"})) tokens_ = tokens_of(text);
-  std::vector<std::pair<std::size_t, Course>> strings;
+  std::vector<std::pair<std::size_t, Destination>> strings;
   for (std::size_t at = 0; at < tokens_.size(); ++at) {
     const Token& token = tokens_[at];
     if (token.kind == Token::Kind::string && token.text.find(part) != std::string_view::npos)
-      strings.emplace_back(at, courses_.course_of(at));
+      strings.emplace_back(at, flow_.destination_of(at));
     if (token.kind == Token::Kind::string) add_names_in(token.text, named_in_strings_);
     if (token.kind != Token::Kind::name) continue;
-    if (courses_.text_at(at + 1) == "(")
+    if (flow_.text_at(at + 1) == "(")
       other_calls_[family_of(token.text)].insert(at);
     else
       mentions_[last_part(token.text)].push_back(at);
@@ -56,7 +56,7 @@ UriUses::UriUses(const Text& text, std::string_view part) {
 
   has_connection_ =
       std::ranges::any_of(other_calls_, [](const auto& calls) { return connects(calls.first); });
-  for (const auto& [at, course] : strings) note(course);
+  for (const auto& [at, destination] : strings) note(destination);
   while (!unfollowed_.empty()) {
     const std::string_view name = unfollowed_.back();
     unfollowed_.pop_back();
@@ -65,10 +65,10 @@ UriUses::UriUses(const Text& text, std::string_view part) {
   for (auto& [name, variable] : variables_)
     variable.is_doubted = variable.is_doubted || has_other_source(name);
 
-  for (const auto& [at, course] : strings) {
-    const bool is_sure = ends_surely(course);
+  for (const auto& [at, destination] : strings) {
+    const bool is_sure = ends_surely(destination);
     const std::string_view function =
-        course.end == Course::End::connection ? courses_.text_at(course.function) : "";
+        destination.end == Destination::End::connection ? flow_.text_at(destination.function) : "";
     for (int line = tokens_[at].line; line <= tokens_[at].last_line; ++line) {
       if (!is_sure) unsure_lines_.insert(line);
       std::string_view& receiver = receivers_.emplace(line, function).first->second;
@@ -87,41 +87,41 @@ std::string_view UriUses::receiver_in(int line) const {
 }
 
 // The name of the variable that holds the string at this destination, if there is one.
-std::optional<std::string_view> UriUses::variable_of(const Course& course) const {
-  if (course.holder == Token::kNone) return std::nullopt;
-  return last_part(courses_.text_at(course.holder));
+std::optional<std::string_view> UriUses::variable_of(const Destination& destination) const {
+  if (destination.holder == Token::kNone) return std::nullopt;
+  return last_part(flow_.text_at(destination.holder));
 }
 
 // Notes that the string gets to the end of this course.
-void UriUses::note(const Course& course) {
-  if (course.end == Course::End::connection)
-    other_calls_[family_of(courses_.text_at(course.function))].erase(course.function);
-  const auto name = variable_of(course);
+void UriUses::note(const Destination& destination) {
+  if (destination.end == Destination::End::connection)
+    other_calls_[family_of(flow_.text_at(destination.function))].erase(destination.function);
+  const auto name = variable_of(destination);
   if (!name) return;
   const auto [variable, is_new] = variables_.try_emplace(*name);
-  variable->second.targets.insert(course.holder);
+  variable->second.targets.insert(destination.holder);
   if (is_new) unfollowed_.push_back(variable->first);
 }
 
 void UriUses::follow(std::string_view name) {
   Variable& variable = variables_.at(name);
-  const std::string_view spelling = without_this(courses_.text_at(*variable.targets.begin()));
+  const std::string_view spelling = without_this(flow_.text_at(*variable.targets.begin()));
   variable.is_read = named_in_strings_.contains(name);
   for (const std::size_t at : mentions_[name]) {
-    if (variable.targets.contains(at) || courses_.value_given_to(at) != Token::kNone ||
-        courses_.names_argument(at) || courses_.is_only_listed(at))
+    if (variable.targets.contains(at) || flow_.value_given_to(at) != Token::kNone ||
+        flow_.names_argument(at) || flow_.is_only_listed(at))
       continue;
     variable.is_read = true;
-    if (courses_.is_tested(at)) continue;
-    const Course course = courses_.course_of(at);
-    const bool is_lost = course.end == Course::End::unknown && !courses_.is_argument(at);
-    if (is_lost || course.end == Course::End::choice) variable.is_doubted = true;
+    if (flow_.is_tested(at)) continue;
+    const Destination destination = flow_.destination_of(at);
+    const bool is_lost = destination.end == Destination::End::unknown && !flow_.is_argument(at);
+    if (is_lost || destination.end == Destination::End::choice) variable.is_doubted = true;
     // A field of a class is only a default for `settings.url`.
-    if (without_this(courses_.text_at(at)) != spelling) continue;
-    note(course);
-    if (course.end == Course::End::connection)
-      variable.connectors.insert(courses_.text_at(course.function));
-    if (const auto copy = variable_of(course)) variable.copies.insert(*copy);
+    if (without_this(flow_.text_at(at)) != spelling) continue;
+    note(destination);
+    if (destination.end == Destination::End::connection)
+      variable.connectors.insert(flow_.text_at(destination.function));
+    if (const auto copy = variable_of(destination)) variable.copies.insert(*copy);
   }
 }
 
@@ -129,31 +129,30 @@ void UriUses::follow(std::string_view name) {
 bool UriUses::has_other_source(std::string_view name) const {
   const std::set<std::size_t>& targets = variables_.at(name).targets;
   return std::ranges::any_of(mentions_.at(name), [&](std::size_t at) {
-    if (targets.contains(at) || courses_.names_argument(at) || courses_.is_only_listed(at))
-      return false;
-    const std::size_t value = courses_.value_given_to(at);
+    if (targets.contains(at) || flow_.names_argument(at) || flow_.is_only_listed(at)) return false;
+    const std::size_t value = flow_.value_given_to(at);
     if (value == Token::kNone) return at < *targets.begin();
-    return !courses_.is_empty_value(value) || courses_.text_at(tokens_[at].opener) == "(";
+    return !flow_.is_empty_value(value) || flow_.text_at(tokens_[at].opener) == "(";
   });
 }
 
 // .NET's factory and Celery read a property. A file that does not connect holds settings.
 bool UriUses::is_read_by_library(const Variable& variable) const {
   const std::size_t first = *variable.targets.begin();
-  const std::string_view name = courses_.text_at(first);
-  const bool is_object = courses_.text_at(courses_.value_given_to(first)) == "new";
+  const std::string_view name = flow_.text_at(first);
+  const bool is_object = flow_.text_at(flow_.value_given_to(first)) == "new";
   if ((last_part(name) == "Uri" && is_object) || name.ends_with(".broker_url")) return true;
-  return !has_connection_ && !variable.is_read && courses_.is_at_top(first);
+  return !has_connection_ && !variable.is_read && flow_.is_at_top(first);
 }
 
-bool UriUses::ends_surely(const Course& course) const {
+bool UriUses::ends_surely(const Destination& destination) const {
   const auto has_no_other_call = [&](std::string_view function) {
     return other_calls_.at(family_of(function)).empty();
   };
-  bool is_used = course.end == Course::End::connection;
-  if (is_used && !has_no_other_call(courses_.text_at(course.function))) return false;
+  bool is_used = destination.end == Destination::End::connection;
+  if (is_used && !has_no_other_call(flow_.text_at(destination.function))) return false;
   std::vector<std::string_view> holders;
-  if (const auto name = variable_of(course)) holders.push_back(*name);
+  if (const auto name = variable_of(destination)) holders.push_back(*name);
   for (std::size_t i = 0; i < holders.size(); ++i) {
     const Variable& variable = variables_.at(holders[i]);
     if (variable.is_doubted || !std::ranges::all_of(variable.connectors, has_no_other_call))

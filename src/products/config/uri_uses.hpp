@@ -37,15 +37,15 @@ class UriUses {
     bool is_read = false, is_doubted = false;
   };
 
-  [[nodiscard]] std::optional<std::string_view> variable_of(const Course& course) const;
-  void note(const Course& course);
+  [[nodiscard]] std::optional<std::string_view> variable_of(const Destination& destination) const;
+  void note(const Destination& destination);
   void follow(std::string_view name);
   [[nodiscard]] bool has_other_source(std::string_view name) const;
   [[nodiscard]] bool is_read_by_library(const Variable& variable) const;
-  [[nodiscard]] bool ends_surely(const Course& course) const;
+  [[nodiscard]] bool ends_surely(const Destination& destination) const;
 
   std::vector<Token> tokens_;
-  Courses courses_{tokens_};
+  ValueFlow flow_{tokens_};
   std::map<std::string_view, std::vector<std::size_t>> mentions_;  // by the last part of the name
   std::map<std::string_view, Variable> variables_;
   std::vector<std::string_view> unfollowed_;

@@ -27,12 +27,12 @@ bool is_literal(std::string_view word) {
 }
 
 // Words that only say what type the value has.
-bool is_filler(const Word& word) {
-  constexpr std::array<std::string_view, 11> kFillers{
+bool is_type_word(const Word& word) {
+  constexpr std::array<std::string_view, 11> kTypeWords{
       "value", "$numberint", "$numberlong", "$numberdouble", "numberlong", "numberint",
       "long",  "int32",      "duration",    "!!int",         "!!str"};
   return word.name.starts_with('&') ||
-         std::find(kFillers.begin(), kFillers.end(), word.name) != kFillers.end();
+         std::find(kTypeWords.begin(), kTypeWords.end(), word.name) != kTypeWords.end();
 }
 
 // The unit that code names: TimeSpan.FromSeconds, from_secs, time.Minute. Empty if none.
@@ -149,7 +149,7 @@ std::optional<std::size_t> value_beside(const Text& text, std::size_t key) {
 std::optional<std::size_t> place_of_value(const Text& text, std::size_t key) {
   const std::vector<Word>& words = text.words();
   std::size_t at = key + 1;
-  while (at < words.size() && is_filler(words[at])) ++at;
+  while (at < words.size() && is_type_word(words[at])) ++at;
   if (at == words.size()) return std::nullopt;
   const Word& value = words[at];
   if (value.row == words[at - 1].row) {
@@ -166,14 +166,14 @@ std::optional<std::size_t> place_of_value(const Text& text, std::size_t key) {
 }
 
 // {"$numberLong": "5"}, {value: 5}, and the {seconds: 5, nanos: 0} of protocol buffers.
-Seen value_in_block(const Text& text, std::size_t key, const std::string& name) {
+KeyValue value_in_block(const Text& text, std::size_t key, const std::string& name) {
   const std::vector<Word>& words = text.words();
   const std::size_t first = key + 1;
   const std::size_t inner = first < words.size() ? words[first].scope : 0;
   if (inner <= words[key].scope || text.scopes()[inner].first != first) return {};
   const std::size_t size = text.scopes()[inner].end - first;
   const bool is_one = size == 2 && is_literal(words[first + 1].text);
-  if (is_one && is_filler(words[first]))
+  if (is_one && is_type_word(words[first]))
     return {given_at(text, words[first + 1], name, words[first + 1].text), first + 1};
   if (is_one && words[first].name == "seconds")
     return {given_at(text, words[first + 1], name, words[first + 1].text + "s"), first + 1};
@@ -183,7 +183,7 @@ Seen value_in_block(const Text& text, std::size_t key, const std::string& name) 
           key, !refers};
 }
 
-Seen parsed_value(const Text& text, std::size_t key, const std::string& name) {
+KeyValue parsed_value(const Text& text, std::size_t key, const std::string& name) {
   const std::vector<Word>& words = text.words();
   const Word& word = words[key];
   if (word.holds == Holds::nothing) return {};
@@ -202,7 +202,7 @@ Seen parsed_value(const Text& text, std::size_t key, const std::string& name) {
   return {value_at(text, *at, name), key};
 }
 
-Seen plain_value(const Text& text, std::size_t key, const std::string& name) {
+KeyValue plain_value(const Text& text, std::size_t key, const std::string& name) {
   const std::vector<Word>& words = text.words();
   if (const std::optional<std::size_t> at = place_of_value(text, key)) {
     if (words[*at].name == "null" || words[*at].name == "~") return {};
@@ -218,7 +218,7 @@ Seen plain_value(const Text& text, std::size_t key, const std::string& name) {
 }
 
 // For a setting that is one of a few words.
-Seen word_value(const Text& text, std::size_t key, const Wanted& setting, const Pairs& same) {
+KeyValue word_value(const Text& text, std::size_t key, const Wanted& setting, const Pairs& same) {
   const std::vector<Word>& words = text.words();
   const Word& word = words[key];
   const bool is_parsed = word.holds != Holds::unparsed;
@@ -280,7 +280,7 @@ Given value_at(const Text& text, std::size_t at, const std::string& name) {
   return out;
 }
 
-Seen value_behind(const Text& text, std::size_t key, const Wanted& setting, const Pairs& same) {
+KeyValue value_behind(const Text& text, std::size_t key, const Wanted& setting, const Pairs& same) {
   const std::vector<Word>& words = text.words();
   const std::size_t at = value_beside(text, key).value_or(key);
   if (words[at].name == "valuefrom")

@@ -27,7 +27,7 @@ bool assigns(std::string_view text) {
   return text == "=" || text == ":=";
 }
 
-bool steers(std::string_view text) {
+bool is_control_keyword(std::string_view text) {
   return is_one_of(text, {"if", "elif", "else", "while"});
 }
 
@@ -46,13 +46,13 @@ bool connects(std::string_view function) {
                                    "urlparameters", "bunny.new", "celery", "broker"});
 }
 
-std::string_view Courses::text_at(std::size_t at) const {
+std::string_view ValueFlow::text_at(std::size_t at) const {
   return at < tokens_.size() ? tokens_[at].text : std::string_view();
 }
 
 // Whether a phrase ends before this token. A line goes on if an operator ends it or begins the
 // next.
-bool Courses::is_cut_before(std::size_t at, bool by_lines) const {
+bool ValueFlow::is_cut_before(std::size_t at, bool by_lines) const {
   const Token &before = tokens_[at - 1], &token = tokens_[at];
   if (is_one_of(before.text, {",", ";"}) || is_one_of(token.text, {",", ";"})) return true;
   if (!by_lines || before.last_line == token.line) return false;
@@ -64,7 +64,7 @@ bool Courses::is_cut_before(std::size_t at, bool by_lines) const {
   return !links(before.text) && !links(token.text) && !ends_choice;
 }
 
-Courses::Phrase Courses::phrase_around(std::size_t at) const {
+ValueFlow::Phrase ValueFlow::phrase_around(std::size_t at) const {
   const std::size_t opener = tokens_[at].opener;
   const bool by_lines = text_at(opener) != "[" && !is_in_parentheses(at);
   Phrase out{at};
@@ -84,7 +84,7 @@ Courses::Phrase Courses::phrase_around(std::size_t at) const {
 
 // Empty if the parenthesis belongs to no call. A call without a plain name, as `get<T>(`, has a
 // mark.
-std::string_view Courses::callee_of(std::size_t opener) const {
+std::string_view ValueFlow::callee_of(std::size_t opener) const {
   if (opener == 0) return "";
   const Token& before = tokens_[opener - 1];
   const bool is_call =
@@ -93,20 +93,20 @@ std::string_view Courses::callee_of(std::size_t opener) const {
 }
 
 // Go's `const (` opens a block.
-bool Courses::is_in_parentheses(std::size_t at) const {
+bool ValueFlow::is_in_parentheses(std::size_t at) const {
   const std::size_t opener = tokens_[at].opener;
   return text_at(opener) == "(" && !is_one_of(callee_of(opener), {"const", "var"});
 }
 
 // The parameters of a function are no call.
-bool Courses::is_in_call(std::size_t at) const {
+bool ValueFlow::is_in_call(std::size_t at) const {
   const std::size_t opener = tokens_[at].opener;
-  return is_in_parentheses(at) && !callee_of(opener).empty() && !steers(callee_of(opener)) &&
-         !gives_default(opener);
+  return is_in_parentheses(at) && !callee_of(opener).empty() &&
+         !is_control_keyword(callee_of(opener)) && !gives_default(opener);
 }
 
 // Whether an assignment in this bracket gives a default: to a parameter, or in `{a = b} = c`.
-bool Courses::gives_default(std::size_t opener) const {
+bool ValueFlow::gives_default(std::size_t opener) const {
   const std::size_t closer = tokens_[opener].partner;
   const std::string_view behind = closer == Token::kNone ? "" : text_at(closer + 1);
   if (text_at(opener) != "(") return behind == "=";
@@ -115,12 +115,12 @@ bool Courses::gives_default(std::size_t opener) const {
 }
 
 // The name that gets the value at this token: a of `a = b`, of `a: T = b` and of `a: b`.
-std::size_t Courses::target_in(const Phrase& phrase, std::size_t at) const {
-  const bool is_steered = steers(text_at(phrase[0]));
+std::size_t ValueFlow::target_in(const Phrase& phrase, std::size_t at) const {
+  const bool is_control_statement = is_control_keyword(text_at(phrase[0]));
   std::size_t target = Token::kNone;
   bool has_type = false;
   for (std::size_t i = 1; i < phrase.size() && phrase[i] < at; ++i) {
-    const bool is_colon = text_at(phrase[i]) == ":" && !is_steered;
+    const bool is_colon = text_at(phrase[i]) == ":" && !is_control_statement;
     if (has_type || (!is_colon && !assigns(text_at(phrase[i])))) continue;
     // Go writes the type behind the name.
     const std::size_t name = phrase[i > 1 && text_at(phrase[i - 1]) == "string" ? i - 2 : i - 1];
@@ -132,7 +132,7 @@ std::size_t Courses::target_in(const Phrase& phrase, std::size_t at) const {
 
 // Whether the value at this token is one of several. An `if` that assigns nothing, or that stands
 // in front, only steers a statement.
-bool Courses::is_one_of_several(const Phrase& phrase, std::size_t at) const {
+bool ValueFlow::is_one_of_several(const Phrase& phrase, std::size_t at) const {
   bool is_assigned = false, has_choice = false;
   for (std::size_t i = 1; i < phrase.size(); ++i) {
     const std::string_view text = text_at(phrase[i]);
@@ -147,8 +147,8 @@ bool Courses::is_one_of_several(const Phrase& phrase, std::size_t at) const {
   return has_choice;
 }
 
-Course Courses::course_of(std::size_t at) const {
-  Course course;
+Destination ValueFlow::destination_of(std::size_t at) const {
+  Destination destination;
   bool is_prepared = false;
   // Once the value is lost or used, the walk goes on only to find a choice around it.
   bool is_carried = !text_at(at + 1).starts_with('.') || passes_on(text_at(at + 1));
@@ -157,16 +157,17 @@ Course Courses::course_of(std::size_t at) const {
     const std::size_t target = target_in(phrase, at), opener = tokens_[at].opener;
     const bool has_target = target != Token::kNone, is_in_bracket = opener != Token::kNone;
     if (is_one_of_several(phrase, at) || (has_target && is_in_bracket && gives_default(opener)))
-      return {Course::End::choice};
+      return {Destination::End::choice};
     if (!is_in_parentheses(at)) {
       // In a bracket, `a: b` is an entry of a table.
       const bool is_stored =
           has_target && (!is_in_bracket || value_given_to(target) != Token::kNone);
-      if (is_stored && is_prepared) course.holder = target;
-      return is_carried && is_stored ? Course{Course::End::variable, Token::kNone, target} : course;
+      if (is_stored && is_prepared) destination.holder = target;
+      return is_carried && is_stored ? Destination{Destination::End::variable, Token::kNone, target}
+                                     : destination;
     }
     const std::string_view function = callee_of(opener);
-    if (is_carried && connects(function)) course = {Course::End::connection, opener - 1};
+    if (is_carried && connects(function)) destination = {Destination::End::connection, opener - 1};
     is_prepared = is_carried && ends_as_any_of(function, {"urlparameters"});
     is_carried = is_carried && passes_on(function);
     at = opener;
@@ -174,7 +175,7 @@ Course Courses::course_of(std::size_t at) const {
   return {};
 }
 
-std::size_t Courses::value_given_to(std::size_t at) const {
+std::size_t ValueFlow::value_given_to(std::size_t at) const {
   if (names_argument(at)) return Token::kNone;
   if (text_at(at + 1) == "string" && assigns(text_at(at + 2))) return at + 3;
   // Go sets two at once: `a, ok := b`.
@@ -184,40 +185,41 @@ std::size_t Courses::value_given_to(std::size_t at) const {
   const Phrase phrase = phrase_around(at);
   const auto mark =
       std::ranges::find_if(phrase, [&](std::size_t i) { return i > at && assigns(text_at(i)); });
-  return mark == phrase.end() || steers(text_at(phrase[0])) ? Token::kNone : *mark + 1;
+  return mark == phrase.end() || is_control_keyword(text_at(phrase[0])) ? Token::kNone : *mark + 1;
 }
 
-bool Courses::is_empty_value(std::size_t at) const {
+bool ValueFlow::is_empty_value(std::size_t at) const {
   return is_one_of(text_at(at), {"None", "null", "nil", "\"\"", "''"}) &&
          phrase_around(at).back() == at;
 }
 
-bool Courses::is_at_top(std::size_t at) const {
+bool ValueFlow::is_at_top(std::size_t at) const {
   const Token& first = tokens_[phrase_around(at)[0]];
   // A comma parts the settings of Elixir's `config :app, a: b`.
   const bool is_setting = text_at(at - 1) == "," && text_at(at + 1) == ":";
-  return first.opener == Token::kNone && (is_setting || first.is_at_margin) && !steers(first.text);
+  return first.opener == Token::kNone && (is_setting || first.is_at_margin) &&
+         !is_control_keyword(first.text);
 }
 
-bool Courses::is_tested(std::size_t at) const {
+bool ValueFlow::is_tested(std::size_t at) const {
   const std::size_t opener = tokens_[at].opener;
-  if (text_at(opener) == "(") return steers(callee_of(opener));
+  if (text_at(opener) == "(") return is_control_keyword(callee_of(opener));
   const Phrase phrase = phrase_around(at);
-  return steers(text_at(phrase[0])) && target_in(phrase, at) == Token::kNone;
+  return is_control_keyword(text_at(phrase[0])) && target_in(phrase, at) == Token::kNone;
 }
 
-bool Courses::names_argument(std::size_t at) const {
+bool ValueFlow::names_argument(std::size_t at) const {
   return is_one_of(text_at(at + 1), {"=", ":"}) && is_one_of(text_at(at - 1), {"(", ","}) &&
          is_in_call(at);
 }
 
-bool Courses::is_argument(std::size_t at) const {
+bool ValueFlow::is_argument(std::size_t at) const {
   if (text_at(at - 1) == "puts") return true;
   return is_in_call(at) && is_one_of(text_at(at - 1), {"(", ",", "+", "%", "=", ":"}) &&
          is_one_of(text_at(at + 1), {")", ",", "+"});
 }
 
-bool Courses::is_only_listed(std::size_t at) const {
+bool ValueFlow::is_only_listed(std::size_t at) const {
   const std::size_t opener = tokens_[at].opener;
   if (text_at(opener) == "{" &&
       is_one_of(text_at(phrase_around(opener)[0]), {"export", "module.exports"}) &&

@@ -9,7 +9,7 @@
 
 namespace flatline::config {
 
-struct Course {
+struct Destination {
   enum class End {
     unknown,     ///< in a list, a result, or a function that flatline does not know
     choice,      ///< as one of several values
@@ -27,12 +27,12 @@ struct Course {
 bool connects(std::string_view function);
 
 /// Answers for one token at a time. A place outside the code has an empty text.
-class Courses {
+class ValueFlow {
  public:
-  explicit Courses(const std::vector<Token>& tokens) : tokens_(tokens) {}
+  explicit ValueFlow(const std::vector<Token>& tokens) : tokens_(tokens) {}
 
   [[nodiscard]] std::string_view text_at(std::size_t at) const;
-  [[nodiscard]] Course course_of(std::size_t at) const;
+  [[nodiscard]] Destination destination_of(std::size_t at) const;
   /// The first token of the value that the name at this token gets; kNone if it gets none. The name
   /// of an argument gets none.
   [[nodiscard]] std::size_t value_given_to(std::size_t at) const;

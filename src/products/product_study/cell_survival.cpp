@@ -76,15 +76,15 @@ std::size_t CellSurvival::most_listed() const {
 
 report::TableLots CellSurvival::beside(const report::TableLots& rows) {
   return [this, rows](const report::UseLot& use) {
-    return rows([&](const results::Table& lot) {
-      results::Table out = lot;
+    return rows([&](const results::Table& batch) {
+      results::Table out = batch;
       out.columns.emplace_back("survives_s");
       for (std::size_t r = 0; r < out.rows.size(); ++r) {
         results::Cell& value = out.rows[r].emplace_back();
-        const auto cell = results::cell_number(lot.at(r, "cell"));
+        const auto cell = results::cell_number(batch.at(r, "cell"));
         if (!cell || *cell >= static_cast<double>(most_listed())) continue;
         const Survived& one = survived(static_cast<std::int64_t>(*cell));
-        if (one.state == results::cell_text(lot.at(r, "state")))
+        if (one.state == results::cell_text(batch.at(r, "state")))
           value = results::cell_of(one.seconds);
       }
       return use(out);

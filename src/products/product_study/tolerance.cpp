@@ -21,37 +21,38 @@ constexpr double kSurvivedChance = 0.01;
 constexpr std::uint32_t kFewestTrials = 5, kFewTrials = 16;
 
 // The rises of single trials, in any order.
-using Rises = std::vector<Point>;
+using Jumps = std::vector<Point>;
 
 // About the longest time from the begin of an interruption to the verdict. Nothing if no
 // interruption makes an alarm.
-std::optional<double> patience_in(InterruptionTrials& trials, double work_s) {
+std::optional<double> verdict_time_in(InterruptionTrials& trials, double work_s) {
   constexpr double kLeastIntervals = 4, kMostIntervals = 1 << 23, kMostOfAll = 1 << 17;
-  constexpr std::uint32_t kErring = 4, kLooks = 8;
+  constexpr std::uint32_t kMostUnprovoked = 4, kLooks = 8;
   const double interval = trials.interval_s();
-  const double most = std::min(interval * (trials.is_of_all() ? kMostOfAll : kMostIntervals),
+  const double most = std::min(interval * (trials.runs_all_nodes() ? kMostOfAll : kMostIntervals),
                                (kLongestTime / 32).seconds());
   std::optional<double> onset;
-  std::uint32_t trial = 0, erring = 0;
-  bool errs = false;
+  std::uint32_t trial = 0, unprovoked = 0;
+  bool has_alarm = false;
   for (double length = std::min(most, kLeastIntervals * interval); !onset && length <= most;) {
     trials.prepare(length, length);
     const auto outcome = trials.run(Victim::watched, trial, length);
-    errs = outcome.errs;
+    has_alarm = outcome.has_alarm;
     // An alarm that comes without the interruption tells nothing, unless the setting keeps erring.
-    if (outcome.onset_s && (!trials.run(Victim::watched, trial, 0).errs || ++erring == kErring))
+    if (outcome.onset_s &&
+        (!trials.run(Victim::watched, trial, 0).has_alarm || ++unprovoked == kMostUnprovoked))
       onset = std::min(length, *outcome.onset_s);
-    if (++trial % 2 == 0 || !trials.is_of_all()) length *= 2;
+    if (++trial % 2 == 0 || !trials.runs_all_nodes()) length *= 2;
   }
-  if (!onset) return errs ? std::optional(interval) : std::nullopt;
-  double patience = std::max(interval, *onset);
-  const double length = std::max(3 * patience, kLeastIntervals * interval);
-  trials.prepare(patience, length);
+  if (!onset) return has_alarm ? std::optional(interval) : std::nullopt;
+  double verdict_time = std::max(interval, *onset);
+  const double length = std::max(3 * verdict_time, kLeastIntervals * interval);
+  trials.prepare(verdict_time, length);
   for (trial = 0; trial < kLooks && (trial == 0 || trials.spent_s() < work_s); ++trial) {
     const auto outcome = trials.run(Victim::watched, trial, length);
-    patience = std::max(patience, std::min(length, outcome.onset_s.value_or(0)));
+    verdict_time = std::max(verdict_time, std::min(length, outcome.onset_s.value_or(0)));
   }
-  return patience;
+  return verdict_time;
 }
 
 // Finds the lengths at which the outcome of one trial changes.
@@ -63,9 +64,9 @@ struct Bisection {
 
   InterruptionTrials& trials;
   Victim victim;
-  double precision;  // a share of the length
-  double nothing_s;  // a shorter length counts as none
-  Rises rises = {};
+  double precision;     // a share of the length
+  double negligible_s;  // a shorter length counts as none
+  Jumps jumps = {};
   std::uint32_t done = 0;
 
   // Adds trials until there are `most`, or the work reaches `until_s`.
@@ -78,13 +79,14 @@ struct Bisection {
 
   void between(const End& low, const End& high) {
     constexpr double kOfFurtherAlarms = 0.1;
-    const int errs = static_cast<int>(high.outcome.errs) - static_cast<int>(low.outcome.errs);
+    const int has_alarm =
+        static_cast<int>(high.outcome.has_alarm) - static_cast<int>(low.outcome.has_alarm);
     const auto alarms = static_cast<double>(high.outcome.alarms - low.outcome.alarms);
-    if (errs == 0 && alarms == 0) return;
+    if (has_alarm == 0 && alarms == 0) return;
     const double width = (high.length_s - low.length_s) / high.length_s;
-    if (width <= (errs != 0 ? precision : kOfFurtherAlarms) || high.length_s <= nothing_s) {
-      return rises.push_back(
-          {place_in(low.length_s, high.length_s), static_cast<double>(errs), alarms});
+    if (width <= (has_alarm != 0 ? precision : kOfFurtherAlarms) || high.length_s <= negligible_s) {
+      return jumps.push_back(
+          {place_in(low.length_s, high.length_s), static_cast<double>(has_alarm), alarms});
     }
     const End middle = split(low, high);
     between(low, middle);
@@ -103,7 +105,7 @@ struct Bisection {
     constexpr double kJustBefore = 0.002, kFurther = 7;
     const double half = (low.length_s + high.length_s) / 2;
     const double onset = high.outcome.onset_s.value_or(0);
-    if (low.outcome.errs || onset <= low.length_s) return at(half);
+    if (low.outcome.has_alarm || onset <= low.length_s) return at(half);
     if (onset < high.length_s * (1 - kJustBefore)) {
       const double until = onset * (1 + kJustBefore / 4);
       return high.outcome.alarms == 1 ? End{until, high.outcome} : at(until);
@@ -113,25 +115,25 @@ struct Bisection {
   }
 };
 
-void sort_rises(Rises& rises) {
-  std::stable_sort(rises.begin(), rises.end(),
+void sort_jumps(Jumps& jumps) {
+  std::stable_sort(jumps.begin(), jumps.end(),
                    [](const Point& a, const Point& b) { return a.length_s < b.length_s; });
 }
 
 // Adds the rises up. The curve passes through the top of each, so it errs on the safe side.
-std::vector<Point> summed(Rises rises, double share) {
+std::vector<Point> summed(Jumps jumps, double share) {
   constexpr std::size_t kNear = 4;
   constexpr double kRounding = 1e-9;
-  if (rises.empty()) return {};
-  sort_rises(rises);
+  if (jumps.empty()) return {};
+  sort_jumps(jumps);
   // The curve begins as far before the first rise as the first rises lie apart.
-  const std::size_t near = std::min(kNear, rises.size() - 1);
-  const double first = rises.front().length_s;
-  const double apart = near == 0 ? 0 : (rises[near].length_s - first) / static_cast<double>(near);
+  const std::size_t near = std::min(kNear, jumps.size() - 1);
+  const double first = jumps.front().length_s;
+  const double apart = near == 0 ? 0 : (jumps[near].length_s - first) / static_cast<double>(near);
   std::vector<Point> points{{std::max(first / 2, first - apart), 0, 0}};
   Point sum;
-  for (const Point& rise : rises) {
-    sum = {rise.length_s, sum.chance + rise.chance, sum.alarms + rise.alarms * share};
+  for (const Point& jump : jumps) {
+    sum = {jump.length_s, sum.chance + jump.chance, sum.alarms + jump.alarms * share};
     const Point last = points.back();
     points.push_back({sum.length_s,
                       sum.chance > 1 - kRounding ? 1 : std::max(last.chance, sum.chance),
@@ -141,42 +143,43 @@ std::vector<Point> summed(Rises rises, double share) {
 }
 
 // The curve of one role, for about so much work.
-std::vector<Point> curve_of(InterruptionTrials& trials, Victim victim, double patience_s,
+std::vector<Point> curve_of(InterruptionTrials& trials, Victim victim, double verdict_s,
                             double work_s) {
-  constexpr double kOfBody = 0.02, kOfFoot = 0.004, kNothing = 1e-3, kBodyWork = 0.45;
+  constexpr double kBodyPrecision = 0.02, kTailPrecision = 0.004, kNegligible = 1e-3,
+                   kBodyWork = 0.45;
   constexpr double kLateVerdict = 1.3;
-  constexpr std::uint32_t kMostOfBody = 256, kMostOfFoot = 2048, kFootOneIn = 10;
-  const double begun = trials.spent_s(), longest = 2 * patience_s;
-  trials.prepare(patience_s, longest);
-  Bisection body{trials, victim, kOfBody, kNothing * trials.interval_s()};
+  constexpr std::uint32_t kMostBodyTrials = 256, kMostTailTrials = 2048, kTailOneIn = 10;
+  const double begun = trials.spent_s(), longest = 2 * verdict_s;
+  trials.prepare(verdict_s, longest);
+  Bisection body{trials, victim, kBodyPrecision, kNegligible * trials.interval_s()};
   body.add_trials(longest, kFewestTrials, kFewTrials, begun + work_s);
-  if (body.rises.empty() && victim != Victim::watched) return {};
-  body.add_trials(longest, 0, kMostOfBody, begun + kBodyWork * work_s);
-  sort_rises(body.rises);
+  if (body.jumps.empty() && victim != Victim::watched) return {};
+  body.add_trials(longest, 0, kMostBodyTrials, begun + kBodyWork * work_s);
+  sort_jumps(body.jumps);
   // The foot ends just before the length that a tenth of the trials do not survive.
-  double foot_s = 0, erred = 0;
-  for (const Point& rise : body.rises) {
-    foot_s = rise.length_s * (1 - kOfFoot);
-    if ((erred += rise.chance) * kFootOneIn > body.done) break;
+  double tail_s = 0, failed = 0;
+  for (const Point& jump : body.jumps) {
+    tail_s = jump.length_s * (1 - kTailPrecision);
+    if ((failed += jump.chance) * kTailOneIn > body.done) break;
   }
-  if (trials.spent_s() > begun + work_s) foot_s = 0;
-  trials.end_after(victim == Victim::watched ? kLateVerdict * patience_s : foot_s + patience_s);
-  Bisection foot{trials, victim, kOfFoot, body.nothing_s};
-  if (foot_s > 0) foot.add_trials(foot_s, body.done, kMostOfFoot, begun + work_s);
+  if (trials.spent_s() > begun + work_s) tail_s = 0;
+  trials.end_after(victim == Victim::watched ? kLateVerdict * verdict_s : tail_s + verdict_s);
+  Bisection tail{trials, victim, kTailPrecision, body.negligible_s};
+  if (tail_s > 0) tail.add_trials(tail_s, body.done, kMostTailTrials, begun + work_s);
   // The trials of the body that survive the foot share the chance that the foot leaves.
-  Rises rises;
+  Jumps jumps;
   double left = 1, survivors = body.done;
-  for (const Point& rise : foot.rises) {
-    rises.push_back({rise.length_s, rise.chance / foot.done, rise.alarms / foot.done});
-    left -= rises.back().chance;
+  for (const Point& jump : tail.jumps) {
+    jumps.push_back({jump.length_s, jump.chance / tail.done, jump.alarms / tail.done});
+    left -= jumps.back().chance;
   }
-  for (const Point& rise : body.rises) survivors -= rise.length_s < foot_s ? rise.chance : 0;
+  for (const Point& jump : body.jumps) survivors -= jump.length_s < tail_s ? jump.chance : 0;
   const double each = left / std::max(1.0, survivors);
-  for (const Point& rise : body.rises) {
-    if (rise.length_s >= foot_s)
-      rises.push_back({rise.length_s, rise.chance * each, rise.alarms * each});
+  for (const Point& jump : body.jumps) {
+    if (jump.length_s >= tail_s)
+      jumps.push_back({jump.length_s, jump.chance * each, jump.alarms * each});
   }
-  return summed(std::move(rises), trials.share_of(victim));
+  return summed(std::move(jumps), trials.share_of(victim));
 }
 
 }  // namespace
@@ -211,15 +214,15 @@ Tolerance tolerance_of(const scenario::Scenario& scenario, const std::string& st
                        Interruption interruption, const sweep::ExecuteOptions& execute) {
   constexpr double kWorkOfPairs = 0.035, kWorkOfAll = 0.35, kOfOtherRole = 0.3;
   InterruptionTrials trials(scenario, state, interruption, execute.stop);
-  const double work = trials.is_of_all() ? kWorkOfAll : kWorkOfPairs;
-  const std::optional<double> patience = patience_in(trials, work / 2);
-  if (!patience) return {};
+  const double work = trials.runs_all_nodes() ? kWorkOfAll : kWorkOfPairs;
+  const std::optional<double> verdict_time = verdict_time_in(trials, work / 2);
+  if (!verdict_time) return {};
   Tolerance tolerance;
   for (const Victim victim : {Victim::watched, Victim::candidate, Victim::monitor}) {
     const bool is_watched = victim == Victim::watched;
     Tolerance::Role role = trials.role_of(victim);
     if (role.nodes.empty() || (!is_watched && interruption == Interruption::cut)) continue;
-    role.points = curve_of(trials, victim, *patience, is_watched ? work : kOfOtherRole * work);
+    role.points = curve_of(trials, victim, *verdict_time, is_watched ? work : kOfOtherRole * work);
     if (is_watched && role.points.empty()) return {};
     if (!role.points.empty()) tolerance.roles.push_back(std::move(role));
   }

@@ -20,38 +20,40 @@ bool is_covered(const world::RandomStalls& stalls) {
 
 // A law of lengths that is no mixture. A lognormal law is calculated, because its table ends at a
 // chance of 1e-17 and takes long to make.
-class PlainLaw {
+class SimpleDistribution {
  public:
-  explicit PlainLaw(const random::Distribution& law)
-      : law_(law), is_lognormal_(law.family == random::Family::lognormal) {
-    if (!is_lognormal_) table_ = random::compile(law).value();
+  explicit SimpleDistribution(const random::Distribution& distribution)
+      : distribution_(distribution),
+        is_lognormal_(distribution.family == random::Family::lognormal) {
+    if (!is_lognormal_) table_ = random::compile(distribution).value();
   }
 
   [[nodiscard]] double mean_s() const {
     if (!is_lognormal_) return table_.mean_seconds();
-    return law_.plus.seconds() + law_.value.seconds() * plain_exp(law_.shape * law_.shape / 2);
+    return distribution_.plus.seconds() +
+           distribution_.value.seconds() * plain_exp(distribution_.shape * distribution_.shape / 2);
   }
 
   [[nodiscard]] double share_above(double length_s) const {
     constexpr double kFarthest = 37;  // deviations; beyond them a double is no longer exact
     if (!is_lognormal_) return random::share_above(table_, {std::llround(length_s * 1e9)});
-    const double ratio = (length_s - law_.plus.seconds()) / law_.value.seconds();
+    const double ratio = (length_s - distribution_.plus.seconds()) / distribution_.value.seconds();
     if (ratio <= 0) return 1;
-    const double z = plain_log(ratio) / law_.shape;
+    const double z = plain_log(ratio) / distribution_.shape;
     const double tail = std::abs(z) > kFarthest ? 0 : normal_tail(std::abs(z));
     return z < 0 ? 1 - tail : tail;
   }
 
  private:
-  const random::Distribution& law_;
+  const random::Distribution& distribution_;
   bool is_lognormal_;
   random::Sampler table_;
 };
 
-double mean_length_s(const random::Distribution& law) {
+double mean_length_s(const random::Distribution& distribution) {
   double mean = 0;
-  for (const auto& part : random::plain_parts(law))
-    mean += part.weight * PlainLaw(part.of).mean_s();
+  for (const auto& part : random::plain_parts(distribution))
+    mean += part.weight * SimpleDistribution(part.of).mean_s();
   return mean;
 }
 
@@ -67,11 +69,13 @@ double alarms_of_one_stop(const std::vector<Tolerance::Point>& points,
                           const random::Distribution& length) {
   double sum = 0;
   for (const auto& part : random::plain_parts(length)) {
-    const PlainLaw law(part.of);
+    const SimpleDistribution distribution(part.of);
     for (std::size_t i = 1; i < points.size(); ++i) {
       const double from = points[i - 1].length_s, to = points[i].length_s;
       const double longer =
-          (law.share_above(from) + 4 * law.share_above((from + to) / 2) + law.share_above(to)) / 6;
+          (distribution.share_above(from) + 4 * distribution.share_above((from + to) / 2) +
+           distribution.share_above(to)) /
+          6;
       sum += part.weight * (points[i].alarms - points[i - 1].alarms) * longer;
     }
   }

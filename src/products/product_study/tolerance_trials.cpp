@@ -130,8 +130,8 @@ Tolerance::Role InterruptionTrials::role_of(Victim victim) const {
   std::vector<NodeId> watched = watched_in(whole_);
   if (victim == Victim::monitor) {
     // Where all run together, the trials of the watched node count its alarms about others too.
-    role.nodes = is_of_all() ? all_but(whole_.team ? whole_.team->members : watched, watched)
-                             : whole_.push.to;
+    role.nodes = runs_all_nodes() ? all_but(whole_.team ? whole_.team->members : watched, watched)
+                                  : whole_.push.to;
   } else if (const auto* vrrp = std::get_if<protocol::VrrpSettings>(&whole_.watch);
              vrrp != nullptr && vrrp->preempt && vrrp->priority_step > 0) {
     // The first router always takes the lead back.
@@ -150,7 +150,7 @@ Tolerance::Role InterruptionTrials::role_of(Victim victim) const {
 double InterruptionTrials::share_of(Victim victim) const {
   const auto count = [](const auto& all) { return static_cast<double>(all.size()); };
   const auto nodes = static_cast<double>(scenario::watched_at_once(whole_));
-  if (is_of_all()) {
+  if (runs_all_nodes()) {
     const bool are_apart = quiet_.team && quiet_.team->whom() == Whom::some;
     const double monitors = are_apart ? count(quiet_.team->members) - count(quiet_.team->watched)
                                       : count(quiet_.push.to) - 1;
@@ -164,41 +164,41 @@ double InterruptionTrials::share_of(Victim victim) const {
   return monitors / count(whole_.push.to);
 }
 
-void InterruptionTrials::prepare(double patience_s, double longest_s) {
+void InterruptionTrials::prepare(double verdict_s, double longest_s) {
   constexpr std::int64_t kLeastBeats = 16, kEnoughBeats = 200, kBeatsOfAllMonitors = 1500;
   constexpr double kToElect = 3, kToGather = 2;
   const double interval = interval_s();
   // A very long window is filled in part only: the rest hardly changes what the detector expects.
   const std::int64_t most =
-      is_of_all()
+      runs_all_nodes()
           ? kEnoughBeats
           : std::max(kEnoughBeats, kBeatsOfAllMonitors / std::ssize(monitors_of(senders_.front())));
   const auto beats = static_cast<double>(
       kLeastBeats + (quiet_.team ? 0 : std::min(most, heartbeats_to_settle(judged_.front()))));
   // The timers of a team start together, and some of them run as long as its patience.
-  phases_ = trial_time(interval * (quiet_.team ? std::ceil(patience_s / interval) : 1));
-  end_after(longest_s + patience_s);
+  phases_ = trial_time(interval * (quiet_.team ? std::ceil(verdict_s / interval) : 1));
+  end_after(longest_s + verdict_s);
   const auto begin_after = [&](double seconds) {
     warm_up_ = trial_time(std::max(beats * interval, seconds));
-    casts_.clear();
+    worlds_.clear();
     leaders_.clear();
   };
-  begin_after(is_of_all() && !has_leader() ? kToGather * patience_s : 0);
+  begin_after(runs_all_nodes() && !has_leader() ? kToGather * verdict_s : 0);
   // Some teams elect at once, others only after a timeout.
   if (has_leader() && !(leader_in(0) && leader_in(1) && leader_in(2)))
-    begin_after(kToElect * patience_s);
+    begin_after(kToElect * verdict_s);
 }
 
 void InterruptionTrials::end_after(double seconds) {
   constexpr double kMoreIntervals = 4;
   quiet_.duration = phases_ + trial_time(seconds + kMoreIntervals * interval_s());
-  casts_.clear();
+  worlds_.clear();
 }
 
 std::optional<NodeId> InterruptionTrials::leader_in(std::uint32_t replication) {
   const auto [entry, is_new] = leaders_.try_emplace(replication);
   if (is_new) {
-    const Cast& any = cast_of({quiet_.team->members.front()});
+    const TrialWorld& any = world_for({quiet_.team->members.front()});
     entry->second = sim::leader_at_outset(*any.world, replication, stop_);
     spent_s_ += last_run_s_ * warm_up_.seconds() / (warm_up_ + quiet_.duration).seconds();
   }
@@ -214,7 +214,7 @@ std::vector<NodeId> InterruptionTrials::monitors_of(std::size_t sender) const {
 std::optional<InterruptionTrials::Choice> InterruptionTrials::choose(Victim victim,
                                                                      std::uint32_t trial) {
   if (has_leader() && victim != Victim::monitor) return choose_by_leader(victim, trial);
-  if (is_of_all()) {
+  if (runs_all_nodes()) {
     std::vector<NodeId> nodes = watched_in(quiet_);
     if (victim == Victim::monitor) nodes = all_but(quiet_.team->members, nodes);
     return Choice{in_turn(nodes, trial), 0, trial};
@@ -239,19 +239,19 @@ std::optional<InterruptionTrials::Choice> InterruptionTrials::choose_by_leader(
   return std::nullopt;
 }
 
-InterruptionTrials::Cast& InterruptionTrials::cast_of(const Choice& choice) {
+InterruptionTrials::TrialWorld& InterruptionTrials::world_for(const Choice& choice) {
   constexpr std::size_t kListed = 1000;  // mistakes
-  const auto [entry, is_new] = casts_.try_emplace({choice.victim.value, choice.sender});
-  Cast& cast = entry->second;
-  if (!is_new) return cast;
-  cast.scenario = quiet_;
-  protocol::PushSettings& push = cast.scenario.push;
-  if (!is_of_all()) {
+  const auto [entry, is_new] = worlds_.try_emplace({choice.victim.value, choice.sender});
+  TrialWorld& setup = entry->second;
+  if (!is_new) return setup;
+  setup.scenario = quiet_;
+  protocol::PushSettings& push = setup.scenario.push;
+  if (!runs_all_nodes()) {
     push.to = monitors_of(choice.sender);
     push.from = {quiet_.push.from[choice.sender]};
     push.hearers.clear();
   }
-  world::Faults& faults = cast.scenario.world.faults;
+  world::Faults& faults = setup.scenario.world.faults;
   if (interruption_ == Interruption::stop) {
     faults.scheduled_stalls.push_back({{choice.victim}});
   } else {
@@ -259,10 +259,10 @@ InterruptionTrials::Cast& InterruptionTrials::cast_of(const Choice& choice) {
     faults.scheduled_partitions.push_back({{{choice.victim}, all_but(others, {choice.victim})}});
   }
   // A node with a single monitor has no rows for what several monitors hold.
-  const auto row = row_in(cast.scenario, judged_, name_of(state_));
-  cast.row = (row ? row : row_in(cast.scenario, judged_, {}))->tallied;
-  cast.world.emplace(cast.scenario, warm_up_, kListed, false);
-  return cast;
+  const auto row = row_in(setup.scenario, judged_, name_of(state_));
+  setup.row = (row ? row : row_in(setup.scenario, judged_, {}))->tallied;
+  setup.world.emplace(setup.scenario, warm_up_, kListed, false);
+  return setup;
 }
 
 InterruptionTrials::Outcome InterruptionTrials::run(Victim victim, std::uint32_t trial,
@@ -271,10 +271,10 @@ InterruptionTrials::Outcome InterruptionTrials::run(Victim victim, std::uint32_t
   const std::optional<Choice> choice = choose(victim, trial);
   if (stop_ != nullptr && stop_->load()) fail(kInterrupted, "interrupted");
   if (!choice) return {true, 0, {}};
-  Cast& cast = cast_of(*choice);
-  const scenario::Scenario& scenario = cast.scenario;
+  TrialWorld& setup = world_for(*choice);
+  const scenario::Scenario& scenario = setup.scenario;
   Duration begin = trial_time(std::fmod(0.5 + kSpread * trial, 1) * phases_.seconds());
-  if (!is_of_all() && !scenario.push.asks)
+  if (!runs_all_nodes() && !scenario.push.asks)
     begin += sim::phase_at_outset(scenario, choice->replication, scenario.push.from.front());
   // A prepared world knows whom a scheduled fault strikes, and reads its times in each run.
   const auto schedule = [&](auto& faults) {
@@ -283,49 +283,49 @@ InterruptionTrials::Outcome InterruptionTrials::run(Victim victim, std::uint32_t
       fault.length = std::max(nanoseconds(1), trial_time(length_s));
     }
   };
-  schedule(cast.scenario.world.faults.scheduled_stalls);
-  schedule(cast.scenario.world.faults.scheduled_partitions);
+  schedule(setup.scenario.world.faults.scheduled_stalls);
+  schedule(setup.scenario.world.faults.scheduled_partitions);
   const sim::Block block{choice->replication, 0, scenario.push.from.size()};
   const qos::Tally tally = sim::needs_events(scenario)
-                               ? sim::run_events(*cast.world, judged_, block, stop_)
-                               : sim::run_stream(*cast.world, judged_, block, stop_);
+                               ? sim::run_events(*setup.world, judged_, block, stop_)
+                               : sim::run_stream(*setup.world, judged_, block, stop_);
   if (stop_ != nullptr && stop_->load()) fail(kInterrupted, "interrupted");
-  count_work(cast, tally);
-  return outcome_of(tally, cast, victim, *choice, begin);
+  count_work(setup, tally);
+  return outcome_of(tally, setup, victim, *choice, begin);
 }
 
 InterruptionTrials::Outcome InterruptionTrials::outcome_of(const qos::Tally& tally,
-                                                           const Cast& cast, Victim victim,
+                                                           const TrialWorld& setup, Victim victim,
                                                            const Choice& choice,
                                                            Duration begin) const {
   Outcome outcome;
-  const qos::RowBatch& batch = tally.rows[cast.row].batches.front();
+  const qos::RowBatch& batch = tally.rows[setup.row].batches.front();
   outcome.alarms = batch.mistakes;
   // A detector that never came to trust the node makes no mistake, and survives nothing.
-  outcome.errs = !quiet_.team && batch.mistakes == 0 && batch.suspected_ns > 0;
+  outcome.has_alarm = !quiet_.team && batch.mistakes == 0 && batch.suspected_ns > 0;
   // A state of pairs is what one monitor holds.
   std::optional<NodeId> witness;
-  if (is_of_all() && is_of_pairs(state_) && victim == Victim::watched) {
+  if (runs_all_nodes() && is_of_pairs(state_) && victim == Victim::watched) {
     const auto& team = quiet_.team;
     const std::vector<NodeId> monitors =
         team ? all_but(team->members, team->watched) : quiet_.push.to;
     const std::vector<NodeId> others = all_but(monitors, {choice.victim});
     witness = others[choice.replication / kMostVictims % others.size()];
   }
-  for (const qos::Mistake& mistake : tally.first_mistakes.of(cast.row)) {
+  for (const qos::Mistake& mistake : tally.first_mistakes.of(setup.row)) {
     if (victim == Victim::watched && mistake.monitored != choice.victim) continue;
     if (witness && mistake.monitor != *witness) continue;
-    outcome.errs = true;
+    outcome.has_alarm = true;
     if (!outcome.onset_s && mistake.start.ns > begin.ns)
       outcome.onset_s = Duration{mistake.start.ns - begin.ns}.seconds();
   }
   return outcome;
 }
 
-void InterruptionTrials::count_work(const Cast& cast, const qos::Tally& tally) {
+void InterruptionTrials::count_work(const TrialWorld& setup, const qos::Tally& tally) {
   constexpr double kOfRun = 6e-6, kOfNode = 2e-8, kOfParty = 6e-6;
   constexpr double kOfPlainBeat = 3e-8, kOfEvent = 1e-7, kOfRedisEvent = 2e-7;
-  const scenario::Scenario& scenario = cast.scenario;
+  const scenario::Scenario& scenario = setup.scenario;
   const protocol::PushSettings& push = scenario.push;
   const auto* quorum = std::get_if<protocol::QuorumSettings>(&scenario.watch);
   const bool is_redis =

@@ -25,7 +25,7 @@ class InterruptionTrials {
   };
   struct Outcome {
     /// The victim was given up. If it is not the watched node: any node was.
-    bool errs = false;
+    bool has_alarm = false;
     std::int64_t alarms = 0;        ///< About all nodes.
     std::optional<double> onset_s;  ///< From the begin of the interruption to the alarm.
   };
@@ -38,7 +38,7 @@ class InterruptionTrials {
   [[nodiscard]] Tolerance::Role role_of(Victim victim) const;
   [[nodiscard]] double share_of(Victim victim) const;
   /// Whether all nodes run together, which makes a trial expensive.
-  [[nodiscard]] bool is_of_all() const { return quiet_.team || quiet_.push.gossips; }
+  [[nodiscard]] bool runs_all_nodes() const { return quiet_.team || quiet_.push.gossips; }
   [[nodiscard]] double interval_s() const { return quiet_.push.interval.seconds(); }
   /// 0 if nodes keep their connections.
   [[nodiscard]] double reconnects_after_s() const {
@@ -46,7 +46,7 @@ class InterruptionTrials {
   }
 
   /// Makes the runs long enough for a verdict after `patience_s` and interruptions of `longest_s`.
-  void prepare(double patience_s, double longest_s);
+  void prepare(double verdict_s, double longest_s);
   /// Ends the same runs so long after the interruption begins.
   void end_after(double seconds);
   /// REQUIRES: prepare() was called, and the role has nodes. Throws Failure(kInterrupted).
@@ -56,7 +56,7 @@ class InterruptionTrials {
 
  private:
   /// The world in which one node is interrupted.
-  struct Cast {
+  struct TrialWorld {
     scenario::Scenario scenario;
     std::optional<sim::PreparedWorld> world;
     std::size_t row = 0;
@@ -72,10 +72,10 @@ class InterruptionTrials {
   std::optional<Choice> choose(Victim victim, std::uint32_t trial);
   std::optional<Choice> choose_by_leader(Victim victim, std::uint32_t trial);
   std::optional<NodeId> leader_in(std::uint32_t replication);
-  Cast& cast_of(const Choice& choice);
-  [[nodiscard]] Outcome outcome_of(const qos::Tally& tally, const Cast& cast, Victim victim,
+  TrialWorld& world_for(const Choice& choice);
+  [[nodiscard]] Outcome outcome_of(const qos::Tally& tally, const TrialWorld& setup, Victim victim,
                                    const Choice& choice, Duration begin) const;
-  void count_work(const Cast& cast, const qos::Tally& tally);
+  void count_work(const TrialWorld& setup, const qos::Tally& tally);
 
   const scenario::Scenario& whole_;
   scenario::Scenario quiet_;
@@ -85,8 +85,8 @@ class InterruptionTrials {
   const std::atomic<bool>* stop_;
   std::vector<std::size_t> senders_;  // a few of those that have a monitor
   Duration warm_up_{}, phases_{};
-  std::map<std::pair<std::uint32_t, std::size_t>, Cast> casts_;  // by victim and sender
-  std::map<std::uint32_t, std::optional<NodeId>> leaders_;       // by replication
+  std::map<std::pair<std::uint32_t, std::size_t>, TrialWorld> worlds_;  // by victim and sender
+  std::map<std::uint32_t, std::optional<NodeId>> leaders_;              // by replication
   double spent_s_ = 0, last_run_s_ = 0;
 };
 

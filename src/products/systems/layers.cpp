@@ -13,7 +13,7 @@
 namespace flatline::systems {
 namespace {
 
-using Cast = std::vector<const Layer*>;  // one for each role
+using RoleLayers = std::vector<const Layer*>;  // one for each role
 
 // One file is nearest, then one folder, then the folders that two paths share.
 std::size_t nearness(const Layer& a, const Layer& b) {
@@ -26,8 +26,8 @@ std::size_t nearness(const Layer& a, const Layer& b) {
   return static_cast<std::size_t>(std::count(one.begin(), end, '/'));
 }
 
-Cast nearest_in_role(const Role& role, const Layer& to, const std::vector<Layer>& layers) {
-  Cast out;
+RoleLayers nearest_in_role(const Role& role, const Layer& to, const std::vector<Layer>& layers) {
+  RoleLayers out;
   for (const Layer& layer : layers) {
     if (!holds(role.products, layer.product)) continue;
     if (layer.product == to.product) return {&to};
@@ -38,8 +38,8 @@ Cast nearest_in_role(const Role& role, const Layer& to, const std::vector<Layer>
 }
 
 // Members of one cluster have the same settings, and one of them stands for all.
-Cast without_twins(const Cast& all) {
-  Cast out;
+RoleLayers without_duplicates(const RoleLayers& all) {
+  RoleLayers out;
   std::vector<std::string> seen;
   for (const Layer* layer : all) {
     std::string key = layer->system.scenario();
@@ -51,17 +51,17 @@ Cast without_twins(const Cast& all) {
   return out;
 }
 
-std::vector<Cast> casts_of(const Relation& relation, const Layer& first,
-                           const std::vector<Layer>& layers) {
-  std::vector<Cast> out{{&first}};
+std::vector<RoleLayers> role_assignments(const Relation& relation, const Layer& first,
+                                         const std::vector<Layer>& layers) {
+  std::vector<RoleLayers> out{{&first}};
   for (std::size_t role = 1; role < relation.roles.size(); ++role) {
-    std::vector<Cast> longer;
-    for (const Cast& cast : out) {
-      if (role > 1 && cast[1] == nullptr) continue;
-      Cast next =
-          without_twins(nearest_in_role(relation.roles[role], *cast[role > 1 ? 1 : 0], layers));
+    std::vector<RoleLayers> longer;
+    for (const RoleLayers& assigned : out) {
+      if (role > 1 && assigned[1] == nullptr) continue;
+      RoleLayers next = without_duplicates(
+          nearest_in_role(relation.roles[role], *assigned[role > 1 ? 1 : 0], layers));
       if (next.empty()) next = {nullptr};
-      for (const Layer* layer : next) longer.emplace_back(cast).push_back(layer);
+      for (const Layer* layer : next) longer.emplace_back(assigned).push_back(layer);
     }
     out = std::move(longer);
   }
@@ -82,7 +82,7 @@ std::optional<Conflict> conflict_of(const Meeting& meeting, const ConflictRule& 
   Conflict out{rule.name,
                {meeting.product(0), meeting.product(1)},
                is_guess ? Harm::remark : Harm::broken,
-               meeting.said(wording, at),
+               meeting.render(wording, at),
                rule.source,
                at.file,
                at.line};
@@ -102,11 +102,13 @@ std::optional<Conflict> conflict_of(const Meeting& meeting, const ConflictRule& 
 }
 
 // Whether the relation holds between these layers.
-bool meet(const Relation& relation, const Cast& cast, std::size_t first, Relations& out) {
-  Meeting meeting(relation, cast);
+bool apply_relation(const Relation& relation, const RoleLayers& assigned, std::size_t first,
+                    Relations& out) {
+  Meeting meeting(relation, assigned);
   Doubts doubts;
   const bool is_named = !relation.named_by.empty() && meeting.may_hold(relation.named_by, doubts);
-  if ((cast[1] == nullptr && !is_named) || !meeting.may_hold(relation.when, doubts)) return false;
+  if ((assigned[1] == nullptr && !is_named) || !meeting.may_hold(relation.when, doubts))
+    return false;
   if (std::optional<Recovery> recovery = recovery_of(meeting)) {
     recovery->layer = first;
     out.recoveries.push_back(std::move(*recovery));
@@ -119,8 +121,8 @@ bool meet(const Relation& relation, const Cast& cast, std::size_t first, Relatio
     named.push_back(rule.name);
     conflict->layer = first;
     if (conflict->file.empty()) {
-      conflict->file = cast[0]->block.file;
-      conflict->line = cast[0]->block.line;
+      conflict->file = assigned[0]->block.file;
+      conflict->line = assigned[0]->block.line;
     }
     out.conflicts.push_back(std::move(*conflict));
   }
@@ -136,15 +138,15 @@ Relations relations_of(const std::vector<Layer>& layers) {
   }
   Relations out;
   for (const Relation& relation : relations_with(products)) {
-    bool has_both = false, has_met = false;
+    bool has_both = false, has_applied = false;
     for (std::size_t first = 0; first < layers.size(); ++first) {
       if (!holds(relation.roles[0].products, layers[first].product)) continue;
-      for (const Cast& cast : casts_of(relation, layers[first], layers)) {
-        has_both = has_both || cast[1] != nullptr;
-        has_met = meet(relation, cast, first, out) || has_met;
+      for (const RoleLayers& assigned : role_assignments(relation, layers[first], layers)) {
+        has_both = has_both || assigned[1] != nullptr;
+        has_applied = apply_relation(relation, assigned, first, out) || has_applied;
       }
     }
-    if (has_both && !has_met && !relation.otherwise.empty())
+    if (has_both && !has_applied && !relation.otherwise.empty())
       out.notes.push_back(relation.otherwise);
   }
   return out;
@@ -155,9 +157,9 @@ std::vector<Conflict> conflicts_with_usual_neighbours(const System& system) {
   std::vector<Conflict> out;
   for (const Relation& relation : relations_with({system.name()})) {
     const std::size_t role = holds(relation.roles[0].products, system.name()) ? 0 : 1;
-    Cast cast(relation.roles.size(), nullptr);
-    cast[role] = &layer;
-    Meeting meeting(relation, cast);
+    RoleLayers assigned(relation.roles.size(), nullptr);
+    assigned[role] = &layer;
+    Meeting meeting(relation, assigned);
     recovery_of(meeting);
     for (const ConflictRule& rule : relation.conflicts) {
       if (rule.warns[role].empty()) continue;

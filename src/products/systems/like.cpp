@@ -9,7 +9,7 @@ namespace flatline::systems {
 namespace {
 
 // `depth`: so many levels of objects are merged, not replaced.
-void lay_over(scenario::Node& base, const scenario::Node& own, int depth) {
+void overlay(scenario::Node& base, const scenario::Node& own, int depth) {
   for (const scenario::Member& member : own.members) {
     scenario::Node* const there = base.find(member.name);
     const bool merges = depth > 0 && there != nullptr && there->kind == scenario::Kind::object &&
@@ -17,7 +17,7 @@ void lay_over(scenario::Node& base, const scenario::Node& own, int depth) {
     if (member.value.kind == scenario::Kind::null) {
       std::erase_if(base.members, [&](const auto& one) { return one.name == member.name; });
     } else if (merges) {
-      lay_over(*there, member.value, depth - 1);
+      overlay(*there, member.value, depth - 1);
     } else if (there != nullptr) {
       *there = member.value;
     } else {
@@ -63,10 +63,10 @@ Description described_by(const scenario::Document& file, Reader& reader) {
     drop_what_differs(out.root, file.root());
     scenario::Node parameters;
     if (const scenario::Node* theirs = out.root.find("parameters")) parameters = *theirs;
-    lay_over(out.root, file.root(), 0);
+    overlay(out.root, file.root(), 0);
     const scenario::Node* own = file.root().find("parameters");
     if (own != nullptr && own->kind == scenario::Kind::object) {
-      lay_over(parameters, *own, 1);
+      overlay(parameters, *own, 1);
       *out.root.find("parameters") = std::move(parameters);
     }
     if (file.root().find("scenario") != nullptr) out.with_scenario = file;

@@ -66,7 +66,7 @@ class FactReader {
     }
     if (const Spot step = reader_.get(spot, "step")) fact.step = quantity(step, at, fact, out);
     if (const Spot follows = reader_.get(spot, "follows"))
-      fact.follows = worked_out(follows, out.facts.size(), fact, out);
+      fact.follows = formula_quantity(follows, out.facts.size(), fact, out);
     fact.only_if_set = reader_.flag(spot, "only_if_set");
     const Spot cases = reader_.get(spot, "cases");
     if (cases) read_cases(cases, at, out);
@@ -81,7 +81,7 @@ class FactReader {
       if (const Spot formula = reader_.get(spot, "formula", true))
         out.facts[at].cases.push_back({reader_.text(spot, "name", true),
                                        reader_.text(spot, "title", true),
-                                       worked_out(formula, at, out.facts[at], out)});
+                                       formula_quantity(formula, at, out.facts[at], out)});
     }
   }
 
@@ -124,7 +124,7 @@ class FactReader {
     }
     if (const Spot formula = reader_.get(spot, "formula")) {
       reader_.object(spot, {"formula", "means"});
-      Quantity out = worked_out(formula, known, fact, product);
+      Quantity out = formula_quantity(formula, known, fact, product);
       if (const Spot means = reader_.get(spot, "means")) out.means = reader_.text(means);
       return out;
     }
@@ -140,8 +140,8 @@ class FactReader {
     return {factor(reader_.get(spot, "times")), place};
   }
 
-  Quantity worked_out(const Spot& spot, std::size_t known, const Fact& fact,
-                      const Product& product) {
+  Quantity formula_quantity(const Spot& spot, std::size_t known, const Fact& fact,
+                            const Product& product) {
     std::vector<Formula::Name> names;
     names.reserve(known);
     for (std::size_t i = 0; i < known; ++i)
@@ -180,7 +180,7 @@ class FactReader {
                   "a JSON pointer such as \"/watch/push/interval\"");
     if (is_plain) return out;
     if (const Spot formula = reader_.get(spot, "formula"))
-      out.formula = worked_out(formula, product.facts.size(), fact, product).formula;
+      out.formula = formula_quantity(formula, product.facts.size(), fact, product).formula;
     const Spot times = reader_.get(spot, "times");
     if (times && times.node->kind == scenario::Kind::object) {
       const Quantity other = quantity(times, product.facts.size(), fact, product);

@@ -147,8 +147,8 @@ class RelationReader {
     return place.value_or(0);
   }
 
-  std::vector<Draw> draws(const Spot& object) {
-    std::vector<Draw> out;
+  std::vector<UniformDelay> delays(const Spot& object) {
+    std::vector<UniformDelay> out;
     for (const Spot& spot : reader_.entries(reader_.get(object, "takes"))) {
       const bool is_fixed = spot.node->kind == scenario::Kind::text;
       if (!is_fixed) reader_.object(spot, {"from", "to", "at_most"});
@@ -167,7 +167,7 @@ class RelationReader {
                   reader_.text(spot, "label", true),
                   reader_.text(spot, "title", true),
                   {},
-                  draws(spot)};
+                  delays(spot)};
     for (const Spot& before : reader_.entries(reader_.get(spot, "after")))
       step.after.push_back(step_named(before));
     out_.steps.push_back(std::move(step));
@@ -178,7 +178,7 @@ class RelationReader {
     out_.variants.push_back(
         {reader_.text(spot, "title", true), conditions(spot, "when"),
          place_of(out_.roles, &Role::name, reader_.text(spot, "needs")).value_or(0),
-         step_named(reader_.get(spot, "step", true)), draws(spot)});
+         step_named(reader_.get(spot, "step", true)), delays(spot)});
   }
 
   Wording wording(const Spot& spot) {

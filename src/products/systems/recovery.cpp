@@ -14,23 +14,23 @@ constexpr std::size_t kCrashes = 8192;
 // The multiples of square roots of primes fill a cube evenly.
 constexpr std::array kPrimes{2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53};
 
-std::vector<RecoveryStep> worked_out(const Meeting& meeting, const std::vector<StepRule>& rules,
+std::vector<RecoveryStep> step_times(const Meeting& meeting, const std::vector<StepRule>& rules,
                                      Doubts& doubts) {
   const auto in_s = [&](const Formula& formula) { return meeting.value(formula, doubts) / 1e9; };
   std::vector<std::vector<double>> ends;
   std::vector<RecoveryStep> out;
-  std::size_t drawn = 0;
+  std::size_t dimension = 0;
   for (const StepRule& rule : rules) {
     std::vector<double> end(kCrashes, 0.0);
     for (const std::size_t before : rule.after) {
       for (std::size_t i = 0; i < kCrashes; ++i) end[i] = std::max(end[i], ends[before][i]);
     }
     const double begins_s = Spread(end).mean();
-    for (const Draw& draw : rule.takes) {
-      FLATLINE_CHECK(drawn < kPrimes.size(), "a stack has few steps");
-      const double from = in_s(draw.from), to = in_s(draw.to);
-      const double most = draw.at_most ? in_s(*draw.at_most) : to;
-      const double stride = std::sqrt(static_cast<double>(kPrimes.at(drawn++)));
+    for (const UniformDelay& delay : rule.takes) {
+      FLATLINE_CHECK(dimension < kPrimes.size(), "a stack has few steps");
+      const double from = in_s(delay.from), to = in_s(delay.to);
+      const double most = delay.at_most ? in_s(*delay.at_most) : to;
+      const double stride = std::sqrt(static_cast<double>(kPrimes.at(dimension++)));
       for (std::size_t i = 0; i < kCrashes; ++i) {
         const double turns = static_cast<double>(i + 1) * stride;
         end[i] += std::min(most, from + (to - from) * (turns - std::floor(turns)));
@@ -64,12 +64,12 @@ std::optional<Recovery> recovery_of(Meeting& meeting) {
   Recovery out{relation.title, relation.crash, "", relation.source, {}, {}, "", 0};
   // The product itself behaves as in its slowest case.
   Doubts doubts;
-  out.steps = worked_out(meeting, relation.steps, doubts);
+  out.steps = step_times(meeting, relation.steps, doubts);
   const double slowest_s = out.steps.back().ends.mean();
   std::string own_case;
   for (const Case& one : front.cases()) {
-    meeting.put_in_front(one.system);
-    Spread ends = worked_out(meeting, relation.steps, doubts).back().ends;
+    meeting.set_first_system(one.system);
+    Spread ends = step_times(meeting, relation.steps, doubts).back().ends;
     if (one.system.scenario() == front.scenario()) {
       own_case = one.title;
     } else if (constexpr double kClearly = 0.99; ends.mean() < kClearly * slowest_s) {
@@ -77,19 +77,19 @@ std::optional<Recovery> recovery_of(Meeting& meeting) {
     }
   }
   if (!out.variants.empty()) out.failure = own_case;
-  meeting.put_in_front(front);
+  meeting.set_first_system(front);
   for (const VariantRule& variant : relation.variants) {
     Doubts own;
     if (meeting.layer(variant.needed_role) == nullptr || !meeting.may_hold(variant.when, own))
       continue;
     std::vector<StepRule> steps = relation.steps;
     steps[variant.step].takes = variant.takes;
-    Spread ends = worked_out(meeting, steps, own).back().ends;
+    Spread ends = step_times(meeting, steps, own).back().ends;
     if (own.unknown.empty()) out.variants.push_back({variant.title, std::move(ends)});
   }
   std::vector<double> ends_s;
   for (const RecoveryStep& step : out.steps) ends_s.push_back(step.ends.mean());
-  meeting.know_steps(std::move(ends_s), doubts);
+  meeting.set_step_ends(std::move(ends_s), doubts);
   out.unknown = doubts.unknown;
   if (!out.unknown.empty()) {
     out.steps.clear();

@@ -65,7 +65,7 @@ struct ConflictRule {
 };
 
 /// A time that is equally likely anywhere from one end to the other, and is then cut.
-struct Draw {
+struct UniformDelay {
   Formula from, to;
   std::optional<Formula> at_most;
 };
@@ -73,14 +73,14 @@ struct Draw {
 struct StepRule {
   std::string name, label, title;
   std::vector<std::size_t> after;  ///< It begins when the last of these has ended.
-  std::vector<Draw> takes;
+  std::vector<UniformDelay> takes;
 };
 
 struct VariantRule {
   std::string title;
   Conditions when;
   std::size_t needed_role = 0, step = 0;
-  std::vector<Draw> takes;  ///< In place of those of the step.
+  std::vector<UniformDelay> takes;  ///< In place of those of the step.
 };
 
 struct Role {

@@ -55,7 +55,7 @@ std::string Meeting::product(std::size_t role) const {
   return layers_[role] != nullptr ? layers_[role]->product : relation_.roles[role].products.front();
 }
 
-void Meeting::know_steps(std::vector<double> ends_s, Doubts doubts) {
+void Meeting::set_step_ends(std::vector<double> ends_s, Doubts doubts) {
   ends_s_ = std::move(ends_s);
   of_steps_ = std::move(doubts);
 }
@@ -64,11 +64,11 @@ const LayerFact& Meeting::fact_of(const Term& term) const {
   return *std::ranges::find(facts_of_layer(product(term.role)), term.name, &LayerFact::name);
 }
 
-const Meeting::Read& Meeting::read(std::size_t place) const {
+const Meeting::FactValue& Meeting::read(std::size_t place) const {
   if (const auto known = facts_.find(place); known != facts_.end()) return known->second;
   const LayerFact& fact = fact_of(relation_.terms[place]);
   const Layer* const layer = layers_[relation_.terms[place].role];
-  Read& out = facts_[place] = {fact.usual, std::nullopt};
+  FactValue& out = facts_[place] = {fact.usual, std::nullopt};
   if (layer == nullptr) return out;
   if (!fact.trait.empty()) {
     const auto trait = std::ranges::find(layer->block.traits, fact.trait, &config::Given::name);
@@ -148,7 +148,7 @@ bool Meeting::may_hold(const Conditions& conditions, Doubts& doubts) const {
 }
 
 // "ttl 30 (patroni.yml:7)", "ttl 30 (the default)"
-std::string Meeting::placed(std::size_t place, config::Given& at) const {
+std::string Meeting::value_with_origin(std::size_t place, config::Given& at) const {
   const Term& one = relation_.terms[place];
   const Layer* const layer = layers_[one.role];
   std::optional<config::Given> given;
@@ -169,7 +169,7 @@ std::string Meeting::placed(std::size_t place, config::Given& at) const {
   return fmt::format("{} {} ({})", one.name, amount, from);
 }
 
-std::string Meeting::said(const Wording& wording, config::Given& at) const {
+std::string Meeting::render(const Wording& wording, config::Given& at) const {
   std::string out;
   for (const Phrase& phrase : wording) {
     out += phrase.before;
@@ -178,7 +178,7 @@ std::string Meeting::said(const Wording& wording, config::Given& at) const {
       const double amount = value(*phrase.formula, doubts);
       out += phrase.formula->is_time() ? seconds_text(amount) : format_number(amount, 3);
     } else if (phrase.term) {
-      out += placed(*phrase.term, at);
+      out += value_with_origin(*phrase.term, at);
     } else if (phrase.role && phrase.is_place && layers_[*phrase.role] != nullptr) {
       const config::Block& block = layers_[*phrase.role]->block;
       out += fmt::format("{}{}({}:{})", block.name, block.name.empty() ? "" : " ", block.file,

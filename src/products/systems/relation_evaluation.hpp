@@ -30,32 +30,32 @@ class Meeting {
   [[nodiscard]] std::string product(std::size_t role) const;
 
   /// The first role behaves as this system from now on.
-  void put_in_front(const System& system) { systems_.front() = system; }
+  void set_first_system(const System& system) { systems_.front() = system; }
   /// The mean end of each step, in seconds, or the doubts that hide them.
-  void know_steps(std::vector<double> ends_s, Doubts doubts);
+  void set_step_ends(std::vector<double> ends_s, Doubts doubts);
 
   double value(const Formula& formula, Doubts& doubts) const;
   /// False only if one of them surely does not hold.
   bool may_hold(const Conditions& conditions, Doubts& doubts) const;
   /// The text. `at` becomes the first place that it names.
-  std::string said(const Wording& wording, config::Given& at) const;
+  std::string render(const Wording& wording, config::Given& at) const;
 
  private:
-  struct Read {
+  struct FactValue {
     std::optional<double> amount;  // nothing: unknown
     std::optional<config::Given> given;
   };
   double term(std::size_t place, bool as_asked, Doubts& doubts) const;
   [[nodiscard]] const LayerFact& fact_of(const Term& term) const;
-  [[nodiscard]] const Read& read(std::size_t place) const;
-  std::string placed(std::size_t place, config::Given& at) const;
+  [[nodiscard]] const FactValue& read(std::size_t place) const;
+  std::string value_with_origin(std::size_t place, config::Given& at) const;
 
   const Relation& relation_;
   std::vector<const Layer*> layers_;
   std::vector<System> systems_;
   std::vector<double> ends_s_;
   Doubts of_steps_;
-  mutable std::map<std::size_t, Read> facts_;  // by term
+  mutable std::map<std::size_t, FactValue> facts_;  // by term
 };
 
 /// Nothing if the relation has no steps. Tells the meeting their ends.
