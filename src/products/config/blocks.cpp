@@ -1,4 +1,4 @@
-// Products of which every block has settings of its own: probes, health checks, instances.
+// Reads products in which each block has its own settings: probes, health checks, instances.
 
 #include <algorithm>
 #include <map>
@@ -12,7 +12,7 @@
 namespace flatline::config {
 namespace {
 
-// What its author would call a block: by the nearest head with a label, or by a name in it.
+// A name for the block: the nearest enclosing head with a label, or a "name" or "id" in a block.
 std::string title_of(const Text& text, std::size_t scope) {
   constexpr std::size_t kNear = 200;
   for (std::size_t at = scope; at != 0; at = text.scopes()[at].parent) {
@@ -42,7 +42,7 @@ bool counts(const Text& text, const Way& way, std::size_t scope) {
          !mentions_any(text, way.without, scope);
 }
 
-// Charts of Helm keep the settings of what is turned off.
+// Helm charts keep the settings of a feature that has "enabled: false".
 bool is_turned_off(const Text& text, std::size_t scope) {
   const std::vector<Word>& words = text.words();
   for (std::size_t i = text.scopes()[scope].first; i + 1 < text.scopes()[scope].end; ++i) {
@@ -52,7 +52,7 @@ bool is_turned_off(const Text& text, std::size_t scope) {
   return false;
 }
 
-// Each block under one of the way's paths, or each item if it is a list.
+// The blocks at the way's `under` paths, by scope. In a list, each item is a block.
 std::map<std::size_t, Block> own_blocks(const Text& text, const Way& way) {
   std::set<std::size_t> named;
   for (const std::string& under : way.under) {
@@ -115,7 +115,7 @@ void mark_not_simulated(const Text& text, const Way& way, std::size_t scope, Blo
   }
 }
 
-// What stands outside of a block counts for it if it stands in a block around it.
+// The hits that the block inherits: those that stand in a block that encloses it.
 std::vector<Hit> near_to(const Text& text, const std::vector<Hit>& hits, std::size_t scope) {
   std::vector<Hit> out;
   const std::size_t first = text.scopes()[scope].first;
@@ -126,7 +126,7 @@ std::vector<Hit> near_to(const Text& text, const std::vector<Hit>& hits, std::si
   return out;
 }
 
-// Blocks that are a variable as a whole: "livenessProbe: {{ probe }}".
+// Adds the blocks that a variable fills in as a whole: "livenessProbe: {{ probe }}".
 void add_filled_in(const Text& text, const Way& way, std::vector<Block>& blocks) {
   constexpr std::size_t kMost = 100;
   std::size_t count = 0;
@@ -136,7 +136,7 @@ void add_filled_in(const Text& text, const Way& way, std::vector<Block>& blocks)
       const Word& key = text.words()[match.word];
       if (!doubt || ++count > kMost || !counts(text, way, way.inside.empty() ? 0 : key.scope))
         continue;
-      // Lines below such a key go on with its block.
+      // The key may have lines below it too. Its block exists already in that case.
       const auto is_it = [&](const Block& one) { return one.line == key.line; };
       if (std::none_of(blocks.begin(), blocks.end(), is_it))
         blocks.push_back({title_of(text, key.scope), text.file(), key.line, {}});

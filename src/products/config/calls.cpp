@@ -10,7 +10,7 @@
 namespace flatline::config {
 namespace {
 
-// The end of the string or the comment that begins here. Neither goes on in the next line.
+// The last position of the string or comment that begins at `at`. Both end with their line.
 std::size_t end_of_string_or_comment(std::string_view code, std::size_t at) {
   const char until = code[at] == '#' ? '\n' : code[at];
   for (++at; at < code.size() && code[at] != '\n'; ++at) {
@@ -32,7 +32,7 @@ void add_argument(std::string_view code, int line, Call& call) {
   }
 }
 
-// From the opening parenthesis to the closing one, whose place is returned.
+// Reads the arguments after the "(" at `at`. Returns the position of the closing parenthesis.
 std::size_t read_arguments(std::string_view code, std::size_t at, Call& call) {
   bool begins = true;
   for (int depth = 1; ++at < code.size();) {
@@ -99,7 +99,7 @@ const std::vector<Call>& CallIndex::calls_of(const std::string& function) {
 std::string assigned_at(const Text& text, std::size_t word) {
   constexpr std::size_t kNear = 200;
   const std::vector<Word>& words = text.words();
-  // A line goes on behind an opening parenthesis and behind a comma.
+  // Finds the start of the statement. It continues in the next line after "(" or ",".
   std::size_t first = word;
   while (first > 0 && word - first < kNear) {
     const Word& before = words[first - 1];

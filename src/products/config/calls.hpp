@@ -1,5 +1,6 @@
 #pragma once
-// Calls in code. Their parentheses make no blocks, so they are looked for in the text itself.
+// Function calls in code. The words of a Text have no parentheses, so calls are found in the raw
+// text. That also finds calls inside strings, such as a script within YAML.
 
 #include <cstddef>
 #include <map>
@@ -12,13 +13,13 @@
 namespace flatline::config {
 
 struct Call {
-  std::size_t word = 0;  ///< The name of the function.
+  std::size_t word = 0;  ///< The index of the word that names the function.
   int line = 1, last_line = 1;
-  std::map<std::string, int> named = {};  ///< The line of each argument that has a name.
+  std::map<std::string, int> named = {};  ///< The line of each keyword argument.
   int unnamed = 0;
-  bool unpacks = false;       ///< It takes arguments from a list or a dictionary: f(**options).
-  bool has_variable = false;  ///< Not all that it is given stands in plain strings.
-  bool is_quoted = false;     ///< It stands in a string, such as an example in a docstring.
+  bool unpacks = false;       ///< The call unpacks a list or a dictionary: f(**options).
+  bool has_variable = false;  ///< Some argument is more than a plain string.
+  bool is_quoted = false;     ///< The call is inside a string, such as a docstring.
 };
 
 /// A setting that is an argument of a call.

@@ -17,7 +17,7 @@ std::string_view object_of(std::string_view name) {
   return name.substr(0, dot == std::string_view::npos ? 0 : dot);
 }
 
-// Why a call without the setting may still have it; empty if it cannot.
+// Why a call that does not name the setting may still pass it. Empty if the call cannot.
 std::string why_hidden(const Call& call, const std::string& function, bool takes_uri) {
   constexpr int kMostUnnamed = 4;  // host, port, virtual host and credentials
   if (call.unpacks) return "may be among the arguments that * or ** gives to " + function;
@@ -60,7 +60,7 @@ class Connections {
   }
 
   void drop_replaced() {
-    // Each one is followed to the end of the file.
+    // Each hit is followed to the end of the file, so their number is limited.
     constexpr std::size_t kMostFollowed = 200;
     for (const Hit& hit : hits_) setting_at_[hit.word] = hit.given.name;
     for (std::size_t i = 0; i < std::min(hits_.size(), kMostFollowed); ++i) follow(hits_[i]);
@@ -108,7 +108,7 @@ class Connections {
     return inner == outer;
   }
 
-  // "name = 5" as a statement, and not as an argument.
+  // Whether this word begins the statement "name = 5". A keyword argument does not count.
   [[nodiscard]] bool is_statement(std::size_t at) const {
     const Word& word = words_[at];
     if (!word.begins || word.behind != '=' || word.is_quoted || at + 1 == words_.size())
@@ -118,7 +118,8 @@ class Connections {
            words_[at + 1].behind != ')';
   }
 
-  // What holds the value: "params" of "params.heartbeat = 5" and of "params = f(heartbeat=5)".
+  // The variable that holds the value: params in "params.heartbeat = 5" and in "params =
+  // f(heartbeat=5)".
   [[nodiscard]] std::string holder_of(const Hit& hit) const {
     const Word& word = words_[hit.word];
     const bool is_key = !word.is_quoted && !silent_calls_.contains(hit.word);
@@ -141,7 +142,7 @@ class Connections {
           is_read ? !is_holder || is_statement(at)
                   : word.behind == '=' && word.name.ends_with("." + lower_case(hit.given.name));
       if (sets) {
-        // Two branches or two functions have nothing to do with each other.
+        // An assignment in another branch or function does not replace the value.
         if (!lies_in(word.scope, own.scope) && !lies_in(own.scope, word.scope)) continue;
         return replace(hit, at, is_read && !is_used && word.scope == own.scope);
       }
@@ -149,7 +150,7 @@ class Connections {
         if (is_statement(at) || word.joined) holders.erase(word.text);
       } else if (word.behind != '=') {
         is_used = true;
-        // The value goes on: params = f(url).
+        // The value flows into another variable: params = f(url).
         if (std::string next = assigned_at(text_, at); is_holder && !next.empty())
           holders.insert(std::move(next));
       }

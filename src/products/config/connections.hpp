@@ -1,5 +1,5 @@
 #pragma once
-// The connections of a client in code: those that set nothing, and those whose value is replaced.
+// Finds the connections in a client's code that set no value, or whose value is replaced later.
 
 #include <vector>
 
@@ -8,9 +8,9 @@
 
 namespace flatline::config {
 
-/// Adds a hit for each call of a function among the way's names that lacks the setting. Its value
-/// is empty, or unknown. Then drops the values that a later line replaces, and makes those unknown
-/// that it may replace. `hits` are in the order of the file, and stay so.
+/// Adds a hit for each call that connects without the setting. Such a hit has an empty or unknown
+/// value. Then drops each value that a later line surely replaces, and marks a value as unknown if
+/// a later line may replace it. `hits` are in file order before and after.
 void follow_connections(const Text& text, const Way& way, CallIndex& calls, std::vector<Hit>& hits);
 
 }  // namespace flatline::config

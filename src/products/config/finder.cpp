@@ -21,7 +21,8 @@ bool names_program(std::string_view mention) {
   return mention.starts_with(kPrompt);
 }
 
-// The words that start the program of "$ name", by any path, in a container's command or arguments.
+// For the mention "$ name": the words in a container's command or arguments that start that
+// program, by any path.
 std::vector<std::size_t> starts_of(const Text& text, std::string_view mention) {
   const std::string program = lower_case(mention.substr(kPrompt.size()));
   const std::vector<Word>& words = text.words();
@@ -32,7 +33,7 @@ std::vector<std::size_t> starts_of(const Text& text, std::string_view mention) {
     const Scope& list = text.scopes()[named_around(text, word.scope)];
     const bool is_probe = text.scopes()[list.parent].name == "exec";
     if (!holds_flags(list.name) || is_probe) continue;
-    // Behind a launcher or a shell, its flags tell it from a folder of its name.
+    // After a launcher or a shell, only the flags that follow show that this is not a folder.
     const bool has_flags = at + 1 < list.end && words[at + 1].text.starts_with("--");
     if (at == list.first || (has_flags && !words[at - 1].assigns)) out.push_back(at);
   }
@@ -66,7 +67,8 @@ std::vector<std::size_t> words_fulfilling(const Text& text, std::string_view con
   return out;
 }
 
-// Whether the name of the file, or of what its template makes, ends as "a.conf" or "a*.conf" says.
+// Whether the file's name ends with a pattern such as "a.conf" or "a*.conf". The ending of a
+// template, such as ".j2", is ignored.
 bool is_named(const Text& text, const std::string& pattern) {
   const std::string name = rendered_name(text.file()), wanted = lower_case(pattern);
   const std::size_t star = wanted.find('*');
@@ -92,8 +94,8 @@ bool holds_for(const Text& text, const Way& way) {
          ((way.with.empty() || mentions_any(text, way.with)) && !mentions_any(text, way.without));
 }
 
-// The named blocks around a path. Two blocks of one name go on with each other, but two items of a
-// list and two documents do not.
+// A key for the place of a scope, made of the file and the enclosing blocks. Two blocks of the same
+// name are one place. Two items of a top-level list, or two documents, are separate places.
 std::string place_of(const Text& text, std::size_t scope) {
   while (scope != 0 && text.scopes()[scope].name.empty() && text.scopes()[scope].parent != 0)
     scope = text.scopes()[scope].parent;
@@ -105,7 +107,8 @@ std::string place_of(const Text& text, std::size_t scope) {
   return out;
 }
 
-// A list of flags or of variables that is a whole file: its items belong to one program.
+// Whether the hit is in a file that is only a list of flags or variables. All items of such a list
+// belong to one program.
 bool is_in_bare_list(const Text& text, const Hit& hit) {
   const std::vector<Word>& words = text.words();
   const bool is_item = words[hit.word].text.starts_with("--") ||
@@ -113,7 +116,8 @@ bool is_in_bare_list(const Text& text, const Hit& hit) {
   return is_item && text.is_yaml() && named_around(text, hit.outer) == 0;
 }
 
-// One block, unless places differ in a setting: then each of those, with what only other files set.
+// Merges the places into one block. If they disagree on a setting, each place that has the setting
+// becomes a block instead, and inherits the undisputed settings of the other files.
 std::vector<Block> merged(const std::vector<Block>& places, const Way& way) {
   Block all = places.front();
   all.name.clear();
@@ -135,7 +139,7 @@ std::vector<Block> merged(const std::vector<Block>& places, const Way& way) {
       if (place.find(given.name) != nullptr || is_disputed(given) || given.file == place.file)
         continue;
       place.set(given);
-      // The clients of one server would all be called by the server's line.
+      // Name the block after its own file, or all clients would be named after the server's line.
       if (way.by_line) place.name = without_folders(place.file);
     }
     out.push_back(std::move(place));
@@ -186,13 +190,13 @@ class Search {
   }
 
   Found found() && {
-    // The first place is the empty one that stands for the defaults.
+    // The first place is empty, and stands for the defaults.
     if (way_.apart && places_.size() > 1) {
       found_.blocks.assign(places_.begin() + 1, places_.end());
     } else if (!places_.empty()) {
       found_.blocks = merged(places_, way_);
     }
-    // Only the product's own files have blocks in its own syntax.
+    // A block in the product's own syntax proves that the file is the product's.
     found_.has_sign = found_.has_sign || (way_.syntax != Syntax::any && !found_.blocks.empty());
     for (Block& block : found_.blocks) {
       for (const Given& doubt : doubts_) fill(block, doubt);
@@ -200,7 +204,7 @@ class Search {
       found_.has_setting = found_.has_setting || was_set;
       for (const Given& given : context_.settings) block.set(given);
       std::erase_if(block.settings, [&](const Given& given) { return is_unset(given); });
-      // Only its place tells of a connection that leaves the value to the other side.
+      // A connection that leaves the value to the server has no setting, so its line names it.
       if (way_.by_line && was_set && block.settings.empty() && found_.blocks.size() > 1)
         block.name = std::string(without_folders(block.file)) + ":" + std::to_string(block.line);
       if (way_.units == Units::needed) doubt_bare_numbers(block);
@@ -218,7 +222,8 @@ class Search {
     add(blocks);
   }
 
-  // Each container that runs a program of the signs and sets nothing is a block with the defaults.
+  // Adds a block with the defaults for each container that runs one of the way's programs and sets
+  // nothing.
   void read_silent_programs(const Text& text) {
     std::map<std::size_t, std::string> programs;  // by word
     for (const std::string& sign : way_.signs) {
@@ -250,7 +255,7 @@ class Search {
     for (Given& doubt : hidden_.in_file(text, {})) doubts_.push_back(std::move(doubt));
   }
 
-  // A variable in the place of a whole flag, or of all arguments, may bring any setting.
+  // A variable that stands for a whole flag, or for all arguments, may hide any setting.
   void doubt_inserted_flags(const Text& text, const Scope& container, Block& block) const {
     const std::vector<Word>& words = text.words();
     for (std::size_t at = container.first + 1; at < container.end; ++at) {
@@ -317,7 +322,7 @@ class Search {
     return std::count(way_.unset.begin(), way_.unset.end(), std::pair(given.name, given.value)) > 0;
   }
 
-  // What is no setting, but decides what the settings do.
+  // Reads the number of nodes and the release. They are no settings, but affect the verdict.
   void read_context(const Text& text) {
     const std::vector<std::size_t> nodes =
         way_.nodes.empty() ? std::vector<std::size_t>() : text.blocks(way_.nodes);
@@ -350,7 +355,7 @@ class Search {
   }
 
   std::size_t place(const Text& text, const Hit& hit) {
-    // A string beside a key does not replace it.
+    // A setting inside a string and a parsed key are separate places: neither replaces the other.
     const std::string kind = text.words()[hit.word].holds == Holds::unparsed ? "\n" : "\n:";
     const std::size_t scope = way_.apart && is_in_bare_list(text, hit) ? 0 : hit.outer;
     const std::string word = way_.by_line && text.is_code() ? std::to_string(hit.word) : "";
@@ -365,7 +370,7 @@ class Search {
   const std::vector<Wanted>& wanted_;
   HiddenSettings hidden_;
   Found found_;
-  std::vector<Given> doubts_;  // They count for what no file sets.
+  std::vector<Given> doubts_;  // They apply only to settings that no file sets.
   std::vector<Block> places_;
   Block context_;
   bool has_two_releases_ = false;

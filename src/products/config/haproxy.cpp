@@ -1,4 +1,4 @@
-// haproxy.cfg: what holds for each server that is checked.
+// Reads haproxy.cfg, and finds the settings of each server that has a health check.
 
 #include <algorithm>
 #include <array>
@@ -20,7 +20,7 @@ namespace {
 
 using HaproxyWords = std::vector<HaproxyWord>;
 
-// Options of a server that a value follows. That value may be spelled like an option.
+// Server options that take a value. The value is skipped, because it may look like an option.
 constexpr auto kWithValue = std::to_array<std::string_view>({"addr",
                                                              "agent-addr",
                                                              "agent-inter",
@@ -71,16 +71,16 @@ constexpr auto kWithValue = std::to_array<std::string_view>({"addr",
 constexpr auto kWithoutServers =
     std::to_array<std::string_view>({"global", "frontend", "peers", "resolvers", "ring", "mailers",
                                      "log-forward", "program", "userlist", "cache", "http-errors"});
-// Checks that wait for an answer of the server's program, and not only of its kernel.
+// Checks that need an answer from the server's program, and not only from its kernel.
 constexpr auto kApplicationChecks = std::to_array<std::string_view>(
     {"httpchk", "smtpchk", "mysql-check", "pgsql-check", "redis-check", "ldap-check",
      "ssl-hello-chk", "spop-check", "external-check"});
 constexpr auto kServerSettings =
     std::to_array<std::string_view>({"inter", "fall", "rise", "fastinter", "downinter"});
-// What a template inserts may set anything.
+// The setting that stands for options that a template inserts. They may set anything.
 constexpr const char* kInserted = "<<";
 
-// HAProxy takes digits and the beginning of a unit, and only warns of further letters.
+// HAProxy reads the digits and the first letters of a unit. Further letters cause only a warning.
 void read_time(Given& given) {
   const std::size_t digits =
       std::min(given.value.size(), given.value.find_first_not_of("0123456789"));
@@ -99,16 +99,16 @@ void read_time(Given& given) {
   }
 }
 
-// Of a count, HAProxy reads the first digits and passes over the rest.
+// HAProxy reads the leading digits of a count, and ignores the rest.
 void read_count(Given& given) {
   const std::size_t digits = given.value.find_first_not_of("0123456789");
   if (digits > 0) given.value = given.value.substr(0, digits);
 }
 
-// What the lines so far have set. A line in a branch may or may not count.
+// The values that the lines so far have set. A line in a branch may or may not take effect.
 class Assignments {
  public:
-  // An empty value takes the setting back.
+  // An empty value unsets the setting.
   void assign(const Given& given, const Branches& branches) {
     constexpr std::size_t kMost = 16;
     std::vector<Line>& lines = by_name_[given.name];
@@ -126,7 +126,7 @@ class Assignments {
     }
   }
 
-  // As a line in `branches` finds it.
+  // The value that applies to a line in `branches`.
   [[nodiscard]] std::optional<Given> find(const std::string& name, const Branches& branches) const {
     const auto lines = by_name_.find(name);
     if (lines == by_name_.end()) return std::nullopt;
@@ -170,12 +170,12 @@ class HaproxyReader {
 
   std::vector<Block> blocks() && {
     end_section();
-    // A backend may only check for another one, which has the sessions.
+    // A backend may exist only for its checks, while another one tracks it and has the sessions.
     for (Block& block : checked_) {
       const auto action = of_trackers_.find(block.name.substr(block.name.find(' ') + 1));
       if (action != of_trackers_.end()) block.traits.push_back(action->second);
     }
-    // A file of defaults alone says what its servers will get.
+    // Without any checked server, the defaults are judged.
     return checked_.empty() ? std::move(without_servers_) : std::move(checked_);
   }
 
@@ -194,7 +194,7 @@ class HaproxyReader {
       return begin_section(words);
     if (is_keyword(kWithoutServers, keyword) && (words.size() <= 2 || keyword == "frontend")) {
       end_section();
-      // Another whole configuration begins.
+      // "global" in a later file begins a separate configuration.
       if (keyword == "global" && defaults_file_ != file_ && !checked_.empty()) last_defaults_ = {};
       section_ = Section::other;
     }
@@ -218,7 +218,7 @@ class HaproxyReader {
     if (words.size() < 2 || (words.size() <= address && !words.back().has_variable)) return;
     while (address > 1 && (address >= words.size() || words[address].text == "check")) --address;
     const std::string& host = words[address].text;
-    // Outside a section, a sentence may begin with this word.
+    // Outside a section, "server" may begin an English sentence.
     if (section_ == Section::none && host.find_first_of(":.{$/") == std::string::npos) return;
     Server server{now_, words.front().branches, file_, line_};
     HaproxyWord port = words[address];
@@ -229,7 +229,7 @@ class HaproxyReader {
     servers_.push_back(std::move(server));
   }
 
-  // These hold for all servers of the section, wherever they stand in it.
+  // Reads a line that applies to all servers of the section, even to those above it.
   void read_of_section(const HaproxyWords& words) {
     const std::string line = words[0].text + " " + words[1].text;
     const auto set_to = [&](const std::string& name, const std::string& value) {
@@ -261,7 +261,7 @@ class HaproxyReader {
     } else if (line == "http-check send") {
       const auto uri = std::find_if(words.begin(), words.end() - 1,
                                     [](const HaproxyWord& word) { return word.text == "uri"; });
-      // Of several requests, one for the server's health says nothing of its role.
+      // Among several requests, a plain health probe does not show which role is checked.
       constexpr std::array<std::string_view, 3> kOfHealth{"/health", "/liveness", "/readiness"};
       if (uri == words.end() - 1 || (has_uri_ && is_keyword(kOfHealth, uri[1].text))) return;
       set("path", uri[1], now_);
@@ -315,7 +315,7 @@ class HaproxyReader {
       return (is_own ? server.options : now_).find(name, server.branches);
     };
     for (const Wanted& setting : wanted_) {
-      // Without timeout check, checks pay no heed to timeout connect.
+      // Without "timeout check", checks ignore "timeout connect".
       if (setting.name == "timeout_connect" && !find("timeout_check")) continue;
       if (const auto given = find(setting.name)) block.settings.push_back(*given);
     }
@@ -361,7 +361,7 @@ class HaproxyReader {
   }
 
   void note_insertion(const HaproxyWord& word, Assignments& options) {
-    // These are named after an option that does not touch the checks.
+    // A variable with such a name inserts an option that does not affect the checks.
     for (const char* harmless : {"backup", "send-proxy", "send_proxy", "ansible_managed"}) {
       if (lower_case(word.text).find(harmless) != std::string::npos) return;
     }
@@ -382,10 +382,10 @@ class HaproxyReader {
   int line_ = 0, choices_ = 0;
   std::map<std::string, Assignments> defaults_;  // by name
   Assignments last_defaults_, now_;
-  Section section_ = Section::none;  // Lines before any section are a part of one.
+  Section section_ = Section::none;  // Lines before any section are read as a fragment of one.
   std::string section_name_;
   std::string expected_ = "anything";         // the role that a tcp-check of this section asks for
-  bool has_uri_ = false;                      // An http-check of this section names one.
+  bool has_uri_ = false;                      // An http-check of this section names a URI.
   std::map<std::string, Given> of_trackers_;  // on-marked-down, by the backend that is tracked
   Block head_;
   Branches head_branches_;
@@ -398,7 +398,7 @@ class HaproxyReader {
 std::vector<Block> haproxy_blocks(const std::vector<Text>& files,
                                   const std::vector<Wanted>& wanted) {
   HaproxyReader reader(wanted);
-  // The order of names may put a file of backends before the one with their defaults.
+  // Read the file with the defaults first. By name, a file of backends may sort before it.
   std::vector<const Text*> ordered;
   ordered.reserve(files.size());
   for (const Text& text : files) ordered.push_back(&text);
@@ -409,7 +409,7 @@ std::vector<Block> haproxy_blocks(const std::vector<Text>& files,
     const Text& text = *file;
     if (!text.is_parsed())
       reader.read(text.file(), {text.content(), 1, std::numeric_limits<int>::max()});
-    // The keys of the YAML around them are no lines of HAProxy.
+    // In YAML, only the embedded texts are HAProxy's configuration.
     for (const Embedded& one : text.embedded()) reader.read(text.file(), one);
   }
   return std::move(reader).blocks();

@@ -36,7 +36,7 @@ class HaproxySplitter {
       ++number_;
       end_line();
     } else if (is_comment_) {
-      // A template still sees its tags here.
+      // Skips the comment. Template tags inside it still take effect, and are read above.
     } else if (c == '\\' && rest_.size() > 1 && rest_[1] != '\n') {
       rest_.remove_prefix(1);
       word_.text += rest_.front();
@@ -52,7 +52,7 @@ class HaproxySplitter {
     rest_.remove_prefix(1);
   }
 
-  // Takes the text up to the closing mark, if one of the pairs begins here.
+  // If one of the pairs opens here, consumes and returns the text through its closing mark.
   template <std::size_t N>
   std::string_view enclosed(const std::array<Enclosure, N>& pairs) {
     constexpr std::size_t kLongest = 2000;
@@ -84,7 +84,8 @@ class HaproxySplitter {
     word_.has_variable = true;
   }
 
-  // A loop is a branch too, because it may have no round.
+  // Opens, switches or closes a branch, and returns whether the keyword does any of that. A loop is
+  // a branch too, because it may run zero times.
   bool follow_branch(std::string_view keyword, bool opens) {
     constexpr std::array<std::string_view, 6> kOpening{"if",  "unless", "range",
                                                        "for", "with",   "define"};
@@ -92,7 +93,7 @@ class HaproxySplitter {
     constexpr std::array<std::string_view, 4> kClosing{"end", "endif", "endfor", "endwith"};
     opens = opens || is_keyword(kOpening, keyword);
     if (!opens && !is_keyword(kOther, keyword) && !is_keyword(kClosing, keyword)) return false;
-    // A word that goes on behind the tag differs with the branch.
+    // A word that continues after the tag depends on the branch, so it counts as a variable.
     if (rest_.find_first_of(" \t\r\n") == 0 || rest_.empty()) end_word();
     word_.has_variable = word_.has_variable || !word_.text.empty();
     if (opens) {

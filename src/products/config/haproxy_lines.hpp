@@ -1,5 +1,6 @@
 #pragma once
-// The lines of haproxy.cfg as words, each with the branches of .if or of a template that it is in.
+// Splits haproxy.cfg into lines of words. Each word knows the branches of ".if" or of a template
+// that enclose it.
 
 #include <algorithm>
 #include <array>
@@ -23,9 +24,9 @@ struct Branch {
 /// From the outermost to the innermost.
 using Branches = std::vector<Branch>;
 
-/// Whether what is in `inner` is always read together with what is in `outer`.
+/// Whether `inner` is `outer`, or is nested in it.
 bool lies_within(const Branches& inner, const Branches& outer);
-/// Whether the two are never read together.
+/// Whether the two lie in different branches of one condition.
 bool exclude_each_other(const Branches& a, const Branches& b);
 
 struct HaproxyWord {
@@ -39,7 +40,7 @@ struct HaproxyLine {
   std::vector<HaproxyWord> words;  ///< At least one.
 };
 
-/// Leaves out comments, and what only steers a template. `choices` counts the "if"s of all files.
+/// Drops comments and the control tags of templates. `choices` counts the "if"s across all files.
 std::vector<HaproxyLine> haproxy_lines(std::string_view content, int first_line, int& choices);
 
 }  // namespace flatline::config

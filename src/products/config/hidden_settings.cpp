@@ -17,7 +17,7 @@ std::string_view base_name(std::string_view path) {
   return without_folders(path);
 }
 
-// Whether the name of an included file or of a variable says that it is about something else.
+// Whether the name of an included file or a variable shows an unrelated subject, such as "tls".
 bool has_other_subject(std::string_view name) {
   constexpr std::array<std::string_view, 19> kSubjects{
       "reference", "version", "auth",   "account", "user",      "secret",  "passw",
@@ -29,8 +29,8 @@ bool has_other_subject(std::string_view name) {
   });
 }
 
-// Whether `file` is what an include names: that file, with or without its ending, or one in that
-// folder.
+// Whether the include `target` covers `file`. It may name the file, with or without its ending, or
+// the file's folder.
 bool is_included(std::string_view file, std::string_view target) {
   if (const std::size_t star = target.find('*'); star != std::string_view::npos)
     target = target.substr(0, target.rfind('/', star) + 1);
@@ -127,7 +127,7 @@ void HiddenSettings::add_include(const Text& text, std::size_t at, std::vector<G
   add_main(text, word, "may stand in " + target + ", which is included but was not given", out);
 }
 
-// A variable in the place of a key, or of whole lines.
+// Reports a template variable that stands for a key or for whole lines.
 void HiddenSettings::add_inserted(const Text& text, std::size_t at, std::vector<Given>& out) const {
   const std::vector<Word>& words = text.words();
   const Word& word = words[at];
@@ -138,7 +138,7 @@ void HiddenSettings::add_inserted(const Text& text, std::size_t at, std::vector<
   std::size_t before = at;
   while (before > 0 && words[before - 1].is_directive) --before;
   const Word* const last = before > 0 ? &words[before - 1] : nullptr;
-  // It may be the value of a flag, or a part of a list in one line.
+  // The variable hides nothing if it is the value of a flag, or a part of a one-line list.
   if (last != nullptr &&
       (last->row == word.row || (last->text.starts_with('-') && !last->assigns) ||
        (last->behind == '=' && last->text.starts_with('-'))))
@@ -151,7 +151,7 @@ void HiddenSettings::add_inserted(const Text& text, std::size_t at, std::vector<
   }
 }
 
-// Options that stand in one string may be filled in as a whole, or in part.
+// Some products take all options in one string. A variable may fill in all or a part of it.
 void HiddenSettings::add_resets(const Text& text, std::vector<Given>& out) const {
   const std::vector<Word>& words = text.words();
   Paths keys = way_.also_resets;
@@ -161,7 +161,7 @@ void HiddenSettings::add_resets(const Text& text, std::vector<Given>& out) const
     for (const Text::Match& match : text.find(key)) last = std::max(last.value_or(0), match.word);
   }
   if (!last) return;
-  // The options are here, so they are not looked for in other files.
+  // This string replaces all earlier options, so included files no longer matter.
   std::erase_if(out, [](const Given& doubt) { return doubt.name != "<<"; });
   for (std::size_t at = *last + 1; at < words.size() && words[at].row == words[*last].row; ++at) {
     const bool is_option = at == *last + 1 || words[at].begins;
@@ -192,7 +192,7 @@ std::vector<Given> HiddenSettings::in_block(const Text& text, std::size_t scope)
   std::vector<Given> out;
   for (std::size_t at = text.scopes()[scope].first; at < text.scopes()[scope].end; ++at) {
     const Word& word = text.words()[at];
-    // Some wrappers put the name of the block between the block and its settings.
+    // Some wrappers nest the settings one block deeper than the product does.
     const auto is_it = [&](const Wanted& one) { return lower_case(one.name) == word.name; };
     const auto setting = std::find_if(wanted_.begin(), wanted_.end(), is_it);
     if (word.scope != scope && text.scopes()[word.scope].parent == scope && word.assigns &&

@@ -1,5 +1,6 @@
 #pragma once
-// What may set a setting without naming it: includes, references, and what templates insert.
+// Finds what may set a setting without naming it: includes, references, and lines that a template
+// inserts.
 
 #include <cstddef>
 #include <optional>
@@ -14,23 +15,23 @@ namespace flatline::config {
 /// The Given that makes a whole block unknown.
 Given unknown_block(const Text& text, int line, const std::string& why);
 
-/// The same, if the key at this word is set to a variable in place of a block.
+/// An unknown_block() if the key at this word is set to a variable instead of a block.
 std::optional<Given> filled_in(const Text& text, std::size_t key);
 
-/// Adds it, unless the block has that setting.
+/// Adds `given` to the block, unless the block has that setting already.
 void fill(Block& block, const Given& given);
 
-/// Each gap is an unknown Given: of the whole block, or of the product's main setting.
+/// Reports each finding as an unknown Given, for the whole block or for the product's main setting.
 class HiddenSettings {
  public:
-  /// REQUIRES: the arguments outlive it.
+  /// REQUIRES: the arguments outlive this object.
   HiddenSettings(const std::vector<Text>& files, const Way& way, const std::vector<Wanted>& wanted,
                  const Paths& others)
       : files_(files), way_(way), wanted_(wanted), others_(others) {}
 
-  /// Those that stand right in this block.
+  /// The findings directly inside this block.
   [[nodiscard]] std::vector<Given> in_block(const Text& text, std::size_t scope) const;
-  /// Those of a file of the product, wherever its settings could stand.
+  /// The findings in all parts of the file where the product's settings could stand.
   [[nodiscard]] std::vector<Given> in_file(const Text& text, const std::vector<Hit>& hits) const;
 
  private:

@@ -28,7 +28,7 @@ bool lists(const Paths& paths, const std::string& path) {
   return std::find(paths.begin(), paths.end(), path) != paths.end();
 }
 
-// The block of a container or a service, for a word in its arguments or its environment.
+// The container or service that owns a word in its arguments or its environment.
 std::size_t owner_of(const Text& text, const Word& word) {
   const std::size_t list = named_around(text, word.scope);
   const std::string& name = text.scopes()[list].name;
@@ -203,8 +203,8 @@ class Finder {
                      value.is_vague});
   }
 
-  // "patroni_loop_wait" is read. A longer or another spelling, such as "electionTimeout", may set
-  // it.
+  // A name with a role's prefix, such as "patroni_loop_wait", gives the setting. Any other variant
+  // of the name, such as "electionTimeout", only makes the setting unknown.
   void look_at_other_spellings(const std::vector<Wanted>& wanted) {
     const bool is_near = way_.syntax == Syntax::sentinel
                              ? text_.mentions("sentinel")
@@ -229,7 +229,8 @@ class Finder {
   }
 
   void compare(const Wanted& setting, std::size_t at, const std::string& letters, bool has_role) {
-    constexpr std::size_t kShortestDistinct = 8;  // Shorter names end many others.
+    // A shorter name is the ending of too many others.
+    constexpr std::size_t kShortestDistinct = 8;
     const std::string own = letters_of(setting.name);
     if (!letters.ends_with(own)) return;
     const std::string front = letters.substr(0, letters.size() - own.size());
@@ -252,7 +253,7 @@ class Finder {
     hit.given.why_unknown = "may be set by " + words_[at].text;
   }
 
-  // A pattern of sed, or "${NAME:=5}", has the name within a word.
+  // Finds a setting's name inside a word, as in a pattern of sed or in "${NAME:=5}".
   void look_inside(const Wanted& setting, std::size_t at, const std::string& letters) {
     constexpr std::size_t kShortestDistinct = 14;
     const std::string own = letters_of(setting.name);
@@ -272,8 +273,7 @@ class Finder {
     });
   }
 
-  // A later list of options replaces an earlier one, unless it is another node's or another
-  // branch's.
+  // A later list of options replaces an earlier one, unless it belongs to another node or branch.
   void drop_cancelled() {
     if (way_.resets.empty()) return;
     std::map<std::size_t, std::size_t> last;  // by scope
@@ -308,7 +308,7 @@ class Finder {
     hits_ = std::move(kept);
   }
 
-  // In a string, "NAME 8" is only talk if other words go on with it, or if NAME is also a key.
+  // Inside a string, "NAME 8" is prose if more words follow, or if NAME is also a key of the file.
   void drop_mentions() {
     std::set<std::string> keys;
     for (const Hit& hit : hits_) {
@@ -355,12 +355,13 @@ class Finder {
   std::set<std::size_t> taken_;
 };
 
-// Whether one of these hits is written, whichever branches a template takes within `arm`.
+// Whether at least one of the hits takes effect, whichever branches a template takes within `arm`.
 bool covers(const Text& text, const std::vector<const Hit*>& hits, std::size_t arm) {
   const std::vector<Arm>& arms = text.arms();
   std::set<std::size_t> covered;
   for (const Hit* hit : hits) covered.insert(hit->arm);
-  // An "else" stands behind the other arms of its condition, and behind all that they hold.
+  // A condition is covered if it has an "else" and all its arms are covered. The "else" has the
+  // highest index among them.
   for (bool grew = true; grew && !covered.contains(arm);) {
     grew = false;
     for (const std::size_t last : std::set(covered)) {
@@ -374,7 +375,7 @@ bool covers(const Text& text, const std::vector<const Hit*>& hits, std::size_t a
   return covered.contains(arm);
 }
 
-// `hits`: those of one setting.
+// All `hits` are of one setting.
 Given final_value(const Text& text, const std::vector<const Hit*>& hits, std::size_t arm) {
   std::vector<const Hit*> possible;
   bool is_certain = false;
@@ -455,7 +456,7 @@ std::size_t arm_of_product(const Text& text, const Paths& signs, const std::vect
   for (std::size_t i = text.scopes()[file].first; i < text.scopes()[file].end; ++i) {
     if (!words[i].is_directive) of_file = common_arm(text, of_file, words[i].arm);
   }
-  // A sign in the line of a setting does not show that the rest of the product stands there too.
+  // A sign on the same line as a setting does not prove that the whole product is in that arm.
   bool has_sign = false;
   for (const std::string& sign : signs) {
     for (const std::size_t at : text.mentioning(sign)) {

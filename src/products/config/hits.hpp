@@ -1,5 +1,6 @@
 #pragma once
-// The places at which a file names the settings of a product, and what comes of several of them.
+// Finds the places at which a file names a product's settings, and resolves several places of one
+// setting to one value.
 
 #include <cstddef>
 #include <vector>
@@ -12,32 +13,32 @@ namespace flatline::config {
 struct Hit {
   Given given;
   std::size_t word = 0;
-  std::size_t scope = 0, outer = 0;  ///< Around the word, and around its whole path.
+  std::size_t scope = 0, outer = 0;  ///< The block around the word, and around its whole path.
   std::size_t arm = 0;
   bool is_under = false;
-  bool is_own = false;    ///< No other product spells a setting so.
-  bool is_vague = false;  ///< It makes the setting unknown, unless another place sets it.
+  bool is_own = false;    ///< No other product has a setting of this name.
+  bool is_vague = false;  ///< The hit makes the setting unknown, unless another hit sets it.
 };
 
 bool mentions_any(const Text& text, const Paths& paths, std::size_t scope = 0);
 
-/// The nearest block around, or the block itself, that has a name or is a file of its own.
+/// The innermost block that has a name or is an embedded file, starting with `scope` itself.
 std::size_t named_around(const Text& text, std::size_t scope);
 
-/// In the order of the file.
+/// All hits of the wanted settings, in file order.
 std::vector<Hit> hits_in(const Text& text, const Way& way, const std::vector<Wanted>& wanted);
 
 /// Refuses the value at this word if a comment follows it in a file of the product's own syntax.
 void refuse_comment(const Text& text, std::size_t word, Given& given);
 
-/// The innermost arm in which both lie.
+/// The innermost arm that contains both arms.
 std::size_t common_arm(const Text& text, std::size_t a, std::size_t b);
 
-/// The innermost arm of a template that holds all that the file has of the product.
+/// The innermost arm of a template that contains everything that the file says about the product.
 std::size_t arm_of_product(const Text& text, const Paths& signs, const std::vector<Hit>& hits);
 
-/// One value for each setting, of the hits in a block that begins in this arm. The last one counts.
-/// It is unknown if it depends on the branches that a template takes.
+/// The final value of each setting, for a block that begins in `arm`. The last hit wins. A value is
+/// unknown if it depends on which branches a template takes.
 std::vector<Given> final_values(const Text& text, const std::vector<Hit>& hits, std::size_t arm);
 
 }  // namespace flatline::config

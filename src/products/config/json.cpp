@@ -1,4 +1,4 @@
-// JSON as a tree with the numbers of its lines.
+// Parses JSON into a tree with line numbers.
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -11,7 +11,7 @@
 namespace flatline::config {
 namespace {
 
-// Takes the events of nlohmann::json::sax_parse.
+// Receives the events of nlohmann::json::sax_parse.
 class JsonBuilder {
  public:
   explicit JsonBuilder(std::string_view content) : content_(content), in_(std::string(content)) {}
@@ -49,7 +49,8 @@ class JsonBuilder {
   }
 
  private:
-  // The last byte that was read does not count: behind a number it may end the line.
+  // The current line. The last byte read is ignored: after a number, the parser has already read
+  // the next character, which may be a line break.
   int line() {
     const std::streamoff read = in_.rdbuf()->pubseekoff(0, std::ios::cur, std::ios::in);
     for (; counted_ + 1 < static_cast<std::size_t>(read); ++counted_)

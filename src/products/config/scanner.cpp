@@ -57,7 +57,7 @@ class Scanner {
   };
   struct InnerText {
     int indent;        // of its key
-    std::size_t open;  // so many blocks are open around it
+    std::size_t open;  // the number of open blocks around it
     bool is_prose;
   };
 
@@ -84,7 +84,8 @@ class Scanner {
     at_ = to;
   }
 
-  // A phrase ends at a quote, a brace, the end of a command or that of its line.
+  // Marks the words of the phrase as prose if they read as English. A phrase ends at a quote, a
+  // brace, the end of a command or the end of a line.
   void end_phrase() {
     constexpr std::size_t kShortest = 4;
     const auto first = out_.words.begin() + static_cast<std::ptrdiff_t>(phrase_);
@@ -103,7 +104,7 @@ class Scanner {
     if (last.line == line_ && last.behind == 0) last.behind = c;
   }
 
-  // `head` is its first word, or nowhere.
+  // Opens a block. `head` is the first word of its head, or kNowhere.
   void open(Kind kind, int indent, std::size_t head) {
     constexpr std::size_t kLongestTitle = 4;
     if (open_.size() > Text::kMostDepth) out_.too_deep_at = line_;
@@ -165,7 +166,7 @@ class Scanner {
     return begin > 0 && is_digit(all_[begin - 1]);
   }
 
-  // Behind `key: |` stands a text of its own. What it leaves open ends with it.
+  // Begins the embedded text after `key: |`. Blocks that the text leaves open close at its end.
   void begin_text() {
     const std::string_view line = rest().substr(0, kLongestVariable);
     const std::size_t end = line.find_first_not_of("+-0123456789 \r", 1);
@@ -222,7 +223,7 @@ class Scanner {
     if (peek(0) != '{' || (is_template && has_key_here())) return indent_to(begin, column);
     const std::string_view piece = rest().substr(0, variable_length());
     if (const std::optional<int> indent = indent_asked_by(piece)) return indent_to(begin, *indent);
-    // The template indents what it inserts, so it belongs to a key above that has no value.
+    // The template indents the block that it inserts, so the block is the value of the key above.
     if (inserts_block(piece) && line_head_ < out_.words.size() && out_.words[last_plain_].assigns) {
       open(Kind::indented, line_indent_, line_head_);
       line_head_ = kNowhere;
@@ -231,7 +232,7 @@ class Scanner {
     }
   }
 
-  // A script in a string of several lines may leave brackets open.
+  // In YAML, a line without further indentation closes the brackets that a script left open.
   void end_brackets(int column) {
     if (column > line_indent_ || peek(0) == ']' || peek(0) == '}') return;
     while (open_.back().kind == Kind::brace || open_.back().kind == Kind::list) close();
@@ -242,13 +243,14 @@ class Scanner {
     if (line.starts_with('#') || line.starts_with("<%") || line.starts_with("<<")) return false;
     return line.starts_with('<') || line.find("</") != kNowhere;
   }
-  // "{{ name }}: value"
+  // Whether the variable here is a key: "{{ name }}: value".
   [[nodiscard]] bool has_key_here() const { return peek(variable_length()) == ':'; }
   [[nodiscard]] bool is_directive_here() const {
     return directive_kind_of(rest().substr(0, variable_length())) != DirectiveKind::none;
   }
 
-  // A line is the head of those below it that are indented further, and of items at its own level.
+  // Opens and closes blocks by indentation. A line is the head of the lines below it that are
+  // indented further, and of list items at its own indentation.
   void indent_to(std::size_t line_begin, int indent) {
     const auto is_item = [&] { return peek(0) == '-' && ends_word(1); };
     const auto column = [&] { return static_cast<int>(at_ - line_begin); };
@@ -331,7 +333,8 @@ class Scanner {
     }
   }
 
-  // The head is the last name in `a = 1 b {` and `f(b{`; in `resource "a" "b" {` it is all.
+  // The first word of the head of the block that opens here: b in `a = 1 b {` and in `f(b{`, but
+  // resource in `resource "a" "b" {`.
   [[nodiscard]] std::size_t own_head() const {
     if (head_ == kNowhere) return kNowhere;
     if (joined_ && !after_blank() && !out_.words.back().joined) return out_.words.size() - 1;
@@ -357,7 +360,8 @@ class Scanner {
     ++at_;
   }
 
-  // What a template or a shell fills in is one piece, whatever marks it holds.
+  // The length of the template tag or shell variable that begins here, or 0. Punctuation inside it
+  // does not split it.
   [[nodiscard]] std::size_t variable_length() const {
     constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kPairs{{{"${", "}"},
                                                                                    {"$(", ")"},
@@ -370,7 +374,7 @@ class Scanner {
     for (const auto& [begin, end] : kPairs) {
       if (!rest().starts_with(begin)) continue;
       const std::string_view near = rest().substr(0, kLongestVariable);
-      // Only a template's own brackets may span lines: code has "{{" too.
+      // Only tags that surely belong to a template may span lines, because code has "{{" too.
       const bool spans = begin == "{%" || begin == "<%" || near.starts_with("{{-");
       const std::size_t found =
           near.substr(0, spans ? kNowhere : near.find('\n')).find(end, begin.size());
@@ -381,7 +385,7 @@ class Scanner {
 
   [[nodiscard]] bool is_mark(std::size_t ahead) const {
     const char c = peek(ahead);
-    // Between digits they belong to a number or a time of day.
+    // Between digits, ":" and "," are a part of a number or a time of day.
     if (c == ':' || c == ',')
       return at_ + ahead == 0 || !is_digit(all_[at_ + ahead - 1]) || !is_digit(peek(ahead + 1));
     if (c == '<' || c == '>') return is_xml_;
@@ -391,7 +395,7 @@ class Scanner {
   void word() {
     const std::size_t begin = at_;
     if (is_directive_here()) return directive();
-    // Behind a key it begins an alias of YAML, and elsewhere it multiplies.
+    // After a key, "*" begins a YAML alias. Elsewhere it is a multiplication sign.
     if (peek(0) == '*' && (head_ == kNowhere || !out_.words.back().assigns)) {
       ++at_;
     } else {
@@ -411,7 +415,7 @@ class Scanner {
     joined_ = true;
   }
 
-  // It is no part of the statement in which it stands.
+  // Reads a template directive. It does not belong to the statement around it.
   void directive() {
     const std::string_view text = rest().substr(0, variable_length());
     at_ += text.size();
@@ -435,23 +439,23 @@ class Scanner {
 
   std::string_view all_;
   Form form_;
-  std::size_t last_closer_, last_jinja_closer_;  // of comments of C and of Jinja
+  std::size_t last_closer_, last_jinja_closer_;  // the last "*/" and the last "#}" of the text
   bool is_all_xml_ = false, has_xml_ = false;
-  bool is_xml_ = false;  // this line
+  bool is_xml_ = false;  // whether the current line is XML
   std::size_t at_ = 0;
   int line_ = 1;
   Scanned out_;
   std::vector<Open> open_;
-  std::size_t head_ = kNowhere,
-              last_head_ = kNowhere;  // first words of this statement and the last
-  std::size_t line_head_ = kNowhere;  // first word of the last line with indentation
+  std::size_t head_ = kNowhere;       // first word of this statement
+  std::size_t last_head_ = kNowhere;  // first word of the previous statement
+  std::size_t line_head_ = kNowhere;  // first word of the last line whose indentation counted
   int line_indent_ = 0;
   bool joined_ = false;
   char quote_ = 0;
   std::size_t open_at_quote_ = 0;
   std::optional<InnerText> text_;
   std::size_t last_plain_ = 0;  // the last word that is no directive
-  std::size_t phrase_ = 0;      // its first word
+  std::size_t phrase_ = 0;      // first word of the current phrase
   int prose_line_ = 0;          // the last line whose key holds prose
 };
 

@@ -14,11 +14,11 @@ namespace flatline::config {
 struct Scanned {
   std::vector<Word> words;
   std::vector<Scope> scopes;
-  int too_deep_at = 0;  ///< The line at which it gave up; 0: it did not.
-  bool is_cut_off = false;  ///< It ends within braces or brackets.
+  int too_deep_at = 0;      ///< The line at which the nesting became too deep, or 0.
+  bool is_cut_off = false;  ///< The text ends inside braces or brackets.
 };
 
-/// What is known of a text.
+/// What the caller knows about the syntax of a text.
 enum class Form : std::uint8_t {
   any,
   yaml,    ///< A template for YAML: indentation outranks brackets.

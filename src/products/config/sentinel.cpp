@@ -29,7 +29,7 @@ class SentinelReader {
       }
     }
     if (masters_.empty()) return {};
-    // A name that no directive has used may still set something.
+    // A setting's name outside any understood directive may still set it.
     for (const Hit& hit : named) {
       if (!used_rows_.contains(words_[hit.word].row)) doubt(hit.given.name, words_[hit.word]);
     }
@@ -55,21 +55,21 @@ class SentinelReader {
  private:
   struct Master {
     Block block;
-    std::int64_t others = 0;                  // sentinels that are known
+    std::int64_t others = 0;                  // the number of other sentinels that the file knows
     std::optional<std::size_t> monitor = {};  // the arm of its line "sentinel monitor"
     bool needs_monitor = false;
     std::vector<Hit> hits = {};
   };
 
-  // Whether this is all of a sentinel.conf, and not a few lines for one.
+  // Whether the text is a complete sentinel.conf, and not a fragment.
   [[nodiscard]] bool is_whole() const {
     const auto is_monitored = [](const Master& one) { return one.monitor.has_value(); };
     return std::any_of(masters_.begin(), masters_.end(), is_monitored) ||
            (!text_.is_yaml() && text_.file().ends_with(".conf")) || !text_.find("^.port").empty();
   }
 
-  // So many words of its line stand from `at` on; no directive has more than a few. One that a
-  // script writes ends with its quotes.
+  // The number of words in the directive that begins at `at`. A directive that a script writes ends
+  // at its closing quote.
   [[nodiscard]] std::size_t on_line(std::size_t at) const {
     constexpr std::size_t kMost = 32;
     std::size_t end = at;
@@ -90,7 +90,7 @@ class SentinelReader {
                    "may be set by a line that is not understood"});
   }
 
-  // `first`: where its directive begins.
+  // Takes the value at word `at`. Its directive begins at word `first`.
   void take(Master& master, std::size_t first, std::size_t at, const std::string& name) {
     Hit hit{value_at(text_, at, name), at};
     hit.arm = std::max(words_[first].arm, words_[at].arm);
@@ -155,7 +155,7 @@ class SentinelReader {
     return end - 1;
   }
 
-  // Names and values take turns, and each master begins with its name.
+  // Reads the output of SENTINEL MASTERS. Keys and values alternate, and "name" begins a master.
   void read_printed(std::size_t at) {
     if (at + 1 == words_.size()) return;
     if (words_[at].name == "name") master(words_[at + 1]);
@@ -166,7 +166,8 @@ class SentinelReader {
       masters_[last_].others = count.value();
   }
 
-  // Where the file knows no others, the quorum is taken for a majority.
+  // If the file lists too few sentinels, their number is inferred: the quorum is assumed to be a
+  // bare majority.
   static void count_sentinels(Master& master) {
     constexpr std::int64_t kFewest = 3, kMost = 100;
     const Given* const quorum = master.block.find("quorum");

@@ -1,5 +1,5 @@
 #pragma once
-// Readers for the syntaxes in which a name alone does not tell where a setting holds.
+// Readers for syntaxes in which a setting's name alone does not show what it applies to.
 
 #include <vector>
 
@@ -9,18 +9,18 @@
 
 namespace flatline::config {
 
-/// A block for each server that is checked, with what it takes over from its section and from the
-/// defaults. Later files go on where the earlier ones end.
+/// A block for each checked server, with the settings that it inherits from its section and the
+/// defaults. The files are read as if they were concatenated.
 std::vector<Block> haproxy_blocks(const std::vector<Text>& files,
                                   const std::vector<Wanted>& wanted);
 
-/// A block for each master: of sentinel.conf, of SENTINEL SET, or of what SENTINEL MASTERS prints.
+/// A block for each master in sentinel.conf, in SENTINEL SET, or in the output of SENTINEL MASTERS.
 /// `named` are all places at which the text names a setting.
 std::vector<Block> sentinel_blocks(const HiddenSettings& hidden, const std::vector<Text>& files,
                                    const Text& text, const std::vector<Wanted>& wanted,
                                    const std::vector<Hit>& named);
 
-/// A block for each one `under` the way's paths.
+/// A Block for each block of the text at the way's `under` paths.
 std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,
                               const std::vector<Hit>& hits);
 

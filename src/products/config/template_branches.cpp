@@ -36,7 +36,7 @@ DirectiveKind kind_in_shell(const Word& word) {
   return word.text == "fi" ? DirectiveKind::end : DirectiveKind::none;
 }
 
-// Other languages have "if" too, so only one that a "fi" closes is the shell's.
+// Other languages have "if" too, so an "if" counts as the shell's only if a "fi" closes it.
 std::vector<DirectiveKind> directive_kinds_of(const std::vector<Word>& words) {
   std::vector<DirectiveKind> out(words.size(), DirectiveKind::none);
   std::vector<std::vector<std::size_t>> open;
@@ -98,7 +98,7 @@ std::vector<Arm> mark_arms(std::vector<Word>& words) {
   std::vector<DirectiveKind> open;
   std::size_t arm = 0, too_deep = 0;
   for (std::size_t i = 0; i < words.size(); ++i) {
-    // A part of a template may begin within a condition.
+    // A fragment of a template may have an "else" without its "if".
     const bool is_stray = open.empty() && (kinds[i] == DirectiveKind::next_branch ||
                                            kinds[i] == DirectiveKind::else_branch);
     const DirectiveKind directive = is_stray ? DirectiveKind::first_branch : kinds[i];

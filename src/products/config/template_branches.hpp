@@ -1,6 +1,6 @@
 #pragma once
-// The conditions and loops of templates (Jinja, Go, ERB, Terraform, Mustache) and of shell scripts,
-// and the lines that keepalived reads on some hosts only.
+// Finds the branches of conditions and loops in templates (Jinja, Go, ERB, Terraform, Mustache) and
+// in shell scripts. A line that keepalived reads only on some hosts is a branch too.
 
 #include <cstdint>
 #include <string_view>
@@ -11,19 +11,19 @@
 namespace flatline::config {
 
 enum class DirectiveKind : std::uint8_t {
-  none,          ///< It is no directive, or one that writes something.
-  statement,     ///< It writes nothing and opens nothing: an assignment.
-  group,         ///< It opens a part that is always there: "define".
+  none,          ///< Not a directive, or a directive that prints text.
+  statement,     ///< Prints nothing and opens no block, such as an assignment.
+  group,         ///< Opens a block that is not conditional: "define".
   first_branch,  ///< "if", "for"
   next_branch,   ///< "elif"
   else_branch,   ///< "else"
   end,
 };
 
-/// What a piece such as "{% if x %}" does.
+/// Classifies a template tag such as "{% if x %}".
 DirectiveKind directive_kind_of(std::string_view piece);
 
-/// Gives each word its arm, and returns all arms. An arm stands behind its parent.
+/// Sets Word::arm of each word, and returns all arms. A parent comes before its children.
 std::vector<Arm> mark_arms(std::vector<Word>& words);
 
 }  // namespace flatline::config

@@ -15,7 +15,7 @@
 namespace flatline::config {
 namespace {
 
-// The parts of "a & b", each as it stands in a list of paths.
+// Splits "a & b" into ".a." and ".b.", the form in which paths_in() lists paths.
 std::vector<std::string> parts_of(std::string_view path) {
   constexpr std::string_view kAnd = " & ";
   path = path.substr(0, path.find('='));
@@ -114,7 +114,7 @@ std::size_t Text::branch_of(int line) const {
       std::lower_bound(branch_lines_.begin(), branch_lines_.end(), line) - branch_lines_.begin());
 }
 
-// As ".outer.inner.word.", with the end of a line.
+// The path of a word as ".outer.inner.word.", followed by a line break.
 std::string Text::path_of(std::size_t word) const {
   constexpr int kLevels = 3;
   constexpr std::size_t kLongestName = 100;
@@ -153,7 +153,7 @@ std::vector<std::size_t> Text::mentioning(std::string_view path) const {
   const std::vector<std::string> parts = parts_of(path);
   for (std::size_t i = 0; i < words_.size(); ++i) {
     const std::string own = path_of(i);
-    // The part has to reach into the word's own name.
+    // The match must overlap the word's own name, and not only its enclosing blocks.
     const auto is_in = [&](const std::string& part) {
       const std::size_t at = own.rfind(part);
       return at != std::string::npos && at + part.size() + words_[i].name.size() + 2 > own.size();
@@ -163,7 +163,8 @@ std::vector<std::size_t> Text::mentioning(std::string_view path) const {
   return out;
 }
 
-// Whether `name`, in `scope`, ends the path. `scope` becomes the block around all of it.
+// Whether `name` and the blocks around it spell `path`. Moves `scope` out to the block that
+// encloses the whole path.
 bool Text::ends_path(std::string_view name, std::size_t& scope, std::string_view path) const {
   const bool is_top = path.starts_with("^."), is_anywhere = path.starts_with("*.");
   if (is_top || is_anywhere) path.remove_prefix(2);

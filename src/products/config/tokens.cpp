@@ -10,7 +10,7 @@
 namespace flatline::config {
 namespace {
 
-// Where `closer` next ends, or where the code does.
+// The length of the code through the next `closer`, or its whole length if there is none.
 std::size_t size_through(std::string_view code, std::string_view closer, std::size_t from) {
   const std::size_t found = code.find(closer, from);
   return found == std::string_view::npos ? code.size() : found + closer.size();
@@ -21,7 +21,7 @@ std::size_t size_of_comment(std::string_view code, bool is_by_hash) {
   return !is_by_hash && code.starts_with("/*") ? size_through(code, "*/", 2) : 0;
 }
 
-// A quote without a partner ends with its line.
+// A string without a closing quote ends with its line.
 std::size_t size_of_string(std::string_view code) {
   if (code.starts_with(R"(""")") || code.starts_with("'''"))
     return size_through(code, code.substr(0, 3), 3);

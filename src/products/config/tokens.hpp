@@ -1,6 +1,6 @@
 #pragma once
-// Code as names, strings and marks, with its brackets. The words of a Text have neither operators
-// nor parentheses, so they cannot tell what an expression does.
+// Splits code into names, strings and punctuation, and pairs its brackets. The words of a Text have
+// no operators or parentheses, so they cannot show what an expression does.
 
 #include <cstddef>
 #include <string_view>
@@ -17,9 +17,9 @@ struct Token {
   Kind kind = Kind::mark;
   std::string_view text;  ///< A name has its dots: "os.environ.get".
   int line = 1, last_line = 1;
-  bool is_at_margin = false;    ///< It begins its line, without an indent.
-  std::size_t opener = kNone;   ///< The bracket around it.
-  std::size_t partner = kNone;  ///< Of a bracket: the other one of its pair.
+  bool is_at_margin = false;    ///< The token is in the first column.
+  std::size_t opener = kNone;   ///< The opening bracket that encloses the token.
+  std::size_t partner = kNone;  ///< For a bracket: the matching bracket.
 };
 
 /// The tokens of a file of code, without its comments. They point into `text`.

@@ -18,9 +18,10 @@ struct Node {
   Kind kind = Kind::scalar;
   Style style = Style::plain;
   std::string text;
-  std::string tag;  ///< One that leaves the value to somebody else: "!Ref".
+  std::string tag;  ///< Set only for a tag that computes the value elsewhere: "!Ref".
   int line = 1, last_line = 1;
-  /// Among Tree::nodes; keys and values take turns. An alias is the node of its anchor.
+  /// Indices into Tree::nodes. In a mapping, keys and values alternate. An alias has the index of
+  /// its anchor's node.
   std::vector<std::size_t> children;
   bool is_aliased = false;
 };
@@ -29,22 +30,22 @@ struct Tree {
   std::vector<Node> nodes;
   std::vector<std::size_t> documents;  ///< Empty if the text is neither YAML nor JSON.
   bool is_json = false;
-  std::string error;  ///< What the parser of YAML said, if it failed.
+  std::string error;  ///< The message of the YAML parser, if it failed.
   int error_line = 0;
-  int too_deep_at = 0, too_large_at = 0;  ///< The line at which a limit was passed; 0: none was.
+  int too_deep_at = 0, too_large_at = 0;  ///< The line at which a limit was exceeded, or 0.
 
   [[nodiscard]] bool is_read() const { return !documents.empty(); }
 };
 
-/// In lower case, and without the ending of a template.
+/// The file's name in lower case, without a template's ending such as ".j2".
 std::string rendered_name(std::string_view file);
-/// Whether the file's name has one of these endings, even with that of a template behind it.
+/// Whether the file's name has one of these endings. A template's ending after it is ignored.
 bool has_ending(std::string_view file, std::initializer_list<std::string_view> endings);
 
 Tree parse_json(std::string_view content);
-/// Other syntaxes can be valid YAML by accident. They give no documents.
+/// Text in another syntax can be valid YAML by accident. Such text gives no documents.
 Tree parse_yaml(std::string_view content);
-/// As JSON or else as YAML, unless the name of the file speaks against both.
+/// Tries JSON and then YAML, unless the file's ending rules out both.
 Tree parse_tree(std::string_view content, std::string_view file);
 
 }  // namespace flatline::config

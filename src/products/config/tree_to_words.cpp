@@ -17,7 +17,7 @@ bool is_merge(const Node& key) {
   return key.text == "<<" && key.style == Node::Style::plain;
 }
 
-// A mapping's own keys win over merged ones, and of those the first in the list wins.
+// A mapping's own keys win over merged keys. Among merged mappings, the first in the list wins.
 Entries entries_of(const Tree& tree, const Node& mapping) {
   Entries own, out;
   std::map<std::string_view, std::size_t> last;
@@ -59,7 +59,7 @@ bool is_schema(const Entries& entries) {
          (has("type", "object") && has("properties", ""));
 }
 
-// Such a key only holds an anchor. Its settings count where the aliases stand.
+// By convention, such a key only defines an anchor. Its settings count where aliases use them.
 bool only_holds_anchor(const std::string& key) {
   return key.starts_with("x-") || key.starts_with('.') || key.starts_with('_') || key == "base" ||
          key == "common" || key == "defaults";
@@ -88,7 +88,8 @@ int first_line_of(const Node& node) {
 
 class TreeWalker {
  public:
-  // `level`: so many texts lie around this one. `budget`: so many bytes may still be written.
+  // `level` is the number of strings that enclose this tree. `budget` is the number of bytes that
+  // may still be written.
   TreeWalker(const Tree& tree, std::string_view content, int level, std::size_t& budget)
       : tree_(tree), content_(content), level_(level), budget_(budget) {
     scopes().emplace_back();
@@ -172,7 +173,7 @@ class TreeWalker {
     constexpr std::size_t kLongest = 200;
     if (!affords(key) || !affords(value)) return;
     ++row_;
-    // A line of a script with ": " in it is a mapping to YAML.
+    // YAML takes a script's line with ": " for a mapping, so its key is read as text too.
     if (key.text.find_first_of(" =") != std::string::npos) write_text(key, "");
     const std::size_t at = words().size();
     Word& word = add(key.text, key.line);
@@ -219,13 +220,13 @@ class TreeWalker {
     insert(std::move(converted.scanned), is_long);
   }
 
-  // From the lines of a text to those of the file around it.
+  // Converts the line numbers of an embedded text to those of the enclosing file.
   void move_lines(Scanned& inner, const Node& node) const {
     constexpr std::size_t kFarthest = 400;
     const int first = first_line_of(node);
     const bool keeps_lines = node.style == Node::Style::literal || first == node.last_line;
     const auto moved = [&](int line) { return std::min(node.last_line, first + line - 1); };
-    // Other styles fold their lines, so each word is looked for behind the one before it.
+    // The other styles fold their lines, so each word is searched for after the previous word.
     std::size_t at = line_begins_[static_cast<std::size_t>(first) - 1];
     for (Word& word : inner.words) {
       if (keeps_lines) {
@@ -243,7 +244,7 @@ class TreeWalker {
     }
   }
 
-  // A text of one line goes on with the row of its key.
+  // Appends the words and blocks of an embedded text. A one-line text shares the row of its key.
   void insert(Scanned inner, bool has_own_rows) {
     const std::size_t first_word = words().size(), first_scope = scopes().size() - 1;
     const auto moved = [&](std::size_t scope) { return scope == 0 ? scope_ : first_scope + scope; };
@@ -268,14 +269,14 @@ class TreeWalker {
   std::size_t& budget_;
   std::vector<std::size_t> line_begins_{0};
   TreeWords out_;
-  std::set<const Node*> listed_;  // among the embedded texts
+  std::set<const Node*> listed_;  // the nodes that are in out_.embedded already
   std::size_t scope_ = 0, row_ = 0;
 };
 
 }  // namespace
 
 TreeWords tree_to_words(const Tree& tree, std::string_view content) {
-  // A text is counted once more for each level at which it is read.
+  // The budget allows for embedded text, which is counted again at each level of nesting.
   constexpr std::size_t kTimes = 6;
   std::size_t budget = kTimes * content.size() + Text::kMostBytes;
   return TreeWalker(tree, content, 0, budget).run();

@@ -12,11 +12,11 @@ namespace flatline::config {
 struct TreeWords {
   Scanned scanned;
   std::vector<Embedded> embedded;
-  int too_large_at = 0;  ///< The line at which aliases had repeated too much; 0: they did not.
+  int too_large_at = 0;  ///< The line at which aliases exceeded the size limit, or 0.
 };
 
-/// Aliases and merges are written out, and of two equal keys the last one stays. A text that holds
-/// a configuration is read as one. `content` is what the tree was parsed from.
+/// Expands aliases and merges. The last of two equal keys wins. A string that holds a configuration
+/// is read as one. `content` is the source of the tree.
 TreeWords tree_to_words(const Tree& tree, std::string_view content);
 
 }  // namespace flatline::config

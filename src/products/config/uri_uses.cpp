@@ -12,7 +12,7 @@ namespace {
 // A string that passes through more variables is not sure.
 constexpr std::size_t kMostVariables = 8;
 
-// "amqp.Dial" of "amqp.DialTLS": a program may choose between the functions of a family.
+// "amqp.Dial" for "amqp.DialTLS". A program may choose between the functions of one family.
 std::string_view family_of(std::string_view function) {
   const std::string_view name = last_part(function);
   for (const std::string_view stem : {"Dial", "connect"}) {
@@ -27,7 +27,7 @@ std::string_view without_this(std::string_view name) {
   return name.starts_with(kThis) ? name.substr(kThis.size()) : name;
 }
 
-// The names that a string may fill in: a and b of "{a} ${b || c}".
+// Adds the names that a string may interpolate: a, b and c in "{a} ${b || c}".
 void add_names_in(std::string_view string, std::set<std::string_view>& names) {
   string.remove_prefix(std::min(string.find_first_of("{$"), string.size()));
   while (!string.empty()) {
@@ -92,7 +92,7 @@ std::optional<std::string_view> UriUses::variable_of(const Destination& destinat
   return last_part(flow_.text_at(destination.holder));
 }
 
-// Notes that the string gets to the end of this course.
+// Records that the string reaches this destination.
 void UriUses::note(const Destination& destination) {
   if (destination.end == Destination::End::connection)
     other_calls_[family_of(flow_.text_at(destination.function))].erase(destination.function);
@@ -116,7 +116,7 @@ void UriUses::follow(std::string_view name) {
     const Destination destination = flow_.destination_of(at);
     const bool is_lost = destination.end == Destination::End::unknown && !flow_.is_argument(at);
     if (is_lost || destination.end == Destination::End::choice) variable.is_doubted = true;
-    // A field of a class is only a default for `settings.url`.
+    // A class's field `url` is only a default for `settings.url`, so the value is not followed.
     if (without_this(flow_.text_at(at)) != spelling) continue;
     note(destination);
     if (destination.end == Destination::End::connection)
@@ -125,7 +125,8 @@ void UriUses::follow(std::string_view name) {
   }
 }
 
-// A variable that is used before it gets the string has a value already.
+// Whether the variable may get another value. A use before the assignment of the string shows that
+// it had one already.
 bool UriUses::has_other_source(std::string_view name) const {
   const std::set<std::size_t>& targets = variables_.at(name).targets;
   return std::ranges::any_of(mentions_.at(name), [&](std::size_t at) {
@@ -136,7 +137,8 @@ bool UriUses::has_other_source(std::string_view name) const {
   });
 }
 
-// .NET's factory and Celery read a property. A file that does not connect holds settings.
+// Whether a library reads the variable without a visible call. .NET's factory and Celery read a
+// property. A file that never connects is taken for a file of settings.
 bool UriUses::is_read_by_library(const Variable& variable) const {
   const std::size_t first = *variable.targets.begin();
   const std::string_view name = flow_.text_at(first);

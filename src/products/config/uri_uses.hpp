@@ -1,6 +1,6 @@
 #pragma once
-// Whether code is sure to connect with a URI. Code has countless ways to put another value in the
-// place of a string, so a URI is sure only if flatline can follow it all the way.
+// Decides whether code surely connects with a given URI. Code can replace a string in countless
+// ways, so a URI counts as sure only if flatline can follow it all the way to the connection.
 
 #include <cstddef>
 #include <map>
@@ -15,25 +15,25 @@
 
 namespace flatline::config {
 
-/// What code does with the strings that hold one text, such as "heartbeat=".
+/// What the code does with the strings that contain `part`, such as "heartbeat=".
 class UriUses {
  public:
   UriUses(const Text& text, std::string_view part);
   UriUses(const UriUses&) = delete;
   UriUses& operator=(const UriUses&) = delete;
 
-  /// Whether the program uses all such strings of this line. In a file of data, it does.
+  /// Whether the program surely uses all such strings on this line. Always true for a data file.
   [[nodiscard]] bool is_sure(int line) const;
   /// The function that connects with all such strings of this line, in the same statement; empty
   /// if there is none.
   [[nodiscard]] std::string_view receiver_in(int line) const;
 
  private:
-  /// All names with one last part: "url" and "self.url".
+  /// Stands for all names with the same last part, such as "url" and "self.url".
   struct Variable {
-    std::set<std::size_t> targets;          ///< The mentions at which it gets the string.
-    std::set<std::string_view> copies;      ///< The variables that get the string from it.
-    std::set<std::string_view> connectors;  ///< The functions that connect with it.
+    std::set<std::size_t> targets;          ///< The tokens at which the string is assigned.
+    std::set<std::string_view> copies;      ///< The variables to which this one is copied.
+    std::set<std::string_view> connectors;  ///< The functions that connect with this variable.
     bool is_read = false, is_doubted = false;
   };
 
@@ -50,7 +50,7 @@ class UriUses {
   std::map<std::string_view, Variable> variables_;
   std::vector<std::string_view> unfollowed_;
   std::set<std::string_view> named_in_strings_;
-  // By family of functions: its calls that are not known to get the string.
+  // For each family of functions: the calls that are not known to receive the string.
   std::map<std::string_view, std::set<std::size_t>> other_calls_;
   bool has_connection_ = false;
   std::set<int> unsure_lines_;

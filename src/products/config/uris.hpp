@@ -1,5 +1,6 @@
 #pragma once
-// Parameters of URIs. The marks of a URI cut it into several words.
+// Finds the query parameters of URIs. The scanner splits a URI into several words at its
+// punctuation.
 
 #include <cstddef>
 #include <optional>
@@ -11,11 +12,11 @@
 namespace flatline::config {
 
 struct Parameter {
-  std::size_t word = 0;               ///< Its key. A word follows.
-  std::optional<std::size_t> scheme;  ///< The word of the last scheme before it in its row.
+  std::size_t word = 0;               ///< The word of the key. Another word always follows.
+  std::optional<std::size_t> scheme;  ///< The last scheme before the key in the same row.
 };
 
-/// Where "?name" is set, in the order of the file.
+/// The places that set `key`, such as "?name", in file order.
 std::vector<Parameter> parameters_named(const Text& text, const std::string& key);
 
 }  // namespace flatline::config

@@ -57,7 +57,7 @@ std::string_view unit_in_code(const Word& word) {
   return {};
 }
 
-// Without what only programming languages write: 10_000, 30000L, 8.0f64.
+// Removes the separators and suffixes of programming languages: 10_000, 30000L, 8.0f64.
 std::string plain_number(std::string word) {
   std::erase(word, '_');
   for (const std::string_view suffix : {"f64", "f32", "u64", "L"}) {
@@ -66,8 +66,8 @@ std::string plain_number(std::string word) {
   return word;
 }
 
-// Numbers and units that are multiplied: 5 * 60 * time.Second. `at` moves past them. Only
-// code has them, and a unit of a programming language shows that this is code.
+// Evaluates a product such as 5 * 60 * time.Second, and moves `at` past it. A product counts only
+// in code. A unit such as time.Second proves that the text is code.
 std::optional<std::string> product_at(const std::vector<Word>& words, std::size_t& at,
                                       bool is_code) {
   double product = 1;
@@ -81,7 +81,7 @@ std::optional<std::string> product_at(const std::vector<Word>& words, std::size_
       product *= number.value();
     } else if (unit.empty() && !unit_in_code(word).empty()) {
       unit = unit_in_code(word);
-      // A function takes its number next.
+      // A function such as from_secs is followed by its number, without a "*".
       if (!word.name.starts_with("time.")) continue;
     } else {
       return std::nullopt;
@@ -99,7 +99,7 @@ bool stands_in_code(const Text& text, const Word& word) {
          (ends_argument || text.is_code() || has_ending(text.file(), {"tf", "hcl"}));
 }
 
-// As YAML 1.1 reads it, which is what the products' parsers follow: 30_000, 0x1e, 030.
+// Reads a number by the rules of YAML 1.1, as the products' parsers do: 30_000, 0x1e, 030.
 std::string parsed_number(const std::string& written) {
   constexpr int kOctal = 8, kHexadecimal = 16;
   std::string digits = written;
@@ -129,7 +129,7 @@ Given unknown_at(const Text& text, const Word& word, const std::string& name,
   return out;
 }
 
-// The key "value" of {name: KEY, value: V}, in any order.
+// For KEY in {name: KEY, value: V}: the word "value". The two entries may come in any order.
 std::optional<std::size_t> value_beside(const Text& text, std::size_t key) {
   constexpr std::size_t kNear = 32;
   const std::vector<Word>& words = text.words();
@@ -165,7 +165,7 @@ std::optional<std::size_t> place_of_value(const Text& text, std::size_t key) {
   return (is_alone && is_value) || value.name == "ref" ? std::optional(at) : std::nullopt;
 }
 
-// {"$numberLong": "5"}, {value: 5}, and the {seconds: 5, nanos: 0} of protocol buffers.
+// Reads a wrapped value: {"$numberLong": "5"}, {value: 5}, or protobuf's {seconds: 5}.
 KeyValue value_in_block(const Text& text, std::size_t key, const std::string& name) {
   const std::vector<Word>& words = text.words();
   const std::size_t first = key + 1;
@@ -194,7 +194,7 @@ KeyValue parsed_value(const Text& text, std::size_t key, const std::string& name
   const Word& place = has_words ? words[key + 1] : word;
   if (word.holds == Holds::number)
     return {given_at(text, place, name, parsed_number(word.scalar)), key};
-  // HOCON can be valid YAML, with its comments and commas in the value.
+  // HOCON can parse as YAML, and then its comments and commas end up in the value.
   const bool is_bare = word.scalar.find_first_of(",/#") == std::string::npos;
   if (is_literal(word.scalar) && is_bare) return {given_at(text, place, name, word.scalar), key};
   const std::optional<std::size_t> at = has_words ? place_of_value(text, key) : std::nullopt;
@@ -217,7 +217,7 @@ KeyValue plain_value(const Text& text, std::size_t key, const std::string& name)
           key, true};
 }
 
-// For a setting that is one of a few words.
+// Reads the value of a setting that is one of a few words.
 KeyValue word_value(const Text& text, std::size_t key, const Wanted& setting, const Pairs& same) {
   const std::vector<Word>& words = text.words();
   const Word& word = words[key];

@@ -1,5 +1,5 @@
 #pragma once
-// The value behind a key, however the syntax sets it apart.
+// Reads the value of a key, in any syntax.
 
 #include <cstddef>
 #include <optional>
@@ -9,14 +9,14 @@
 
 namespace flatline::config {
 
-/// What stands behind a key.
+/// The value of a key.
 struct KeyValue {
   std::optional<Given> given;  ///< Nothing if the key is set to nothing.
   std::size_t word = 0;        ///< Where the value stands.
-  bool is_vague = false;       ///< The name stands where it may set something, without a value.
+  bool is_vague = false;       ///< The key has no readable value, but may still set something.
 };
 
-/// What the word at `key` is set to. `same` is as in a Way.
+/// The value of the key at word `key`. For `same`, see Way::same.
 KeyValue value_behind(const Text& text, std::size_t key, const Wanted& setting,
                       const Pairs& same = {});
 

@@ -9,7 +9,7 @@
 namespace flatline::config {
 namespace {
 
-// A longer phrase, or a deeper nest, is read only so far.
+// Reading stops after this many tokens of a phrase, and this many levels of brackets.
 constexpr std::size_t kLongestPhrase = 60, kDeepestNest = 8;
 
 bool ends_as_any_of(std::string_view name, std::initializer_list<std::string_view> endings) {
@@ -18,7 +18,7 @@ bool ends_as_any_of(std::string_view name, std::initializer_list<std::string_vie
                      [&](std::string_view ending) { return lower.ends_with(ending); });
 }
 
-// It stands between two values, of which the program takes only one.
+// Whether this operator selects one of two values.
 bool chooses(std::string_view text) {
   return is_one_of(text, {"or", "||", "??", "?", "else", "||=", "?\?="});
 }
@@ -31,7 +31,8 @@ bool is_control_keyword(std::string_view text) {
   return is_one_of(text, {"if", "elif", "else", "while"});
 }
 
-// Its result holds its arguments. Parentheses without a name do that too.
+// Whether the result of this function contains its arguments. An empty name stands for plain
+// parentheses.
 bool passes_on(std::string_view function) {
   return function.empty() || chooses(function) ||
          is_one_of(function, {"str", "String", "return", "Uri", "URI", "URL", "URI.create"}) ||
@@ -50,8 +51,8 @@ std::string_view ValueFlow::text_at(std::size_t at) const {
   return at < tokens_.size() ? tokens_[at].text : std::string_view();
 }
 
-// Whether a phrase ends before this token. A line goes on if an operator ends it or begins the
-// next.
+// Whether a phrase ends before this token. A phrase continues over a line break if an operator
+// stands on either side of the break.
 bool ValueFlow::is_cut_before(std::size_t at, bool by_lines) const {
   const Token &before = tokens_[at - 1], &token = tokens_[at];
   if (is_one_of(before.text, {",", ";"}) || is_one_of(token.text, {",", ";"})) return true;
@@ -82,8 +83,8 @@ ValueFlow::Phrase ValueFlow::phrase_around(std::size_t at) const {
   return out;
 }
 
-// Empty if the parenthesis belongs to no call. A call without a plain name, as `get<T>(`, has a
-// mark.
+// The function that this parenthesis calls; empty if it is no call. For a callee without a plain
+// name, as in `get<T>(`, it is the last punctuation mark.
 std::string_view ValueFlow::callee_of(std::size_t opener) const {
   if (opener == 0) return "";
   const Token& before = tokens_[opener - 1];
@@ -92,13 +93,13 @@ std::string_view ValueFlow::callee_of(std::size_t opener) const {
   return is_call ? before.text : "";
 }
 
-// Go's `const (` opens a block.
+// Go's `const (` and `var (` open a block, so they do not count.
 bool ValueFlow::is_in_parentheses(std::size_t at) const {
   const std::size_t opener = tokens_[at].opener;
   return text_at(opener) == "(" && !is_one_of(callee_of(opener), {"const", "var"});
 }
 
-// The parameters of a function are no call.
+// The parameter list of a function's definition does not count as a call.
 bool ValueFlow::is_in_call(std::size_t at) const {
   const std::size_t opener = tokens_[at].opener;
   return is_in_parentheses(at) && !callee_of(opener).empty() &&
@@ -114,7 +115,7 @@ bool ValueFlow::gives_default(std::size_t opener) const {
          is_one_of(behind, {"{", "=>", ":"});
 }
 
-// The name that gets the value at this token: a of `a = b`, of `a: T = b` and of `a: b`.
+// The name to which this value is assigned: a in `a = b`, `a: T = b` and `a: b`.
 std::size_t ValueFlow::target_in(const Phrase& phrase, std::size_t at) const {
   const bool is_control_statement = is_control_keyword(text_at(phrase[0]));
   std::size_t target = Token::kNone;
@@ -130,8 +131,8 @@ std::size_t ValueFlow::target_in(const Phrase& phrase, std::size_t at) const {
   return target;
 }
 
-// Whether the value at this token is one of several. An `if` that assigns nothing, or that stands
-// in front, only steers a statement.
+// Whether this value is one of several alternatives. An `if` makes alternatives only after an
+// assignment, as in `a = b if c else d`.
 bool ValueFlow::is_one_of_several(const Phrase& phrase, std::size_t at) const {
   bool is_assigned = false, has_choice = false;
   for (std::size_t i = 1; i < phrase.size(); ++i) {
@@ -141,7 +142,7 @@ bool ValueFlow::is_one_of_several(const Phrase& phrase, std::size_t at) const {
       is_assigned = true;
       has_choice = false;
     }
-    if (text == "?" && i + 1 == phrase.size()) break;  // Rust passes an error on.
+    if (text == "?" && i + 1 == phrase.size()) break;  // Rust's operator for errors.
     has_choice = has_choice || chooses(text) || (is_assigned && is_one_of(text, {"if", "unless"}));
   }
   return has_choice;
@@ -150,7 +151,7 @@ bool ValueFlow::is_one_of_several(const Phrase& phrase, std::size_t at) const {
 Destination ValueFlow::destination_of(std::size_t at) const {
   Destination destination;
   bool is_prepared = false;
-  // Once the value is lost or used, the walk goes on only to find a choice around it.
+  // Once the value is lost or consumed, the loop continues only to find an enclosing choice.
   bool is_carried = !text_at(at + 1).starts_with('.') || passes_on(text_at(at + 1));
   for (std::size_t depth = 0; depth < kDeepestNest; ++depth) {
     const Phrase phrase = phrase_around(at);
@@ -195,7 +196,7 @@ bool ValueFlow::is_empty_value(std::size_t at) const {
 
 bool ValueFlow::is_at_top(std::size_t at) const {
   const Token& first = tokens_[phrase_around(at)[0]];
-  // A comma parts the settings of Elixir's `config :app, a: b`.
+  // Commas separate the settings in Elixir's `config :app, a: b`.
   const bool is_setting = text_at(at - 1) == "," && text_at(at + 1) == ":";
   return first.opener == Token::kNone && (is_setting || first.is_at_margin) &&
          !is_control_keyword(first.text);

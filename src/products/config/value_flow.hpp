@@ -1,5 +1,5 @@
 #pragma once
-// Where one statement of code takes a value.
+// Follows a value through one statement of code: into a variable, a call or a choice.
 
 #include <cstddef>
 #include <string_view>
@@ -9,6 +9,7 @@
 
 namespace flatline::config {
 
+/// Where a value ends up.
 struct Destination {
   enum class End {
     unknown,     ///< in a list, a result, or a function that flatline does not know
@@ -26,31 +27,31 @@ struct Destination {
 /// Whether a function of this name opens a connection to the URI that it is given, or prepares one.
 bool connects(std::string_view function);
 
-/// Answers for one token at a time. A place outside the code has an empty text.
+/// Answers questions about the token at an index. An index outside the code has an empty text.
 class ValueFlow {
  public:
   explicit ValueFlow(const std::vector<Token>& tokens) : tokens_(tokens) {}
 
   [[nodiscard]] std::string_view text_at(std::size_t at) const;
   [[nodiscard]] Destination destination_of(std::size_t at) const;
-  /// The first token of the value that the name at this token gets; kNone if it gets none. The name
-  /// of an argument gets none.
+  /// The first token of the value that is assigned to this name. kNone if nothing is assigned, or
+  /// if the name is that of a keyword argument.
   [[nodiscard]] std::size_t value_given_to(std::size_t at) const;
   /// Whether this token is None, null or "", with nothing added to it.
   [[nodiscard]] bool is_empty_value(std::size_t at) const;
-  /// Whether the statement of this token always runs, because it stands at the file's margin.
+  /// Whether this token's statement is at the top level of the file, and so always runs.
   [[nodiscard]] bool is_at_top(std::size_t at) const;
   /// Whether this token stands in the condition of an `if`.
   [[nodiscard]] bool is_tested(std::size_t at) const;
-  /// Whether the name at this token only names an argument: a of `f(a=b)`.
+  /// Whether this name is that of a keyword argument: a in `f(a=b)`.
   [[nodiscard]] bool names_argument(std::size_t at) const;
-  /// Whether the name at this token is only given to a function, as in `print(a)`.
+  /// Whether this name is only passed to a function, as in `print(a)`.
   [[nodiscard]] bool is_argument(std::size_t at) const;
   /// Whether the name at this token is only declared or exported.
   [[nodiscard]] bool is_only_listed(std::size_t at) const;
 
  private:
-  /// The tokens of one argument, one entry or one statement, outside their inner brackets.
+  /// The tokens of one argument, entry or statement, without the contents of inner brackets.
   using Phrase = std::vector<std::size_t>;
 
   [[nodiscard]] bool is_cut_before(std::size_t at, bool by_lines) const;

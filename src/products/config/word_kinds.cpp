@@ -43,7 +43,7 @@ bool holds_prose(std::string_view name) {
       "description", "desc",    "note",    "notes",     "comment",     "comments",
       "_comment",    "summary", "message", "msg",       "help",        "remarks",
       "doc",         "title",   "todo",    "changelog", "change-cause"};
-  // kubectl keeps a copy of the manifest as it once was.
+  // kubectl keeps an old copy of the manifest in an annotation, whose name has a prefix.
   name = without_folders(name);
   return name == "last-applied-configuration" ||
          std::find(kNames.begin(), kNames.end(), name) != kNames.end();

@@ -1,5 +1,5 @@
 #pragma once
-// What a single word tells by the way it is written.
+// Classifies and normalises single words by their spelling.
 
 #include <cstddef>
 #include <initializer_list>
@@ -13,13 +13,13 @@ namespace flatline::config {
 
 bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words);
 
-/// As Word::name.
+/// The word in lower case, without the dashes of a flag or the -D of a JVM.
 std::string name_of(std::string_view word);
 
 /// Whether a name in code may have this character: a letter, a digit or an underscore.
 bool belongs_to_name(char c);
 
-/// How many such characters begin the code.
+/// The number of such characters at the start of `code`.
 std::size_t size_of_name(std::string_view code);
 
 /// "url" of "self.url".
@@ -28,13 +28,13 @@ std::string_view last_part(std::string_view path);
 /// The key as a condition names it: the last part of a path, or "?name" in a URI.
 std::string last_key(const Word& word);
 
-/// The same for "tickTime", "tick-time" and "TICK_TIME".
+/// Lower case without separators, so that "tickTime", "tick-time" and "TICK_TIME" are equal.
 std::string letters_of(std::string_view name);
 
-/// Whether a template or a shell fills in a part of it.
+/// Whether a template or a shell fills in a part of the word.
 bool has_variable(std::string_view word);
 
-/// Whether it is a word that sentences have and configurations do not.
+/// Whether the word is common in English sentences, and does not occur in configurations.
 bool is_english(const Word& word);
 
 /// Whether a key of this name holds text for people: "description".

@@ -30,7 +30,7 @@ class YamlEvents {
     yaml_parser_delete(&parser_);
   }
 
-  // It lives until the next call. Nothing after an error.
+  // The next event, valid until the following call. Null after an error.
   const yaml_event_t* next() {
     yaml_event_delete(&event_);
     return yaml_parser_parse(&parser_, &event_) != 0 ? &event_ : nullptr;
@@ -65,7 +65,7 @@ class YamlBuilder {
   }
 
  private:
-  // Of a node with all its aliases written out.
+  // The size of a node with all its aliases expanded.
   struct Extent {
     std::size_t bytes = 0, depth = 0;
   };
@@ -108,7 +108,7 @@ class YamlBuilder {
     Node& node = tree_.nodes.emplace_back();
     node.kind = kind;
     node.line = node.last_line = line_;
-    // The other tags only name a type, or say how files are merged.
+    // Standard tags, "!override" and "!unsafe" leave the value as it is written.
     const std::string name = text_from(tag);
     if (name.size() > 1 && name[0] == '!' && name != "!override" && name != "!unsafe")
       node.tag = name;
@@ -130,7 +130,7 @@ class YamlBuilder {
     attach(at, text_from(data.anchor));
   }
 
-  // An anchor counts from the end of its node on, so no node can hold itself.
+  // An anchor is defined only at the end of its node, so no node can contain itself.
   void alias(const std::string& anchor) {
     const auto known = anchors_.find(anchor);
     if (known == anchors_.end()) {
@@ -161,8 +161,9 @@ class YamlBuilder {
     extents_[parent].depth = std::max(extents_[parent].depth, extents_[at].depth + 1);
   }
 
-  // To YAML, "{{ x }}" is a mapping as a key, Erlang's "{a, 1}" has two keys without values, and
-  // HOCON's "{ a = 1 }" has one.
+  // False if the node shows that the text is in another syntax. YAML would read "{{ x }}" as a
+  // mapping that is a key, Erlang's "{a, 1}" as two keys without values, and HOCON's "{ a = 1 }" as
+  // one such key.
   [[nodiscard]] bool fits_mapping(const Node& node) const {
     const bool is_flow = open_.back().is_flow;
     const bool is_plain = node.kind == Node::Kind::scalar && node.style == Node::Style::plain;
@@ -196,7 +197,7 @@ Tree parse_yaml(std::string_view content) {
     }
   }
   Tree tree = YamlBuilder(text).run();
-  // A comment in another encoding than UTF-8 changes no setting.
+  // A comment that is not UTF-8 fails the parser, so try again without non-ASCII bytes.
   const auto is_foreign = [](char c) { return static_cast<unsigned char>(c) > '~'; };
   if (tree.error.empty() || std::none_of(text.begin(), text.end(), is_foreign)) return tree;
   std::replace_if(text.begin(), text.end(), is_foreign, '_');

@@ -68,7 +68,7 @@ std::string CellSurvival::text(std::int64_t cell) {
   return one.state.empty() ? "-" : survives_text(one.seconds);
 }
 
-// About three seconds of work.
+// These limits allow about three seconds of simulation.
 std::size_t CellSurvival::most_listed() const {
   constexpr std::size_t kOfTeams = 8, kOfOthers = 64;
   return plan_.base.team ? kOfTeams : kOfOthers;

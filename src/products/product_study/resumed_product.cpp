@@ -1,4 +1,4 @@
-// Work that began with an earlier flatline goes on with the product as it was then.
+// A run that an earlier release began is resumed with the product as that release defined it.
 
 #include <algorithm>
 #include <filesystem>
@@ -28,7 +28,7 @@ bool has_same_settings(const std::string& command, const std::string& product,
   return count == set.size() && has_word(" " + product) && std::ranges::all_of(set, has_word);
 }
 
-// The faults and losses of the folder's scenario, as settings, where today's are others.
+// Overrides that restore the faults and losses of the folder's scenario, where today's differ.
 std::vector<std::string> troubles_in(const std::string& folder, const scenario::Scenario& today) {
   const auto tree = [](const scenario::Scenario& one) {
     return scenario::parse_node(scenario::resolved_json(one), "").value();
@@ -75,7 +75,7 @@ Loaded load_as_begun(const std::string& given, const std::string& folder, Overri
           ", and keeps them. For today's, run the same command with a new --out.");
     return then;
   } catch (const Failure&) {
-    return today;  // The folder is then refused as one of another plan.
+    return today;  // The caller then refuses the folder, because its plan differs.
   }
 }
 

@@ -34,7 +34,7 @@ Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& c
     }
     if (!is_fatal) survival.survived.push_back(silence);
     if (is_fatal && !survival.next) survival.next = silence;
-    // People read this beside the longest stop, so it compares stops with stops.
+    // `below` and `above` are shown beside the longest survived stop, so they must be stops too.
     if (silence.is_cut || survival.above || (lacks_jvm && silence.name.ends_with("-gc"))) continue;
     (is_fatal ? survival.above : survival.below) = silence;
     survival.is_close = stops.chance(silence.length.seconds()) < 0.5;

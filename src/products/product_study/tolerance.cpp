@@ -1,5 +1,7 @@
-// Finds the curve. Each trial is bisected for the lengths at which its outcome changes. Many more
-// trials then fill in the foot of the curve, where one run tells that most of them survive.
+// Estimates the chance of a false alarm by the length of an interruption. Each trial is bisected to
+// find the lengths at which its outcome changes. That gives the body of the curve. Many more trials
+// then refine its lower tail. They are cheap, because a single run shows that a trial survives the
+// whole tail.
 
 #include "flatline/study/tolerance.hpp"
 
@@ -17,14 +19,14 @@ using Point = Tolerance::Point;
 using Victim = InterruptionTrials::Victim;
 
 constexpr double kSurvivedChance = 0.01;
-// Where runs are expensive, the first few trials may take more than their share of the work.
+// The first few trials may exceed their share of the work budget if runs are expensive.
 constexpr std::uint32_t kFewestTrials = 5, kFewTrials = 16;
 
-// The rises of single trials, in any order.
+// The jumps in the outcomes of single trials, in any order. Each point holds the size of a jump.
 using Jumps = std::vector<Point>;
 
-// About the longest time from the begin of an interruption to the verdict. Nothing if no
-// interruption makes an alarm.
+// Estimates the longest time from the start of an interruption to the verdict. Nothing if no
+// interruption causes an alarm.
 std::optional<double> verdict_time_in(InterruptionTrials& trials, double work_s) {
   constexpr double kLeastIntervals = 4, kMostIntervals = 1 << 23, kMostOfAll = 1 << 17;
   constexpr std::uint32_t kMostUnprovoked = 4, kLooks = 8;
@@ -38,7 +40,7 @@ std::optional<double> verdict_time_in(InterruptionTrials& trials, double work_s)
     trials.prepare(length, length);
     const auto outcome = trials.run(Victim::watched, trial, length);
     has_alarm = outcome.has_alarm;
-    // An alarm that comes without the interruption tells nothing, unless the setting keeps erring.
+    // Ignore an alarm that also comes without the interruption, unless that keeps happening.
     if (outcome.onset_s &&
         (!trials.run(Victim::watched, trial, 0).has_alarm || ++unprovoked == kMostUnprovoked))
       onset = std::min(length, *outcome.onset_s);
@@ -64,12 +66,12 @@ struct Bisection {
 
   InterruptionTrials& trials;
   Victim victim;
-  double precision;     // a share of the length
-  double negligible_s;  // a shorter length counts as none
+  double precision;     // relative to the length
+  double negligible_s;  // bisection stops below this length
   Jumps jumps = {};
   std::uint32_t done = 0;
 
-  // Adds trials until there are `most`, or the work reaches `until_s`.
+  // Runs at least `least` trials, then more until there are `most` or the work reaches `until_s`.
   void add_trials(double longest_s, std::uint32_t least, std::uint32_t most, double until_s) {
     for (; done < least || (done < most && trials.spent_s() < until_s); ++done)
       between({}, at(longest_s));
@@ -93,14 +95,16 @@ struct Bisection {
     between(middle, high);
   }
 
-  // The curve leaps at the length from which a stop costs the connection.
+  // The length at which to record a jump. The curve has a true discontinuity where a stop begins to
+  // cost the connection.
   [[nodiscard]] double place_in(double low_s, double high_s) const {
     if (low_s == 0) return 0;
     const double leap_s = trials.reconnects_after_s();
     return low_s <= leap_s && leap_s < high_s ? leap_s : (low_s + high_s) / 2;
   }
 
-  // Mostly the shortest fatal interruption ends just before the alarm of a longer one.
+  // Chooses and runs the next length. The shortest fatal interruption usually ends just before the
+  // alarm of a longer one, so that moment is a better guess than the midpoint.
   [[nodiscard]] End split(const End& low, const End& high) {
     constexpr double kJustBefore = 0.002, kFurther = 7;
     const double half = (low.length_s + high.length_s) / 2;
@@ -120,13 +124,13 @@ void sort_jumps(Jumps& jumps) {
                    [](const Point& a, const Point& b) { return a.length_s < b.length_s; });
 }
 
-// Adds the rises up. The curve passes through the top of each, so it errs on the safe side.
+// Accumulates the jumps. The curve passes through the top of each jump, so it is pessimistic.
 std::vector<Point> summed(Jumps jumps, double share) {
   constexpr std::size_t kNear = 4;
   constexpr double kRounding = 1e-9;
   if (jumps.empty()) return {};
   sort_jumps(jumps);
-  // The curve begins as far before the first rise as the first rises lie apart.
+  // The curve starts before the first jump, by the mean distance between the first few jumps.
   const std::size_t near = std::min(kNear, jumps.size() - 1);
   const double first = jumps.front().length_s;
   const double apart = near == 0 ? 0 : (jumps[near].length_s - first) / static_cast<double>(near);
@@ -142,7 +146,7 @@ std::vector<Point> summed(Jumps jumps, double share) {
   return points;
 }
 
-// The curve of one role, for about so much work.
+// The curve of one role, with a budget of about `work_s`.
 std::vector<Point> curve_of(InterruptionTrials& trials, Victim victim, double verdict_s,
                             double work_s) {
   constexpr double kBodyPrecision = 0.02, kTailPrecision = 0.004, kNegligible = 1e-3,
@@ -156,7 +160,7 @@ std::vector<Point> curve_of(InterruptionTrials& trials, Victim victim, double ve
   if (body.jumps.empty() && victim != Victim::watched) return {};
   body.add_trials(longest, 0, kMostBodyTrials, begun + kBodyWork * work_s);
   sort_jumps(body.jumps);
-  // The foot ends just before the length that a tenth of the trials do not survive.
+  // The tail ends just before the length that a tenth of the trials do not survive.
   double tail_s = 0, failed = 0;
   for (const Point& jump : body.jumps) {
     tail_s = jump.length_s * (1 - kTailPrecision);
@@ -166,7 +170,7 @@ std::vector<Point> curve_of(InterruptionTrials& trials, Victim victim, double ve
   trials.end_after(victim == Victim::watched ? kLateVerdict * verdict_s : tail_s + verdict_s);
   Bisection tail{trials, victim, kTailPrecision, body.negligible_s};
   if (tail_s > 0) tail.add_trials(tail_s, body.done, kMostTailTrials, begun + work_s);
-  // The trials of the body that survive the foot share the chance that the foot leaves.
+  // The body's trials that survive the tail share the remaining probability equally.
   Jumps jumps;
   double left = 1, survivors = body.done;
   for (const Point& jump : tail.jumps) {

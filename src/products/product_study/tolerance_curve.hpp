@@ -10,8 +10,8 @@ namespace flatline::study {
 /// The value of a curve at any length.
 Tolerance::Point point_at(const std::vector<Tolerance::Point>& points, double length_s);
 
-/// The chances of the first role, with the alarms of all nodes that the scenario stops. If it stops
-/// none, those are the watched nodes.
+/// Combines the curves of all roles. The chances are those of the first role. The alarms are summed
+/// over all nodes that the scenario stops, or over the watched nodes if it stops none.
 std::vector<Tolerance::Point> all_roles_together(const std::vector<Tolerance::Role>& roles,
                                                  const scenario::Scenario& scenario);
 

@@ -1,4 +1,5 @@
-// From the curves to rates: the stops of a scenario, each weighted by the alarms of its length.
+// Turns the curves into rates: each stop of a scenario is weighted by the alarms that its length
+// causes.
 
 #include <algorithm>
 #include <cmath>
@@ -13,13 +14,13 @@ namespace {
 
 using Role = Tolerance::Role;
 
-// The trials stop one node at a time, and that node sends as soon as it wakes.
+// Whether the trials model these stalls. In a trial, a node sends as soon as it wakes.
 bool is_covered(const world::RandomStalls& stalls) {
   return stalls.on_wake != world::OnWake::skip;
 }
 
-// A law of lengths that is no mixture. A lognormal law is calculated, because its table ends at a
-// chance of 1e-17 and takes long to make.
+// A distribution of lengths that is not a mixture. A lognormal one uses its formulas, because its
+// table ends at a probability of 1e-17 and is slow to build.
 class SimpleDistribution {
  public:
   explicit SimpleDistribution(const random::Distribution& distribution)
@@ -35,7 +36,7 @@ class SimpleDistribution {
   }
 
   [[nodiscard]] double share_above(double length_s) const {
-    constexpr double kFarthest = 37;  // deviations; beyond them a double is no longer exact
+    constexpr double kFarthest = 37;  // standard deviations; beyond them the tail underflows
     if (!is_lognormal_) return random::share_above(table_, {std::llround(length_s * 1e9)});
     const double ratio = (length_s - distribution_.plus.seconds()) / distribution_.value.seconds();
     if (ratio <= 0) return 1;
@@ -64,7 +65,8 @@ double times_a_month(const Fault& fault, const random::Distribution& length) {
   return kMonth / (gap_s + mean_length_s(length));
 }
 
-// Each rise of the curve counts for the stops that outlast it, by Simpson's rule.
+// The expected alarms of one stop. Each segment of the curve is weighted by the share of longer
+// stops, which Simpson's rule averages over the segment.
 double alarms_of_one_stop(const std::vector<Tolerance::Point>& points,
                           const random::Distribution& length) {
   double sum = 0;
@@ -92,7 +94,7 @@ void add_to_each(std::vector<double>& sums, const Role& role, const std::vector<
   }
 }
 
-// The alarms a month that the stops of each node of the role make, while the node plays that role.
+// For each node of the role: the alarms a month that its stops cause while it has that role.
 std::vector<double> monthly_of_each(const Role& role, const world::Faults& faults) {
   std::vector<double> rates(role.nodes.size());
   for (const world::RandomStalls& stalls : faults.random_stalls) {
@@ -104,8 +106,9 @@ std::vector<double> monthly_of_each(const Role& role, const world::Faults& fault
   return rates;
 }
 
-// The share of the time in which each candidate leads. A leader stays until it crashes or is given
-// up, so a node that stops often leads seldom. Upgrades end a term about once a month.
+// The share of the time in which each candidate leads. A leader stays until it crashes or is
+// declared dead, so a node that stops often seldom leads. Upgrades are assumed to end a term about
+// once a month.
 std::vector<double> leading_shares(const Role& leading, const world::Faults& faults) {
   std::vector<double> shares = monthly_of_each(leading, faults);
   for (const world::RandomCrashes& crashes : faults.random_crashes)

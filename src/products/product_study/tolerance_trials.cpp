@@ -56,7 +56,7 @@ void quieten(world::LinkRule& link) {
   link.loss.reset();
   link.stretches.reset();
   if (link.queue) link.queue->buffer_bytes = 0;
-  // Each cast sorts the recorded delays again.
+  // Each TrialWorld sorts the recorded delays again, so a long recording is thinned out.
   if (link.delay && link.delay->values.size() > kMostValues)
     link.delay = random::longest_between(random::compile(*link.delay).value(), 1, 0, kMostValues);
 }
@@ -70,7 +70,7 @@ scenario::Scenario quiet_copy(scenario::Scenario scenario) {
   quieten(scenario.world.default_link);
   for (world::LinkRule& link : scenario.world.links) quieten(link);
   keep_few_of_team(scenario);
-  // A heartbeat that is due exactly at a deadline comes after it: nothing is survived by a tie.
+  // Stretch the interval slightly, so that a heartbeat that ties with a deadline comes too late.
   Duration& interval = scenario.push.interval;
   interval += std::max(nanoseconds(1), interval / kApart);
   return scenario;
@@ -91,7 +91,8 @@ bool is_of_pairs(State state) {
   return state == State::suspected || state == State::dead;
 }
 
-// The heartbeats that fill a detector's windows and win its trust: no count of a setting is larger.
+// The number of heartbeats that fill a detector's windows and win its trust. The largest count
+// among its parameters is an upper bound.
 std::int64_t heartbeats_to_settle(const sim::JudgedSetting& judged) {
   std::int64_t most = std::max(judged.trust_after, samples_wanted(*judged.info, judged.setting));
   for (const auto& value : judged.setting) {
@@ -129,7 +130,7 @@ Tolerance::Role InterruptionTrials::role_of(Victim victim) const {
   Tolerance::Role role;
   std::vector<NodeId> watched = watched_in(whole_);
   if (victim == Victim::monitor) {
-    // Where all run together, the trials of the watched node count its alarms about others too.
+    // If all nodes run, the trials of a watched node already count its alarms about other nodes.
     role.nodes = runs_all_nodes() ? all_but(whole_.team ? whole_.team->members : watched, watched)
                                   : whole_.push.to;
   } else if (const auto* vrrp = std::get_if<protocol::VrrpSettings>(&whole_.watch);
@@ -154,7 +155,7 @@ double InterruptionTrials::share_of(Victim victim) const {
     const bool are_apart = quiet_.team && quiet_.team->whom() == Whom::some;
     const double monitors = are_apart ? count(quiet_.team->members) - count(quiet_.team->watched)
                                       : count(quiet_.push.to) - 1;
-    // A monitor errs about all nodes, of which a trial may have only a sample.
+    // A stopped monitor raises alarms about all nodes, but a trial may have only a sample of them.
     const double of = are_apart && victim == Victim::monitor ? count(quiet_.team->watched) : nodes;
     return 1 / (of * (is_of_pairs(state_) ? monitors : 1));
   }
@@ -175,7 +176,7 @@ void InterruptionTrials::prepare(double verdict_s, double longest_s) {
           : std::max(kEnoughBeats, kBeatsOfAllMonitors / std::ssize(monitors_of(senders_.front())));
   const auto beats = static_cast<double>(
       kLeastBeats + (quiet_.team ? 0 : std::min(most, heartbeats_to_settle(judged_.front()))));
-  // The timers of a team start together, and some of them run as long as its patience.
+  // A team's timers start together, and some last until the verdict. The phases must span them.
   phases_ = trial_time(interval * (quiet_.team ? std::ceil(verdict_s / interval) : 1));
   end_after(longest_s + verdict_s);
   const auto begin_after = [&](double seconds) {
@@ -224,7 +225,7 @@ std::optional<InterruptionTrials::Choice> InterruptionTrials::choose(Victim vict
   return Choice{monitors_of(sender).front(), sender, trial};
 }
 
-// Nothing if nobody leads, in several worlds: an election may be slow in one.
+// Tries several worlds, because an election may be slow in one. Nothing if none has a leader.
 std::optional<InterruptionTrials::Choice> InterruptionTrials::choose_by_leader(
     Victim victim, std::uint32_t trial) {
   constexpr std::uint32_t kAttempts = 8;
@@ -258,7 +259,7 @@ InterruptionTrials::TrialWorld& InterruptionTrials::world_for(const Choice& choi
     const std::vector<NodeId>& others = quiet_.team ? quiet_.team->members : push.to;
     faults.scheduled_partitions.push_back({{{choice.victim}, all_but(others, {choice.victim})}});
   }
-  // A node with a single monitor has no rows for what several monitors hold.
+  // A node with a single monitor has no rows for the joint states of several monitors.
   const auto row = row_in(setup.scenario, judged_, name_of(state_));
   setup.row = (row ? row : row_in(setup.scenario, judged_, {}))->tallied;
   setup.world.emplace(setup.scenario, warm_up_, kListed, false);
@@ -267,7 +268,7 @@ InterruptionTrials::TrialWorld& InterruptionTrials::world_for(const Choice& choi
 
 InterruptionTrials::Outcome InterruptionTrials::run(Victim victim, std::uint32_t trial,
                                                     double length_s) {
-  constexpr double kSpread = 0.6180339887498949;  // its multiples cover all phases evenly
+  constexpr double kSpread = 0.6180339887498949;  // golden ratio: spreads the phases evenly
   const std::optional<Choice> choice = choose(victim, trial);
   if (stop_ != nullptr && stop_->load()) fail(kInterrupted, "interrupted");
   if (!choice) return {true, 0, {}};
@@ -276,7 +277,7 @@ InterruptionTrials::Outcome InterruptionTrials::run(Victim victim, std::uint32_t
   Duration begin = trial_time(std::fmod(0.5 + kSpread * trial, 1) * phases_.seconds());
   if (!runs_all_nodes() && !scenario.push.asks)
     begin += sim::phase_at_outset(scenario, choice->replication, scenario.push.from.front());
-  // A prepared world knows whom a scheduled fault strikes, and reads its times in each run.
+  // A prepared world fixes the nodes of a scheduled fault, but reads its times again in each run.
   const auto schedule = [&](auto& faults) {
     for (auto& fault : faults) {
       fault.at = begin;
@@ -301,9 +302,9 @@ InterruptionTrials::Outcome InterruptionTrials::outcome_of(const qos::Tally& tal
   Outcome outcome;
   const qos::RowBatch& batch = tally.rows[setup.row].batches.front();
   outcome.alarms = batch.mistakes;
-  // A detector that never came to trust the node makes no mistake, and survives nothing.
+  // A detector that never trusted the node counts no mistake, but the trial is not survived.
   outcome.has_alarm = !quiet_.team && batch.mistakes == 0 && batch.suspected_ns > 0;
-  // A state of pairs is what one monitor holds.
+  // A pairwise state is the view of a single monitor, so one monitor is chosen as the witness.
   std::optional<NodeId> witness;
   if (runs_all_nodes() && is_of_pairs(state_) && victim == Victim::watched) {
     const auto& team = quiet_.team;

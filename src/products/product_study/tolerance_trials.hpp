@@ -14,7 +14,8 @@
 
 namespace flatline::study {
 
-/// A trial is a number. It fixes the world, the node and the moment, so only the length varies.
+/// The number of a trial fixes the random world, the node and the moment. Only the length of the
+/// interruption varies between its runs.
 class InterruptionTrials {
  public:
   /// The node that a trial interrupts.
@@ -24,18 +25,18 @@ class InterruptionTrials {
     monitor     ///< A node that watches or serves the others.
   };
   struct Outcome {
-    /// The victim was given up. If it is not the watched node: any node was.
+    /// A false alarm was raised about the watched victim. For other victims: about any node.
     bool has_alarm = false;
-    std::int64_t alarms = 0;        ///< About all nodes.
-    std::optional<double> onset_s;  ///< From the begin of the interruption to the alarm.
+    std::int64_t alarms = 0;        ///< False alarms about any node.
+    std::optional<double> onset_s;  ///< From the start of the interruption to the alarm.
   };
 
   InterruptionTrials(const scenario::Scenario& scenario, const std::string& state,
                      Interruption interruption, const std::atomic<bool>* stop);
 
-  /// The nodes that can be such a victim, and the share that one alarm of a trial has in the rate
-  /// of one watched node.
+  /// The nodes that can be this kind of victim.
   [[nodiscard]] Tolerance::Role role_of(Victim victim) const;
+  /// The weight of one alarm of a trial in the rate of one watched node.
   [[nodiscard]] double share_of(Victim victim) const;
   /// Whether all nodes run together, which makes a trial expensive.
   [[nodiscard]] bool runs_all_nodes() const { return quiet_.team || quiet_.push.gossips; }
@@ -45,13 +46,13 @@ class InterruptionTrials {
     return quiet_.world.reconnect ? quiet_.world.reconnect->after.seconds() : 0;
   }
 
-  /// Makes the runs long enough for a verdict after `patience_s` and interruptions of `longest_s`.
+  /// Sizes the runs for a verdict after `verdict_s`, and for interruptions of up to `longest_s`.
   void prepare(double verdict_s, double longest_s);
-  /// Ends the same runs so long after the interruption begins.
+  /// Makes the runs end this long after the interruption begins. Their beginnings stay the same.
   void end_after(double seconds);
   /// REQUIRES: prepare() was called, and the role has nodes. Throws Failure(kInterrupted).
   Outcome run(Victim victim, std::uint32_t trial, double length_s);
-  /// The work so far, in about the seconds that it takes. It is counted, not timed.
+  /// The work so far, in estimated seconds. It is counted and not timed, so results repeat.
   [[nodiscard]] double spent_s() const { return spent_s_; }
 
  private:
@@ -63,7 +64,7 @@ class InterruptionTrials {
   };
   struct Choice {
     NodeId victim{};
-    std::size_t sender = 0;  ///< Among push.from. Not read if is_of_all().
+    std::size_t sender = 0;  ///< An index into push.from. Unused if runs_all_nodes().
     std::uint32_t replication = 0;
   };
 
@@ -83,7 +84,7 @@ class InterruptionTrials {
   State state_ = State::suspected;
   Interruption interruption_;
   const std::atomic<bool>* stop_;
-  std::vector<std::size_t> senders_;  // a few of those that have a monitor
+  std::vector<std::size_t> senders_;  // the senders that have a monitor, as indices into push.from
   Duration warm_up_{}, phases_{};
   std::map<std::pair<std::uint32_t, std::size_t>, TrialWorld> worlds_;  // by victim and sender
   std::map<std::uint32_t, std::optional<NodeId>> leaders_;              // by replication

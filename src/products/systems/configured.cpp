@@ -1,4 +1,4 @@
-// A product's settings as configuration files write them.
+// The parts of System that deal with configuration files.
 
 #include <algorithm>
 
@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::string_view kDecimals = "0123456789";
 
-// Places in a scenario that only tell how a node comes back, or how a failover is tried again.
+// Whether this key of a scenario only controls a node's return or the retry of a failover.
 bool comes_after_verdict(const std::string& pointer) {
   return pointer.ends_with("/health_check/rise") || pointer.ends_with("/quorum/failover_timeout");
 }
@@ -28,7 +28,7 @@ std::vector<std::string> what_decides(const Product& product, const Settings& se
   return out;
 }
 
-// What the product expects in place of a value that it cannot read; nothing if it can.
+// The form that the product expects, if it cannot read this value. Otherwise empty.
 std::string expected_by(const config::Way& way, const Fact& fact, const std::string& value) {
   const bool is_number = parse_number(value).ok();
   const std::size_t digits =

@@ -146,7 +146,7 @@ class FormulaParser {
   std::string_view rest_, word_;
   std::vector<std::string> names_;
   std::vector<bool> is_time_;  // by name
-  std::vector<int> powers_;    // of time, in each value that waits for its operator
+  std::vector<int> powers_;    // the exponent of time in each operand on the stack
   Formula formula_;
   std::optional<Problem> problem_;
 };
@@ -182,7 +182,7 @@ double Formula::value(const ValueOf& value_of) const {
     if (term.operation == Operation::max) left = std::max(left, right);
     if (term.operation == Operation::floor) left = std::floor(left / right + kRounding) * right;
   }
-  constexpr double kMost = 1e18;  // still a number of nanoseconds
+  constexpr double kMost = 1e18;  // fits into 64 bits as nanoseconds
   return std::isnan(stack.back()) ? 0 : std::clamp(stack.back(), 0.0, kMost);
 }
 

@@ -12,21 +12,21 @@
 
 namespace flatline::systems {
 
-/// Numbers, times and names of settings with + - * /, brackets, min, max, floor, asked(NAME) and
-/// if(X, A, B), which is A if X is above 0. Names may hold dashes, so operators stand between
-/// blanks. Times are nanoseconds inside.
+/// A formula has numbers, times and names of settings, with + - * /, brackets, min, max, floor,
+/// asked(NAME) and if(X, A, B), which is A if X is above 0. Names may contain dashes, so operators
+/// need blanks around them. Times are computed in nanoseconds.
 class Formula {
  public:
   struct Name {
     std::string text;
     bool is_time = false;
   };
-  /// `names`: the settings that it may use, by their places.
+  /// `names` are the settings that the formula may use. ValueOf receives an index into them.
   static Result<Formula> parse(std::string_view text, const std::vector<Name>& names);
 
-  /// The value of a setting as the product grants it, or as it was asked for.
+  /// Returns the value that the product really uses for a setting, or the value that was asked for.
   using ValueOf = std::function<double(std::size_t place, bool as_asked)>;
-  /// Never negative, and finite whatever is divided.
+  /// The result is never negative, and is finite even after a division by zero.
   [[nodiscard]] double value(const ValueOf& value_of) const;
   [[nodiscard]] bool is_time() const { return is_time_; }
 

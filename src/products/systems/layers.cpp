@@ -1,4 +1,4 @@
-// Which layers meet, and what comes of it.
+// Pairs layers by their relations, and finds their conflicts and recovery times.
 
 #include "flatline/systems/layers.hpp"
 
@@ -13,9 +13,10 @@
 namespace flatline::systems {
 namespace {
 
-using RoleLayers = std::vector<const Layer*>;  // one for each role
+using RoleLayers = std::vector<const Layer*>;  // one layer for each role; null if missing
 
-// One file is nearest, then one folder, then the folders that two paths share.
+// Higher is nearer. The same file ranks first, then the same folder, then the number of leading
+// folders that the paths share.
 std::size_t nearness(const Layer& a, const Layer& b) {
   constexpr std::size_t kNearest = std::numeric_limits<std::size_t>::max();
   const std::string &one = a.block.file, &other = b.block.file;
@@ -37,7 +38,7 @@ RoleLayers nearest_in_role(const Role& role, const Layer& to, const std::vector<
   return out;
 }
 
-// Members of one cluster have the same settings, and one of them stands for all.
+// Members of one cluster have equal settings, so only the first of them is kept.
 RoleLayers without_duplicates(const RoleLayers& all) {
   RoleLayers out;
   std::vector<std::string> seen;
@@ -68,7 +69,7 @@ std::vector<RoleLayers> role_assignments(const Relation& relation, const Layer& 
   return out;
 }
 
-// Nothing if the layers keep the rule.
+// The conflict, or nothing if the layers satisfy the rule.
 std::optional<Conflict> conflict_of(const Meeting& meeting, const ConflictRule& rule,
                                     const Wording& wording, Doubts doubts) {
   Doubts of_needs;
@@ -101,7 +102,7 @@ std::optional<Conflict> conflict_of(const Meeting& meeting, const ConflictRule& 
   return out;
 }
 
-// Whether the relation holds between these layers.
+// Adds the recovery and the conflicts of these layers. False if the relation does not apply.
 bool apply_relation(const Relation& relation, const RoleLayers& assigned, std::size_t first,
                     Relations& out) {
   Meeting meeting(relation, assigned);
@@ -113,7 +114,8 @@ bool apply_relation(const Relation& relation, const RoleLayers& assigned, std::s
     recovery->layer = first;
     out.recoveries.push_back(std::move(*recovery));
   }
-  std::vector<std::string> named;  // Of rules with one name, the first that is broken speaks.
+  // Among rules of one name, only the first broken one is reported.
+  std::vector<std::string> named;
   for (const ConflictRule& rule : relation.conflicts) {
     if (holds(named, rule.name)) continue;
     std::optional<Conflict> conflict = conflict_of(meeting, rule, rule.text, doubts);

@@ -8,7 +8,7 @@
 namespace flatline::systems {
 namespace {
 
-// `depth`: so many levels of objects are merged, not replaced.
+// Copies `own` over `base`. Objects are merged down to `depth` levels, and replaced below.
 void overlay(scenario::Node& base, const scenario::Node& own, int depth) {
   for (const scenario::Member& member : own.members) {
     scenario::Node* const there = base.find(member.name);
@@ -26,8 +26,8 @@ void overlay(scenario::Node& base, const scenario::Node& own, int depth) {
   }
 }
 
-// Removes what cannot hold for the file: the machines if it has a scenario of its own, and what is
-// known of good values if it has other settings.
+// Removes from `base` what the file must not inherit: the names, the machines if the file has its
+// own scenario, and the advice on good values if it has other settings.
 void drop_what_differs(scenario::Node& base, const scenario::Node& own) {
   std::vector<std::string> keys{"system", "also", "near", "formerly"};
   const scenario::Node* parameters = own.find("parameters");

@@ -1,5 +1,5 @@
 #pragma once
-// A product's file that says only how it differs from another product: "like".
+// The key "like": a product's file that lists only its differences from another product.
 
 #include <optional>
 #include <string>
@@ -13,12 +13,13 @@ namespace flatline::systems {
 /// The whole description of a product.
 struct Description {
   scenario::Node root;
-  /// The file that holds its scenario.
+  /// The file that holds the product's scenario.
   scenario::Document with_scenario;
 };
 
-/// The file, completed by the shipped product that it is like. Its own keys replace those of that
-/// product; in "parameters" only the keys that it names do, and null removes a key or a parameter.
+/// Merges the file with the built-in product that "like" names. The file's keys replace that
+/// product's keys. Within "parameters", only the named keys of each parameter are replaced. null
+/// removes a key or a parameter.
 Description described_by(const scenario::Document& file, Reader& reader);
 
 }  // namespace flatline::systems

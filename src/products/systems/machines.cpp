@@ -31,7 +31,7 @@ std::string list_of(const std::vector<std::string>& names) {
   return "[" + list + "]";
 }
 
-// A stop of machines.json as a fault of a scenario.
+// Writes a stop of machines.json as a fault of a scenario, in JSON.
 std::string stall_of(const Node& stop, const std::string& nodes, std::string length = {}) {
   if (length.empty())
     length = fmt::format(R"({{"lognormal":{{"median":"{}","sigma":{}}}}})",
@@ -58,7 +58,8 @@ void add_time(Product& product, Fact fact, const Node* usual) {
   product.facts.push_back(std::move(fact));
 }
 
-// Of the watched group only the first nodes pause; other groups that pause go on doing so.
+// Adds the parameter N that limits the pauses to the first N nodes of the watched group. Other
+// groups keep their pauses.
 void add_count(Product& product, Fact fact, std::vector<std::string> groups) {
   const std::size_t nodes = *product.place_of("nodes");
   const std::vector<Target>& places = product.facts[nodes].sets;
@@ -75,7 +76,7 @@ void add_count(Product& product, Fact fact, std::vector<std::string> groups) {
   product.facts.push_back(std::move(fact));
 }
 
-// The three names for the stall that stands at `index` among the faults.
+// Adds pause_every, pause_length and pause_nodes for the stall at `index` among the faults.
 void add_pauses(Product& product, std::size_t index, const Node* every, const Node* median,
                 std::vector<std::string> groups) {
   const std::string at = scenario::child("/faults", index) + "/stall";
@@ -133,7 +134,7 @@ std::string spoken_stop(const Node& stop, double length_ns = 0) {
                      spoken_time(length_ns > 0 ? length_ns : nanoseconds_of(stop.find("median"))));
 }
 
-// The sentences on the stops of a product that runs on the three kinds of machines.
+// Describes the assumed stops of a product that has the key "machines".
 std::string assumed_stops(const Product& product, const Settings& settings,
                           const std::optional<Silence>& own) {
   const std::string_view kind = name_of(settings.machines());
@@ -298,7 +299,7 @@ std::string System::assumed() const {
   };
   std::string out = fill(product_->assumed, said).text;
   if (product_->machines) {
-    // A file that is "like" a product may still describe the pauses that the product once had.
+    // A file that is "like" a product may describe pauses that the machines have replaced.
     if (std::ranges::count(told, "pause_every") + std::ranges::count(told, "pause_length") > 0)
       out.clear();
     out = assumed_stops(*product_, settings, own_silence()) + (out.empty() ? "" : " ") + out;

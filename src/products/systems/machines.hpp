@@ -1,5 +1,5 @@
 #pragma once
-// The stops of a product's nodes: those of its machines, or the user's own.
+// The pauses of a product's nodes: those assumed for its machines, or those that the user sets.
 
 #include "flatline/scenario/node.hpp"
 #include "systems/product.hpp"
@@ -13,9 +13,9 @@ const scenario::Node& machines_file();
 /// Reads the key "machines" of a product's file.
 void read_machines(Reader& reader, const Spot& whole, Product& out);
 
-/// Adds machines, pause_every, pause_length and pause_nodes. Without "machines", the last three
-/// change the first stops of the scenario that have a median. A file that has a parameter of such a
-/// name keeps its own.
+/// Adds the parameters machines, pause_every, pause_length and pause_nodes. In a product without
+/// "machines", the last three change the scenario's first stall that has a median length. A
+/// parameter that the product's file defines itself is not replaced.
 void add_pause_facts(Product& product);
 
 }  // namespace flatline::systems

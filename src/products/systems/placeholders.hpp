@@ -1,5 +1,5 @@
 #pragma once
-// Texts of a product's file, with the values of the settings that their braces name.
+// Replaces the placeholders "{name}" in the texts of a product's file.
 
 #include <algorithm>
 #include <functional>
@@ -7,14 +7,15 @@
 
 namespace flatline::systems {
 
-/// A piece of a snippet: what stands there, and whether a reader needs it.
+/// A piece of a snippet's text, and whether the user needs to paste it.
 struct Piece {
   std::string text;
   bool is_setting = false;
   bool is_wanted = false;
 };
 
-/// A part with what its braces name. One that names settings is wanted if any of them is.
+/// Replaces each placeholder of `part`. The result is wanted if it names no setting, or if it names
+/// a wanted one.
 inline Piece fill(const std::string& part,
                   const std::function<Piece(const std::string&)>& value_of) {
   Piece out;
@@ -25,7 +26,7 @@ inline Piece fill(const std::string& part,
     std::size_t open = part.find('{', at);
     const std::size_t close = open == std::string::npos ? open : part.find('}', open);
     if (close == std::string::npos) break;
-    // A name has no brace in it: the outer one belongs to the text.
+    // Take the innermost "{". An outer one is literal text.
     open = part.rfind('{', close);
     const Piece found = value_of(part.substr(open + 1, close - open - 1));
     out.text.append(part, at, open - at).append(found.text);

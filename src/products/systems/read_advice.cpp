@@ -25,7 +25,7 @@ void read_shipped(Reader& reader, const Spot& spot, Product& out) {
   std::ranges::sort(out.shipped_amounts);
 }
 
-// An object of settings with their amounts, or a list of such objects.
+// Reads an object that maps settings to amounts, or a list of such objects.
 std::vector<Turn> turns_of(Reader& reader, const Spot& list, const Product& product) {
   std::vector<Turn> out;
   for (const Spot& spot : reader.entries(list)) {

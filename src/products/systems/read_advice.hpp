@@ -6,7 +6,7 @@
 
 namespace flatline::systems {
 
-/// Reads them into `out`, whose parameters and dial are known.
+/// Reads these keys into `out`. REQUIRES: its parameters and its dial have been read.
 void read_advice(Reader& reader, const Spot& whole, Product& out);
 
 }  // namespace flatline::systems

@@ -25,7 +25,7 @@ class FactReader {
   void read(const Spot& whole, Product& out) {
     const Spot list = reader_.get(whole, "parameters", true);
     if (!list || !reader_.object(list)) return;
-    // A range may name a parameter that stands further below.
+    // Names and units come first, because a range may refer to a later parameter.
     for (const scenario::Member& member : list.node->members) {
       Fact& fact = out.facts.emplace_back();
       fact.name = member.name;
@@ -56,7 +56,7 @@ class FactReader {
     if (const Spot beyond = reader_.get(spot, "beyond"))
       fact.is_clamped =
           reader_.word(beyond, std::array<std::string_view, 2>{"refused", "clamped"}) == 1;
-    // What a value is worked out from has to be known before.
+    // A clamped value depends on its bounds, so they may refer only to earlier parameters.
     const std::size_t known = fact.is_clamped ? at : out.facts.size();
     for (const auto& [key, upper, allowed] :
          {std::tuple("from", false, true), std::tuple("above", false, false),
@@ -85,7 +85,7 @@ class FactReader {
     }
   }
 
-  // Other parameters may have a default for each word.
+  // A parameter with words becomes the profile: other parameters may have a default for each word.
   void read_words(const Spot& spot, std::size_t at, Product& out) {
     out.facts[at].words = reader_.texts(spot, "words", true);
     if (out.profile || !out.releases.empty())
@@ -94,7 +94,8 @@ class FactReader {
     out.profile = at;
   }
 
-  // One for all releases, or an object with each; the same with the words of a profile.
+  // A default is a single value, or an object with a value for each release or each word of the
+  // profile.
   void read_default(const Spot& spot, std::size_t at, Product& out) {
     Fact& fact = out.facts[at];
     fact.usual.resize(1);
@@ -115,7 +116,7 @@ class FactReader {
     }
   }
 
-  // `known`: of the parameters, so many may be named.
+  // The quantity may refer only to the first `known` parameters.
   Quantity quantity(const Spot& spot, std::size_t known, const Fact& fact, const Product& product) {
     if (spot.node->kind != scenario::Kind::object) {
       const auto amount = parse_amount(fact, spot.node->text);

@@ -8,11 +8,11 @@
 
 namespace flatline::systems {
 
-/// Reads them into `out`, whose releases are known.
+/// Reads the parameters into `out`. REQUIRES: its releases have been read.
 void read_facts(Reader& reader, const Spot& whole, Product& out);
 
-/// A value of `fact`, a multiple of another parameter, or a formula. `known`: only the first so
-/// many parameters may be named.
+/// Reads a value of `fact`, a multiple of another parameter, or a formula. It may refer only to the
+/// first `known` parameters.
 Quantity read_quantity(Reader& reader, const Spot& spot, std::size_t known, const Fact& fact,
                        const Product& product);
 

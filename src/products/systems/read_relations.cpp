@@ -1,4 +1,4 @@
-// The files of scenarios/layers, read.
+// Reads the files of scenarios/layers.
 
 #include <algorithm>
 #include <map>
@@ -90,7 +90,8 @@ class RelationReader {
     names_.push_back({text, is_time});
   }
 
-  // A role with several products has the facts that they share, and no settings.
+  // Defines the names "ROLE.x" for formulas. A role with several products gets only the facts that
+  // all of them have, and no settings.
   void name_terms_of(std::size_t role) {
     const std::vector<std::string>& products = out_.roles[role].products;
     const std::string prefix = out_.roles[role].name + ".";

@@ -9,7 +9,8 @@ namespace {
 using Words3 = std::array<std::string_view, 3>;
 using Words4 = std::array<std::string_view, 4>;
 
-// {"a": "x", "b": ["y", "z"]} as three pairs. With `product`, each key is one of its parameters.
+// Reads {"a": "x", "b": ["y", "z"]} as three pairs. If `product` is given, each key must be one of
+// its parameters.
 config::Pairs pairs_of(Reader& reader, const Spot& way, std::string_view key,
                        const Product* product) {
   config::Pairs out;
@@ -110,7 +111,7 @@ void read_metrics(Reader& reader, const Spot& spot, Metrics& out) {
 void read_ways_and_metrics(Reader& reader, const Spot& whole, Product& out) {
   for (const Spot& spot : reader.entries(reader.get(whole, "config")))
     out.ways.push_back(way_of(reader, spot, out));
-  // Without any, settings are looked for by their names.
+  // Without "config", a default way finds the settings by their names.
   if (out.ways.empty()) out.ways.emplace_back();
   out.known_by = reader.texts(whole, "known_by");
   read_metrics(reader, reader.get(whole, "metrics"), out.metrics);

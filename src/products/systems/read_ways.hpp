@@ -6,7 +6,7 @@
 
 namespace flatline::systems {
 
-/// Reads both into `out`, whose parameters are known.
+/// Reads both keys into `out`. REQUIRES: its parameters have been read.
 void read_ways_and_metrics(Reader& reader, const Spot& whole, Product& out);
 
 }  // namespace flatline::systems

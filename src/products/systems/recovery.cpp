@@ -1,5 +1,5 @@
-// The time from a crash until all requests work. The steps are independent of each other, so their
-// distribution follows from points that cover all combinations evenly. No seed is involved.
+// Computes the time from a crash until all requests work. The steps are independent, so a
+// low-discrepancy sequence samples their joint distribution. No seed is involved.
 
 #include <algorithm>
 #include <cmath>
@@ -11,7 +11,7 @@ namespace flatline::systems {
 namespace {
 
 constexpr std::size_t kCrashes = 8192;
-// The multiples of square roots of primes fill a cube evenly.
+// A Kronecker sequence: each dimension uses the multiples of a prime's square root, modulo 1.
 constexpr std::array kPrimes{2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53};
 
 std::vector<RecoveryStep> step_times(const Meeting& meeting, const std::vector<StepRule>& rules,
@@ -62,7 +62,7 @@ std::optional<Recovery> recovery_of(Meeting& meeting) {
   const System& front = meeting.layer(0) != nullptr ? meeting.layer(0)->system
                                                     : System::find(meeting.product(0)).value();
   Recovery out{relation.title, relation.crash, "", relation.source, {}, {}, "", 0};
-  // The product itself behaves as in its slowest case.
+  // The product's own system models its slowest kind of failure.
   Doubts doubts;
   out.steps = step_times(meeting, relation.steps, doubts);
   const double slowest_s = out.steps.back().ends.mean();

@@ -1,5 +1,5 @@
 #pragma once
-// What the files of scenarios/layers say, read.
+// The contents of the files in scenarios/layers.
 
 #include <cstddef>
 #include <cstdint>
@@ -12,30 +12,31 @@
 
 namespace flatline::systems {
 
-/// What a relation knows of a product beside its settings. It is read in one of three ways.
+/// A property of a product that a relation uses and that is not a setting. It comes from one of
+/// `mentions`, `trait` and `paths`.
 struct LayerFact {
   std::string name;
-  config::Paths mentions;  ///< It is 1 if the product's files mention one of these.
-  std::string trait;       ///< It is 1 if the block has this trait with one of the values `is`.
+  config::Paths mentions;  ///< 1 if the product's files mention one of these.
+  std::string trait;       ///< 1 if the block has this trait with one of the values in `is`.
   std::vector<std::string> is;
-  config::Paths paths;             ///< It is the value at one of these paths,
-  bool is_among_settings = false;  ///< or at its name where the product's settings stand.
-  std::string unit;                ///< Of a bare number: "s", "ms" or "flag".
+  config::Paths paths;             ///< The value at one of these paths.
+  bool is_among_settings = false;  ///< Also look for `name` among the product's settings.
+  std::string unit;                ///< The unit of a bare number: "s", "ms" or "flag".
   double usual = 0;
-  bool is_beside = false;  ///< It may stand in any file beside the product's.
-  bool is_guess = false;   ///< If it is absent, it may well be set in files that were not given.
+  bool is_beside = false;  ///< The fact may stand in any file next to the product's files.
+  bool is_guess = false;   ///< An absent fact may well be set in files that were not given.
 
   [[nodiscard]] bool is_time() const { return unit == "s" || unit == "ms"; }
 };
 const std::vector<LayerFact>& facts_of_layer(const std::string& product);
-/// In nanoseconds, or 0 and 1. Nothing if the text is no such value.
+/// Parses a time into nanoseconds, or a flag into 0 or 1. Nothing if the text is invalid.
 std::optional<double> amount_of(const LayerFact& fact, const std::string& text);
 
 /// What a name in a formula stands for.
 struct Term {
   enum class Kind : std::uint8_t { setting, fact, survives, notices, value, step, silence };
   Kind kind = Kind::setting;
-  std::size_t role = 0;  ///< Of a value or a step, its own place.
+  std::size_t role = 0;  ///< The role's index. For a value or a step, the index of that instead.
   std::string name;      ///< Without the role.
 };
 
@@ -47,7 +48,8 @@ struct Inequality {
 };
 using Conditions = std::vector<Inequality>;
 
-/// A text with what its braces name: a formula, a role, or the place of a role or a term.
+/// Literal text, and the placeholder that follows it: a formula, a role's product, or the file and
+/// line of a role or a term.
 struct Phrase {
   std::string before;
   std::optional<Formula> formula;
@@ -59,12 +61,12 @@ using Wording = std::vector<Phrase>;
 struct ConflictRule {
   std::string name, source;
   Harm harm = Harm::remark;
-  Conditions when, needs;  ///< Without `needs` it always holds that they conflict.
+  Conditions when, needs;  ///< The layers conflict if `when` holds and `needs` fails or is empty.
   Wording text;
   std::vector<Wording> warns;  ///< For each of the first two roles; empty: no warning.
 };
 
-/// A time that is equally likely anywhere from one end to the other, and is then cut.
+/// A time that is uniform between `from` and `to`, and then capped at `at_most`.
 struct UniformDelay {
   Formula from, to;
   std::optional<Formula> at_most;
@@ -72,7 +74,7 @@ struct UniformDelay {
 
 struct StepRule {
   std::string name, label, title;
-  std::vector<std::size_t> after;  ///< It begins when the last of these has ended.
+  std::vector<std::size_t> after;  ///< The step begins when all these steps have ended.
   std::vector<UniformDelay> takes;
 };
 
@@ -80,7 +82,7 @@ struct VariantRule {
   std::string title;
   Conditions when;
   std::size_t needed_role = 0, step = 0;
-  std::vector<UniformDelay> takes;  ///< In place of those of the step.
+  std::vector<UniformDelay> takes;  ///< Replaces the delays of the step.
 };
 
 struct Role {
@@ -90,11 +92,13 @@ struct Role {
 
 struct Relation {
   std::string title, crash, otherwise, source;
-  std::vector<Role> roles;  ///< The two that it is between, then those that may be missing.
+  std::vector<Role> roles;  ///< The two roles of "between", then the optional ones of "with".
   std::vector<Term> terms;
   std::vector<Formula> values;
   Conditions when;
-  Conditions named_by;  ///< The first role's files name the second, so that one may be missing.
+  /// If these hold, the first role's files name the second product, and the relation applies even
+  /// without that product's files.
+  Conditions named_by;
   std::vector<StepRule> steps;
   std::vector<VariantRule> variants;
   std::vector<ConflictRule> conflicts;

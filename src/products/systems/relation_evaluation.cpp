@@ -18,7 +18,7 @@ std::string seconds_text(double ns) {
   return (ns < kTen ? format_number(ns / kSecond, 2) : fmt::format("{:.0f}", ns / kSecond)) + " s";
 }
 
-// Of several values, the first is taken and marked as unknown.
+// Finds a fact in the layer's files. If they disagree, the first value is returned as unknown.
 std::optional<config::Given> given_in(const Layer& layer, const LayerFact& fact) {
   const SharedTexts& texts = fact.is_beside ? layer.beside : layer.own;
   if (!texts) return std::nullopt;
@@ -114,7 +114,7 @@ double Meeting::term(std::size_t place, bool as_asked, Doubts& doubts) const {
   const System& system = systems_[one.role];
   const Settings settings(*system.product_, system.release_, system.values_);
   const std::size_t fact = *system.product_->place_of(one.name);
-  // A default that follows from other settings is as unknown as they are.
+  // A default that is derived from other settings is unknown if one of the settings is.
   const Fact& about = system.product_->facts[fact];
   const bool follows = !settings.is_given(fact) &&
                        (!about.cases.empty() || about.usual[0].of || about.usual[0].formula);

@@ -1,5 +1,5 @@
 #pragma once
-// A relation with a layer in each of its roles: what its formulas come to.
+// Evaluates the formulas, conditions and texts of a relation for given layers.
 
 #include <cstddef>
 #include <map>
@@ -11,33 +11,35 @@
 
 namespace flatline::systems {
 
-/// What a result rests on beside the values that were read.
+/// What makes a result uncertain.
 struct Doubts {
   std::string unknown;    ///< The first value that a template hides.
-  bool is_guess = false;  ///< It used the default of something whose files are missing.
+  bool is_guess = false;  ///< A default was used for something whose files are missing.
 };
 
+/// One relation, with a layer in each of its roles.
 class Meeting {
  public:
-  /// A role without a layer has its product's defaults. REQUIRES: the arguments outlive this.
+  /// A role without a layer gets its product's defaults. REQUIRES: the relation and the layers
+  /// outlive this object.
   Meeting(const Relation& relation, std::vector<const Layer*> layers);
 
-  /// The settings of a product, as formulas know them.
+  /// The names by which formulas refer to a product's settings.
   static std::vector<Formula::Name> settings_of(const System& system);
 
   [[nodiscard]] const Relation& relation() const { return relation_; }
   [[nodiscard]] const Layer* layer(std::size_t role) const { return layers_[role]; }
   [[nodiscard]] std::string product(std::size_t role) const;
 
-  /// The first role behaves as this system from now on.
+  /// Replaces the system in the first role for all later evaluations.
   void set_first_system(const System& system) { systems_.front() = system; }
-  /// The mean end of each step, in seconds, or the doubts that hide them.
+  /// Sets the mean end of each step in seconds, and the doubts about those ends.
   void set_step_ends(std::vector<double> ends_s, Doubts doubts);
 
   double value(const Formula& formula, Doubts& doubts) const;
-  /// False only if one of them surely does not hold.
+  /// False only if one of the conditions surely fails.
   bool may_hold(const Conditions& conditions, Doubts& doubts) const;
-  /// The text. `at` becomes the first place that it names.
+  /// Fills in the placeholders. If `at` has no file yet, it gets the first place that is named.
   std::string render(const Wording& wording, config::Given& at) const;
 
  private:
@@ -58,7 +60,7 @@ class Meeting {
   mutable std::map<std::size_t, FactValue> facts_;  // by term
 };
 
-/// Nothing if the relation has no steps. Tells the meeting their ends.
+/// Nothing if the relation has no steps. Also calls set_step_ends() on `meeting`.
 std::optional<Recovery> recovery_of(Meeting& meeting);
 
 }  // namespace flatline::systems

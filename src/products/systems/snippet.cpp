@@ -10,7 +10,8 @@
 namespace flatline::systems {
 namespace {
 
-// A sentence as comment lines. They are part of what is pasted, so their width is fixed.
+// Wraps a sentence into comment lines. They are pasted into a file, so their width does not depend
+// on the terminal.
 std::string as_comment(const Snippet& snippet, std::string_view sentence) {
   constexpr std::size_t kMargin = 2;  // of a block in plain text
   const std::string_view end = snippet.comment.starts_with("<!--") ? " -->" : "";
@@ -34,7 +35,7 @@ std::string where_it_goes(const Snippet& snippet) {
 
 std::vector<Lines> System::lines_to_paste(const std::vector<std::string>& comment) const {
   const Settings settings(*product_, release_, values_);
-  // The product out of the box, in a cluster of the same size.
+  // The product with its defaults, in a cluster of the same size.
   std::vector<std::optional<double>> untouched(values_.size());
   for (const auto place : {product_->profile, product_->place_of("nodes")}) {
     if (place) untouched[*place] = values_[*place];
@@ -62,7 +63,7 @@ std::vector<Lines> System::lines_to_paste(const std::vector<std::string>& commen
       const double amount = settings.granted(*place);
       const std::string value = in_seconds ? format_number(amount / step_of(Unit::s))
                                            : format_amount(product_->facts[*place], amount);
-      // It says where the others go, which is needed with any of them.
+      // The profile names the block of the other settings, so it never decides alone what is shown.
       if (place == product_->profile) return {value, false, false};
       has_news = has_news || is_wanted(snippet, *place);
       return {value, true, is_wanted(snippet, *place)};

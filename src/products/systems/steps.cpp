@@ -1,4 +1,4 @@
-// The ladder of round settings that a search climbs.
+// The ladder: the sequence of round settings, from short to long, that a search tries.
 
 #include <algorithm>
 #include <cmath>
@@ -66,7 +66,7 @@ class Ladder {
       for (const double amount : between(turn.fact, from, now_.amount(turn.amount), is_longer)) {
         Values next = state;
         next[turn.fact] = amount;
-        // Values that the user has today stay for as long as the product takes them.
+        // Keep the user's other values for as long as the product accepts them.
         auto step = completed(next, is_longer, false);
         if (!step) step = completed(next, is_longer, true);
         if (!step) continue;
@@ -86,8 +86,8 @@ class Ladder {
     return is_time(product_.facts[dial_].unit) ? std::min(end, std::max(kDay, 2 * now)) : end;
   }
 
-  // Behind `from`, up to and with `to`. The dial also stops at its defaults, limits and shipped
-  // values.
+  // The round amounts after `from`, through `to`. For the dial, also its defaults, limits and
+  // shipped values.
   [[nodiscard]] std::vector<double> between(std::size_t fact, double from, double to,
                                             bool is_longer) const {
     const Fact& about = product_.facts[fact];
@@ -108,7 +108,8 @@ class Ladder {
     return out;
   }
 
-  // With the settings that have to move too. Nothing if the product would not take it as it is.
+  // Adjusts the settings that must move with the dial. Nothing if the product would refuse or
+  // change the result. `moves_given` allows changes to values that the user set.
   [[nodiscard]] std::optional<Values> completed(Values values, bool is_longer,
                                                 bool moves_given) const {
     const auto settings = [&] { return Settings(product_, release_, values); };
@@ -132,7 +133,7 @@ class Ladder {
       if (fact == dial_) return std::nullopt;
       values[fact] = least;
     }
-    // A dial that the product cuts to a multiple of a held setting is taken as it is cut.
+    // If the product rounds the dial down to a multiple of another setting, use the rounded value.
     if (moves_given && product_.facts[dial_].step) values[dial_] = settings().granted(dial_);
     const Settings result = settings();
     const bool is_clamped = result.granted(dial_) != result.asked(dial_) ||
@@ -157,7 +158,7 @@ class Ladder {
   const Values& start_;
   const std::vector<std::string>& held_;
   Settings now_;
-  std::size_t dial_;  ///< Or the setting that stands in for it.
+  std::size_t dial_;  ///< The dial, or the setting that stands in for it.
 };
 
 }  // namespace

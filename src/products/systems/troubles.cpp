@@ -1,4 +1,4 @@
-// The files of scenarios/troubles, read.
+// Reads the files of scenarios/troubles.
 
 #include "flatline/systems/troubles.hpp"
 
