@@ -41,8 +41,8 @@ double noticed_after(int members, bool of_sample) {
 
 TEST_CASE("a sample of a large team notices crashes as the whole team does") {
   const double all = noticed_after(300, false);
-  // News is among all of a sample a little sooner.
+  // Gossip reaches all members of a sample a little sooner.
   CHECK(noticed_after(300, true) == Approx(all).epsilon(0.12));
-  // A team of thirty that knows of no others gives a suspect less time.
+  // A real team of thirty has a shorter suspicion timeout than a sample of thirty.
   CHECK(noticed_after(30, false) < 0.75 * all);
 }

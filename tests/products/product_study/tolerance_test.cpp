@@ -42,8 +42,8 @@ std::string stalls(const std::string& nodes, const std::string& length) {
          R"(", "mean_time_between": "1d", "length": )" + length + "}}]";
 }
 
-// Gives each stalled node lognormal stops around the verdict, and holds monthly() against a full
-// simulation of about `stops` of them.
+// Gives each stalled node lognormal stops of about the verdict's time, and compares monthly() with
+// a full simulation of about `stops` such stops.
 void check_rate(Scenario scenario, const std::string& state, double stops, double within) {
   namespace sweep = flatline::sweep;
   const Tolerance tolerance = study::tolerance_of(scenario, state, Interruption::stop);
@@ -57,13 +57,13 @@ void check_rate(Scenario scenario, const std::string& state, double stops, doubl
   faults.random_stalls[0].length.value = times(0.6);
   faults.random_stalls[0].length.shape = 0.6;
   faults.random_crashes.clear();
-  // Stops must seldom meet in a team, and a detector that learns must forget each before the next.
+  // Stops must seldom overlap in a team. An adaptive detector must forget one before the next.
   const auto stalled = static_cast<double>(faults.random_stalls[0].target.nodes.size());
   const auto& judged = scenario.detectors.front();
   const bool learns = samples_wanted(*judged.info, judged.setting) > 0;
   const double apart = scenario.team ? 40 * stalled : learns ? 1000 : 60;
   faults.random_stalls[0].mean_time_between = times(apart);
-  // Many runs keep terms fresh, and vary the phases.
+  // Many short runs renew the leader's term, and vary the phases.
   scenario.replications = static_cast<std::uint32_t>(stops / (scenario.team ? 3 : 20));
   scenario.duration = times(apart * stops / stalled / scenario.replications);
   const flatline::Duration warm_up =
