@@ -1,7 +1,7 @@
 #pragma once
 // A configuration of any syntax as words in nested blocks. YAML and JSON go through real parsers.
-// In all else, braces, brackets, indentation and XML's properties make blocks, and comments and
-// punctuation are dropped. docs/reference/CONFIGS.md has the rules.
+// In other syntaxes, braces, brackets, indentation and XML's properties make blocks, and comments
+// and punctuation are dropped. docs/reference/CONFIGS.md has the rules.
 
 #include <cstddef>
 #include <cstdint>
@@ -18,8 +18,8 @@ namespace flatline::config {
 enum class Holds : std::uint8_t {
   unparsed,   ///< The word is no such key.
   nothing,    ///< null, or an empty text
-  text,       ///< Its words follow the key.
-  number,     ///< The same, without quotes: the parser's rules for numbers hold.
+  text,       ///< A string, whose words follow the key.
+  number,     ///< A number without quotes, to be read by YAML's rules.
   block,      ///< A mapping or a list.
   reference,  ///< A tag such as !Ref, or an alias without an anchor.
 };
@@ -33,18 +33,19 @@ struct Word {
   bool joined = false;   ///< Only blanks stand between it and the word before.
   bool assigns = false;  ///< = or : follows.
   Holds holds = Holds::unparsed;
-  char behind = 0;  ///< The mark that follows it; '#' for a comment of any kind.
+  char behind = 0;  ///< The punctuation after the word; '#' for a comment of any kind.
   bool is_quoted = false;
   bool is_in_string = false;  ///< It is a part of a string of YAML or JSON, and no key.
   bool is_prose = false;      ///< It stands in a sentence, so find() and mentions() pass it over.
-  bool is_directive = false;  ///< It steers a template: "{% if x %}".
-  /// Words of one line share it. Unlike `line`, it also tells apart the lines within a string.
+  bool is_directive = false;  ///< It is a control tag of a template: "{% if x %}".
+  /// Equal for the words of one line. Unlike `line`, it also distinguishes the lines within a
+  /// string.
   std::size_t row = 0;
-  std::size_t arm = 0;      ///< Among Text::arms().
+  std::size_t arm = 0;      ///< An index into Text::arms().
   std::string scalar = {};  ///< The beginning of the text that a key holds.
 };
 
-/// One branch of a condition or a loop, in a template or a script. The first is the whole file.
+/// One branch of a condition or a loop, in a template or a script. Arm 0 is the whole file.
 struct Arm {
   std::size_t parent = 0;
   std::size_t choice = 0;  ///< The first arm of its condition.
@@ -54,8 +55,9 @@ struct Arm {
 /// A text of several lines within YAML or JSON, such as a file in a ConfigMap.
 struct Embedded {
   std::string text;
-  int line = 1;  ///< Of its first line.
-  int last_line = 1;  ///< In the file. A quoted text has fewer lines there than it holds.
+  int line = 1;  ///< The file's line on which the text begins.
+  /// The file's line on which the text ends. A quoted text may hold more lines than it spans.
+  int last_line = 1;
 };
 
 /// A block. The first one is the whole file, and its own parent.
@@ -64,7 +66,7 @@ struct Scope {
   std::string title;  ///< All words of its head: "vrrp_instance VI_1".
   std::size_t parent = 0;
   int line = 1;
-  std::size_t first = 0, end = 0;  ///< Its words, those of inner blocks included.
+  std::size_t first = 0, end = 0;  ///< The range of its words, including those of inner blocks.
   bool is_file = false;            ///< It is a text of several lines within YAML or JSON.
 };
 
@@ -73,7 +75,7 @@ class Text {
   static constexpr std::size_t kMostBytes = std::size_t{4} << 20;
   static constexpr std::size_t kMostDepth = 200;
 
-  /// Fails, naming `file`, on what is no text or beyond the limits.
+  /// Fails if the content is no text or exceeds the limits. The problem names `file`.
   static Result<Text> read(std::string_view content, const std::string& file);
 
   [[nodiscard]] const std::string& file() const { return file_; }
@@ -91,7 +93,7 @@ class Text {
   [[nodiscard]] bool is_yaml() const { return is_yaml_; }
   /// Whether its name says that it is in a programming language.
   [[nodiscard]] bool is_code() const;
-  /// Why a file that is named as YAML or JSON, and is no template, cannot be parsed; or nothing.
+  /// The parse error of a file that is named as YAML or JSON and is no template; otherwise empty.
   [[nodiscard]] const std::string& flaw() const { return flaw_; }
   [[nodiscard]] int flaw_line() const { return flaw_line_; }
 
@@ -104,14 +106,14 @@ class Text {
   [[nodiscard]] std::vector<Match> find(std::string_view path) const;
   /// The blocks at such a path.
   [[nodiscard]] std::vector<std::size_t> blocks(std::string_view path) const;
-  /// Whether a word of the block has this in its path. One that ends with "_" is a beginning.
-  /// "a & b" asks for both. A value, as in "a=yes", is not looked at.
+  /// Whether the path of some word in the block contains `path`. A path that ends with "_" is a
+  /// prefix. "a & b" asks for both. The value in "a=yes" is ignored.
   [[nodiscard]] bool mentions(std::string_view path, std::size_t scope = 0) const;
   /// The words that mention one of the parts of such a path.
   [[nodiscard]] std::vector<std::size_t> mentioning(std::string_view path) const;
   /// Whether the arm `inner` is `outer`, or lies in it.
   [[nodiscard]] bool lies_in(std::size_t inner, std::size_t outer) const;
-  /// How many branches of templates ("else") begin above the line.
+  /// The number of "else" and "elif" directives above this line.
   [[nodiscard]] std::size_t branch_of(int line) const;
 
  private:

@@ -15,8 +15,8 @@
 
 namespace flatline::study {
 
-/// The product that the folder's command named. Its scenario does not say which state it is judged
-/// by.
+/// The product that the folder's command named. Only the product knows which state is its verdict;
+/// the stored scenario does not say.
 std::optional<systems::System> product_of(const report::Source& source);
 
 class CellSurvival {
@@ -25,10 +25,11 @@ class CellSurvival {
   static std::shared_ptr<CellSurvival> of(const std::string& folder);
   CellSurvival(sweep::Plan plan, std::string state);
 
-  /// As survives_text() says it; "-" if the cell has no row for the product's verdict.
+  /// The survived pause as survives_text() writes it; "-" if the cell has no row for the product's
+  /// verdict.
   [[nodiscard]] std::string text(std::int64_t cell);
   /// The same rows with a last column "survives_s". It is filled in the row of each verdict, for
-  /// the first most_listed() cells. REQUIRES: this outlives the result.
+  /// the first most_listed() cells. REQUIRES: this object outlives the result.
   [[nodiscard]] report::TableLots beside(const report::TableLots& rows);
   /// A sentence if beside() leaves cells out; else empty.
   [[nodiscard]] std::string left_out() const;

@@ -22,13 +22,14 @@ enum class Interruption : std::uint8_t {
 struct Tolerance {
   struct Point {
     double length_s = 0;
-    double chance = 0;  ///< That the interrupted node is given up.
+    double chance = 0;  ///< The chance that the interrupted node is declared dead.
     /// False alarms of one watched node, if each node that the scenario stops is interrupted once.
     /// It differs from `chance` where a stop of a monitor makes false alarms too.
     double alarms = 0;
   };
-  /// Ascending in all three. The first has no alarms, and the last holds for all longer ones.
-  /// Straight lines join them. Empty if no interruption makes an alarm.
+  /// Ascending in all three fields, with linear interpolation between them. The first point has no
+  /// alarms, and the last applies to all longer interruptions. Empty if no interruption causes an
+  /// alarm.
   std::vector<Point> points;
 
   /// Nodes whose stops have the same effect. A node may play several roles.
@@ -36,9 +37,10 @@ struct Tolerance {
     enum class When : std::uint8_t { always, leading, following };
     std::vector<NodeId> nodes;  ///< Ascending.
     When when = When::always;
-    std::vector<Point> points = {};  ///< `alarms` is the share of one stop of one of these nodes.
+    /// `alarms` is the contribution of one stop of one of these nodes.
+    std::vector<Point> points = {};
   };
-  /// The parts of which `alarms` is the sum. The first role is that of the watched node.
+  /// The roles whose alarms add up to those in `points`. The first is that of the watched node.
   std::vector<Role> roles = {};
 
   /// The longest interruption that makes no false alarm in 99 of 100 cases. Nothing if `points` is
@@ -51,8 +53,8 @@ struct Tolerance {
   [[nodiscard]] double monthly(const scenario::Scenario& scenario) const;
 };
 
-/// Takes the stops that come at random out of the scenario, as far as Tolerance::monthly() covers
-/// them. Crashes, the network and all other faults stay.
+/// Removes the random stops that Tolerance::monthly() covers from the scenario. Crashes, the
+/// network and all other faults stay.
 void remove_stops(scenario::Scenario& scenario);
 
 /// Simulates the first detector of the scenario, or its protocol, on a quiet network: with the
@@ -62,7 +64,7 @@ void remove_stops(scenario::Scenario& scenario);
 Tolerance tolerance_of(const scenario::Scenario& scenario, const std::string& state,
                        Interruption interruption, const sweep::ExecuteOptions& execute = {});
 
-/// The same for a product as it is set, by the state of its verdict.
+/// The same for a product with its current settings. The state is that of its verdict.
 Tolerance tolerance_of(const systems::System& system, Interruption interruption,
                        const sweep::ExecuteOptions& execute = {});
 

@@ -1,5 +1,5 @@
 #pragma once
-// Products that stand on each other: whether their timeouts fit together, and how long it takes
+// Products that depend on each other: whether their timeouts fit together, and how long it takes
 // from a crash until all requests work. The relations are data, in scenarios/layers.
 
 #include <array>
@@ -20,11 +20,12 @@ using SharedTexts = std::shared_ptr<const std::vector<config::Text>>;
 /// A product as one block of a configuration sets it.
 struct Layer {
   System system;
-  std::string product = {};  ///< As its user calls it; `system` may be an older kind of it.
+  std::string product = {};  ///< The user's name for it; `system` may be an older variant.
   config::Block block = {};  ///< Where its settings stand. A variable among them is unknown.
   config::Way way = {};
-  SharedTexts own = {}, beside = {};  ///< The product's files, and all that lie with them; or null.
-  /// Seconds. Nothing if they are not known.
+  /// The product's own files, and all files next to them. Either may be null.
+  SharedTexts own = {}, beside = {};
+  /// The pause that the product survives, and its time to notice a crash. Nothing if unknown.
   std::optional<double> survives_s = {}, notices_s = {};
 };
 
@@ -40,16 +41,16 @@ struct Conflict {
   std::array<std::string, 2> between;
   Harm harm = Harm::remark;
   std::string text, source;
-  std::string file;  ///< The line that it is about.
+  std::string file;  ///< With `line`: the place that the conflict is about.
   int line = 1;
-  std::size_t layer = 0;  ///< The one that suffers.
-  double excess = 1;      ///< How many times too large the offending side is.
+  std::size_t layer = 0;  ///< The index of the layer that is harmed.
+  double excess = 1;      ///< The factor by which the offending value is too large.
 };
 
-/// How a time from a crash on is distributed, in seconds.
+/// The distribution of a time since the crash, in seconds.
 class Spread {
  public:
-  /// REQUIRES: there is a value, and all are equally likely.
+  /// The values are equally likely. REQUIRES: there is at least one.
   explicit Spread(std::vector<double> values);
   [[nodiscard]] double mean() const { return mean_; }
   [[nodiscard]] double quantile(double share) const;
@@ -77,10 +78,10 @@ struct Recovery {
   std::string crash;    ///< "the primary"
   std::string failure;  ///< "a server hangs"; empty if all kinds take equally long.
   std::string source;
-  std::vector<RecoveryStep> steps;  ///< The last is the end. Empty if `unknown` says why.
+  std::vector<RecoveryStep> steps;  ///< The last step ends the recovery. Empty if `unknown` is set.
   std::vector<RecoveryVariant> variants;
   std::string unknown;    ///< The setting that a template hides, or nothing.
-  std::size_t layer = 0;  ///< The one in front.
+  std::size_t layer = 0;  ///< The index of the layer in front.
 };
 
 struct Relations {
@@ -92,7 +93,7 @@ struct Relations {
 /// Pairs each layer with the neighbours whose files lie nearest to its own.
 Relations relations_of(const std::vector<Layer>& layers);
 
-/// What these settings would do to usual neighbours that have their defaults.
+/// The conflicts that these settings would have with the usual neighbours at their defaults.
 std::vector<Conflict> conflicts_with_usual_neighbours(const System& system);
 
 /// What is wrong with the files of scenarios/layers; empty in every release.

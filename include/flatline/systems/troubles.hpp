@@ -1,6 +1,6 @@
 #pragma once
-// What all products share: silences whose lengths are documented, and the three kinds of machines
-// whose stops are assumed.
+// Faults that all products share: silences with documented lengths, and three kinds of machines
+// with assumed stops.
 
 #include <array>
 #include <cstdint>
@@ -16,7 +16,7 @@ namespace flatline::systems {
 /// A time in which a healthy node is not heard.
 struct Silence {
   std::string name;  ///< "vmotion"; empty for a length that the user gave.
-  std::string what;  ///< Within a sentence, without the length: "a vMotion", "a pause".
+  std::string what;  ///< A phrase without the length: "a vMotion", "a pause".
   Duration length{};
   bool is_cut = false;  ///< The network is cut and the node runs on; else the node stops.
   std::string source;
@@ -25,7 +25,7 @@ struct Silence {
 /// All named silences: the stops of a node, then the cuts. Each group ascends by length.
 const std::vector<Silence>& silences();
 
-/// As --survives takes it: a time, or the name of a silence.
+/// Parses a value of --survives: a time, or the name of a silence.
 Result<Silence> parse_silence(std::string_view text);
 
 /// From the best to the worst.
