@@ -14,7 +14,9 @@ namespace {
 std::size_t end_of_string_or_comment(std::string_view code, std::size_t at) {
   const char until = code[at] == '#' ? '\n' : code[at];
   for (++at; at < code.size() && code[at] != '\n'; ++at) {
-    if (code[at] == until && code[at - 1] != '\\') return at;
+    if (code[at] == until) return at;
+    const std::string_view pair = code.substr(at, 2);
+    if (pair.size() == 2 && pair[0] == '\\' && pair[1] != '\n') ++at;  // An escaped character.
   }
   return at - 1;
 }

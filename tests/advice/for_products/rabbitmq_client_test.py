@@ -47,6 +47,7 @@ CONFIGURATIONS = [
     ("worker.py", PIKA.format(600) + "screen = Monitor(heartbeat=5)\n", 600, True),
     ("worker.py", "import pika\npika.ConnectionParameters(\n  'mq',  # :)\n  name=f(')'),\n  heartbeat=90)\n",
      90, True),
+    ("worker.py", "import pika\npika.ConnectionParameters('a\\\\', name='it\\'s', heartbeat=90)\n", 90, True),
     ("worker.py", "import pika\nparams = pika.URLParameters(url)\nparams.heartbeat = 300\n", 300, True),
     ("worker.py", PIKA.format(600) + '"""\npika.ConnectionParameters("mq")\n"""\n', 600, True),
     ("worker.py", "import pika\nparams = pika.URLParameters('amqp://mq/?heartbeat=5')\nparams.heartbeat = 90\n",
