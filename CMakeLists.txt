@@ -107,7 +107,7 @@ if(NOT FLATLINE_CORE_ONLY)
   flatline_room(products/product_study USES base random detect world qos oracle scenario sim results sweep report study
                                             systems PRIVATE ${json} ${fmt} COLD -Og IN_STUDY)
 
-  flatline_room(logs/trace             USES base random               PRIVATE ZLIB::ZLIB ${json} COLD -O1)
+  flatline_room(logs/trace             USES base random               PRIVATE ZLIB::ZLIB yaml::yaml ${json} COLD -O1)
   flatline_room(logs/fit               USES base random world qos trace PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
   flatline_room(logs/live              USES base trace                COLD -Og)
   flatline_room(logs/scenario_readers  USES base study trace          COLD -Og IN_STUDY)

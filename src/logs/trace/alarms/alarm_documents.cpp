@@ -16,13 +16,6 @@ using nlohmann::json;
 
 constexpr double kNoNumber = std::numeric_limits<double>::quiet_NaN();
 
-Problem document_problem(const std::string& path, std::int64_t line, std::string message,
-                         std::string expected) {
-  Problem out = file_problem(path, std::move(message), std::move(expected));
-  out.line = static_cast<int>(std::min<std::int64_t>(line, std::numeric_limits<int>::max()));
-  return out;
-}
-
 // The bytes of a file, one at a time.
 class DocumentBytes {
  public:
@@ -278,6 +271,13 @@ std::string_view text_in(const json& object, std::string_view name) {
   return found != object.end() && found->is_string()
              ? std::string_view(found->get_ref<const std::string&>())
              : std::string_view();
+}
+
+Problem document_problem(const std::string& path, std::int64_t line, std::string message,
+                         std::string expected) {
+  Problem out = file_problem(path, std::move(message), std::move(expected));
+  out.line = static_cast<int>(std::min<std::int64_t>(line, std::numeric_limits<int>::max()));
+  return out;
 }
 
 Problem too_large(const std::string& path, std::int64_t line) {

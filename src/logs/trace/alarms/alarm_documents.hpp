@@ -48,6 +48,10 @@ double sample_value(std::string_view text);
 /// The text of a field; empty if there is none.
 std::string_view text_in(const nlohmann::json& object, std::string_view name);
 
+/// A problem at a line of a file.
+Problem document_problem(const std::string& path, std::int64_t line, std::string message,
+                         std::string expected);
+
 /// The refusal of a record that does not fit into the memory of its reader.
 Problem too_large(const std::string& path, std::int64_t line = 0);
 inline constexpr std::size_t kMostDocumentBytes = std::size_t{200} << 20;

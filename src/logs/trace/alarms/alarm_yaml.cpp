@@ -1,140 +1,233 @@
 #include "trace/alarms/alarm_yaml.hpp"
 
+#include <yaml.h>
+
+#include <algorithm>
+#include <charconv>
+#include <new>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "trace/heartbeats/source.hpp"
-#include "trace/time/decimal.hpp"
+#include "trace/text/encoding.hpp"
 
 namespace flatline::trace {
 namespace {
 
-// No object of Kubernetes is larger, or nested as deeply.
-constexpr std::size_t kMostYamlLines = 100'000;
-constexpr int kDeepestYaml = 50;
+constexpr const char* kYamlExpected = "the output of kubectl -o yaml";
 
-struct YamlLine {
-  std::size_t indent = 0;
-  std::string text;
-};
-
-nlohmann::json scalar_of(std::string_view text) {
-  if (text.size() >= 2 && (text.front() == '"' || text.front() == '\'') &&
-      text.back() == text.front())
-    return std::string(text.substr(1, text.size() - 2));
-  if (text == "true") return true;
-  if (text == "false") return false;
-  if (text == "null" || text == "{}" || text == "[]") return nullptr;
-  if (!text.empty() && text.size() < 10 &&
-      text.find_first_not_of("0123456789") == std::string_view::npos)
-    return std::stoll(std::string(text));
-  return std::string(text);
+// Whether a line is a shell prompt, a date or an error message between the outputs of kubectl.
+// kubectl indents every line except top-level keys and punctuation.
+bool is_outside_yaml(std::string_view line) {
+  if (line.empty() || std::string_view(" \t-#{}]").find(line.front()) != std::string_view::npos)
+    return false;
+  return !line.substr(0, line.find(' ')).ends_with(':');
 }
 
-class YamlBlock {
+// The events that libyaml finds in the lines of a file.
+class YamlEventReader {
  public:
-  explicit YamlBlock(std::vector<YamlLine> lines) : lines_(std::move(lines)) {}
+  explicit YamlEventReader(LineReader& lines) : lines_(lines) {
+    if (yaml_parser_initialize(&parser_) == 0) throw std::bad_alloc();
+    yaml_parser_set_encoding(&parser_, YAML_UTF8_ENCODING);
+    yaml_parser_set_input(&parser_, supply, this);
+  }
+  YamlEventReader(const YamlEventReader&) = delete;
+  YamlEventReader& operator=(const YamlEventReader&) = delete;
+  ~YamlEventReader() {
+    yaml_event_delete(&event_);
+    yaml_parser_delete(&parser_);
+  }
 
-  nlohmann::json read() { return lines_.empty() ? nullptr : node(lines_.front().indent, 0); }
+  // The event is valid until the next call. Null after an error.
+  const yaml_event_t* next() {
+    yaml_event_delete(&event_);
+    bytes_since_event_ = 0;
+    return yaml_parser_parse(&parser_, &event_) != 0 ? &event_ : nullptr;
+  }
+
+  // Whether the error only comes from a file that is cut off.
+  [[nodiscard]] bool is_cut_off() const {
+    if (problem_) return false;
+    if (!lines_.ended() && error_line() >= lines_.line()) return true;
+    return is_at_end_ && error_line() > lines_.line();
+  }
+
+  [[nodiscard]] Problem problem() const {
+    if (problem_) return *problem_;
+    const std::string cause = parser_.problem != nullptr ? parser_.problem : "it is too large";
+    return document_problem(lines_.path(), std::min(error_line(), lines_.line()),
+                            "this is no valid YAML: " + cause, kYamlExpected);
+  }
 
  private:
-  [[nodiscard]] bool is_at(std::size_t indent) const {
-    return at_ < lines_.size() && lines_[at_].indent == indent;
-  }
-  [[nodiscard]] bool is_entry() const { return lines_[at_].text.starts_with("- "); }
-  void skip_below(std::size_t indent) {
-    while (at_ < lines_.size() && lines_[at_].indent > indent) ++at_;
+  [[nodiscard]] std::int64_t error_line() const {
+    // libyaml gives no line for a forbidden character, but checks each line as it gets the line.
+    if (parser_.error == YAML_READER_ERROR) return lines_.line();
+    return static_cast<std::int64_t>(parser_.problem_mark.line) + 1;
   }
 
-  nlohmann::json node(std::size_t indent, int depth) {
-    if (depth > kDeepestYaml) {
-      at_ = lines_.size();
-      return nullptr;
-    }
-    if (is_at(indent) && is_entry()) {
-      nlohmann::json out = nlohmann::json::array();
-      while (is_at(indent) && is_entry()) {
-        lines_[at_].text.erase(0, 2);
-        lines_[at_].indent += 2;
-        out.push_back(node(indent + 2, depth + 1));
-        skip_below(indent);
-      }
-      return out;
-    }
-    nlohmann::json out = nlohmann::json::object();
-    while (is_at(indent) && !is_entry()) {
-      const std::string_view text = lines_[at_].text;
-      const std::size_t colon = text.find(':');
-      if (colon == std::string_view::npos) {  // an entry that is a word
-        ++at_;
-        if (out.empty()) return scalar_of(text);
-        continue;
-      }
-      const std::string key = scalar_of(text.substr(0, colon)).is_string()
-                                  ? scalar_of(text.substr(0, colon)).get<std::string>()
-                                  : std::string(text.substr(0, colon));
-      const std::string_view value = trimmed(text.substr(colon + 1));
-      const bool is_plain = !value.empty() && value.front() != '|' && value.front() != '>';
-      if (is_plain) out[key] = scalar_of(value);
-      ++at_;
-      if (is_plain || !value.empty() || at_ == lines_.size()) {
-        skip_below(indent);  // the rest of a long text
-      } else if (lines_[at_].indent > indent || (is_at(indent) && is_entry())) {
-        out[key] = node(lines_[at_].indent, depth + 1);
-        skip_below(indent);
-      }
-    }
-    return out;
+  // libyaml's read handler. Supplies at most one line, and returns 0 on an error.
+  static int supply(void* reader, unsigned char* buffer, std::size_t room, std::size_t* count) {
+    auto& self = *static_cast<YamlEventReader*>(reader);
+    if (self.supplied_ == self.line_.size()) self.read_line();
+    *count = self.line_.copy(reinterpret_cast<char*>(buffer), room, self.supplied_);
+    self.supplied_ += *count;
+    return self.problem_ ? 0 : 1;
   }
 
-  std::vector<YamlLine> lines_;
-  std::size_t at_ = 0;
+  void read_line() {
+    constexpr std::size_t kLongestScalar = std::size_t{8} << 20;
+    line_.clear();
+    supplied_ = 0;
+    const Result<std::optional<std::string_view>> line = lines_.next();
+    if (!line) {
+      problem_ = line.problems().front();
+      return;
+    }
+    is_at_end_ = !line.value();
+    if (is_at_end_) return;
+    // An empty line takes the place of foreign text, so that the line numbers stay right.
+    if (!is_outside_yaml(*line.value())) line_ = *line.value();
+    if (std::ranges::any_of(line_, [](char c) { return static_cast<unsigned char>(c) >= 0x80; }))
+      line_ = as_utf8(line_);
+    line_ += '\n';
+    bytes_since_event_ += line_.size();
+    if (bytes_since_event_ > kLongestScalar)
+      problem_ = lines_.problem("", "a text is longer than 8 MiB", kYamlExpected);
+  }
+
+  LineReader& lines_;
+  yaml_parser_t parser_{};
+  yaml_event_t event_{};
+  std::string line_;
+  std::size_t supplied_ = 0;  // bytes of `line_` that libyaml has got
+  std::size_t bytes_since_event_ = 0;
+  bool is_at_end_ = false;
+  std::optional<Problem> problem_;  // of the file, as opposed to its syntax
+};
+
+// The value of a scalar without quotes.
+nlohmann::json plain_yaml_value(std::string_view text) {
+  if (text.empty() || text == "null" || text == "~") return nullptr;
+  if (text == "true" || text == "false") return text == "true";
+  std::int64_t number = 0;
+  const char* const end = text.data() + text.size();
+  const auto parsed = std::from_chars(text.data(), end, number);
+  if (parsed.ec == std::errc() && parsed.ptr == end) return number;
+  return text;
+}
+
+// Builds objects from libyaml's events. An object that `take` consumes is freed at once, so a list
+// of any length needs only the memory of one item.
+class YamlObjectBuilder {
+ public:
+  explicit YamlObjectBuilder(const TakeObject& take) : take_(take) {}
+
+  // Returns why the file is refused at this event, or null.
+  const char* add(const yaml_event_t& event) {
+    const auto line = static_cast<std::int64_t>(event.start_mark.line) + 1;
+    // kubectl writes no aliases, and a few nested ones can stand for gigabytes.
+    if (event.type == YAML_ALIAS_EVENT) return "an alias (*name) stands in place of a value";
+    if (event.type == YAML_SCALAR_EVENT) add_scalar(event, line);
+    if (event.type == YAML_MAPPING_START_EVENT) open(nlohmann::json::object(), line);
+    if (event.type == YAML_SEQUENCE_START_EVENT) open(nlohmann::json::array(), line);
+    if (event.type == YAML_MAPPING_END_EVENT || event.type == YAML_SEQUENCE_END_EVENT) close();
+    if (open_.size() > kDeepest) return "the YAML is nested more than 200 levels deep";
+    return bytes_ > kMostBytes ? "an object needs more than 32 MiB of memory" : nullptr;
+  }
+
+  void close_all() {
+    while (!open_.empty()) close();
+  }
+
+ private:
+  // Kubernetes stores no object of more than a few MiB.
+  static constexpr std::size_t kDeepest = 200, kMostBytes = std::size_t{32} << 20;
+  static constexpr std::size_t kBytesOfValue = 128;
+
+  // A mapping or sequence whose end has not come yet.
+  struct Collection {
+    nlohmann::json value;
+    std::int64_t line = 0;
+    std::size_t bytes_before = 0;
+    std::optional<std::string> key;  // that waits for its value
+  };
+
+  void add_scalar(const yaml_event_t& event, std::int64_t line) {
+    if (open_.empty()) return;
+    const auto& scalar = event.data.scalar;
+    const std::string_view text(reinterpret_cast<const char*>(scalar.value), scalar.length);
+    if (open_.back().value.is_object() && !open_.back().key) {
+      add_key(text, line);
+    } else {
+      put(scalar.style == YAML_PLAIN_SCALAR_STYLE ? plain_yaml_value(text) : nlohmann::json(text));
+    }
+    bytes_ += text.size();
+  }
+
+  void add_key(std::string_view key, std::int64_t line) {
+    // `kubectl ... >> file` appends objects without "---". The next one repeats the first key.
+    if (open_.size() == 1 && key == "apiVersion" && open_.back().value.contains(key)) {
+      close();
+      open(nlohmann::json::object(), line);
+    }
+    if (key == "message" || key == "note") open_.back().line = line;
+    open_.back().key = key;
+  }
+
+  void open(nlohmann::json empty, std::int64_t line) {
+    open_.push_back({std::move(empty), line, bytes_, std::nullopt});
+  }
+
+  void close() {
+    Collection last = std::move(open_.back());
+    open_.pop_back();
+    const bool is_consumed = last.value.is_object() && take_({last.value, last.line});
+    if (is_consumed || open_.empty()) bytes_ = last.bytes_before;
+    if (open_.empty()) return;
+    if (!is_consumed) {
+      put(std::move(last.value));
+    } else if (open_.back().value.is_object()) {
+      put(nullptr);  // keys and values must go on alternating
+    }
+  }
+
+  void put(nlohmann::json value) {
+    Collection& parent = open_.back();
+    bytes_ += kBytesOfValue;
+    if (parent.value.is_array()) {
+      parent.value.push_back(std::move(value));
+    } else if (parent.key) {
+      parent.value[*std::move(parent.key)] = std::move(value);
+      parent.key.reset();
+    } else {
+      parent.key.emplace();  // a collection is used as a key, and no reader asks for such a field
+    }
+  }
+
+  const TakeObject& take_;
+  std::vector<Collection> open_;
+  std::size_t bytes_ = 0;  // an estimate of the memory that `open_` holds
 };
 
 }  // namespace
 
 Result<DocumentsRead> read_yaml(LineReader lines, const TakeObject& take) {
-  std::int64_t place = 0;
-  std::size_t bytes = 0;
-  std::vector<YamlLine> block;
-  const auto finish = [&] {
-    if (!block.empty()) take({YamlBlock(std::move(block)).read(), place});
-    block.clear();
-  };
-  bool in_list = false;
-  while (true) {
-    const Result<std::optional<std::string_view>> next = lines.next();
-    if (!next) return next.problems();
-    if (!next.value()) break;
-    std::string_view line = *next.value();
-    const std::size_t indent = line.find_first_not_of(' ');
-    if (indent == std::string_view::npos || line[indent] == '#') continue;
-    line.remove_prefix(indent);
-    if (line.find('\t') != std::string_view::npos && line.front() == '\t')
-      return lines.problem("", "a tab stands before the words", "blanks, as kubectl writes them");
-    const bool is_entry = indent == 0 && line.starts_with("- ");
-    if (line == "---" || (indent == 0 && in_list && !is_entry) || is_entry) {
-      finish();
-      in_list = is_entry;
-      if (!is_entry) continue;
-    }
-    if (line == "items:") {
-      block.clear();  // of the list itself
-      continue;
-    }
-    if (block.empty()) bytes = 0;
-    if (block.empty() || (indent <= 2 && line.starts_with("message:"))) place = lines.line();
-    bytes += 2 * line.size();  // as a line, and in the object
-    if (bytes > kMostDocumentBytes) return too_large(lines.path(), lines.line());
-    if (block.size() >= kMostYamlLines)
-      return lines.problem("", "an object has more than 100,000 lines", "the output of kubectl");
-    block.push_back({is_entry ? 2 : indent, std::string(is_entry ? line.substr(2) : line)});
+  YamlEventReader events(lines);
+  YamlObjectBuilder builder(take);
+  while (const yaml_event_t* const event = events.next()) {
+    if (event->type == YAML_STREAM_END_EVENT) return DocumentsRead{};
+    if (const char* const refusal = builder.add(*event))
+      return document_problem(lines.path(), static_cast<std::int64_t>(event->start_mark.line) + 1,
+                              refusal, kYamlExpected);
   }
-  finish();
-  return DocumentsRead{};
+  if (!events.is_cut_off()) return events.problem();
+  builder.close_all();
+  return DocumentsRead{.is_cut = true};
 }
 
 }  // namespace flatline::trace
