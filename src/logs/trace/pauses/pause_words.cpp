@@ -4,60 +4,61 @@
 #include <array>
 #include <vector>
 
+#include "flatline/base/check.hpp"
 #include "trace/heartbeats/source.hpp"
 #include "trace/text/text_finder.hpp"
+#include "trace/text/vocabulary.hpp"
+#include "trace/text/wrappers.hpp"
 #include "trace/time/local_decimal.hpp"
 #include "trace/time/stamps.hpp"
 
 namespace flatline::trace {
 namespace {
 
-// The first row that fits a line speaks.
-// clang-format off
-constexpr auto kPauseWords = std::to_array<PauseWords>({
-    // The cycles of ZGC and Shenandoah stop nothing.
-    {"a log of Cassandra", "GCInspector{*} GC in {length}", "over 200 ms (gc_log_threshold)",
-     PauseTold::once, kMilliseconds, "Cycles GC in "},
-    {"a log of Cassandra", "GCInspector{*} GC for {*}: {length}", "over 200 ms (gc_log_threshold)"},
-    {"a log of Cassandra", "due to local pause of {length} > {*}(milliseconds)", "over 5 s",
-     PauseTold::roughly},
-    {"a log of Cassandra", "due to local pause of {length}", "over 5 s", PauseTold::roughly, Unit{0}},
-    {"a log of Elasticsearch", "[gc][{*}] duration [{length}]", "from about 250 ms on"},
-    {"a log of Elasticsearch", "[gc][{*}] overhead, spent [{length}]", "from about 250 ms on",
-     PauseTold::roughly},
-    {"a log with Hadoop's JvmPauseMonitor", "pause of approximately {length}", "over 1 s"},
-    {"a log of Ignite", "Possible too long JVM pause: {length}", "over 500 ms"},
-    {"a log of Ignite", "Possible too long JVM pause [duration={length}", "over 500 ms"},
-    {"a log of Neo4j", "Detected VM stop-the-world pause: {pauseTime={length}", "over 100 ms"},
-    {"a log of Akka", "Previous heartbeat was sent [{length}] ms ago, expected interval is [{minus}]",
-     "over twice the interval", PauseTold::again},
-    {"a log of Seastar", "Reactor stalled for {length}", "over 25 ms", PauseTold::stall},
-    {"a log of a ZooKeeper client", "Client session timed out, have not heard from server in {length}",
-     "over two thirds of the session timeout; a silent server shows only that much", PauseTold::again},
-    {"a log of ZooKeeper", "fsync-ing the write ahead log in {*} took {length}", "of the disk, over 1 s"},
-    // etcd logs by how much the gap exceeded two intervals, once for each follower.
-    {"a log of etcd", "send out heartbeat on time (exceeded the {plus} timeout for {length}",
-     "of the leader, over one interval", PauseTold::again},
-    {"a log of etcd", R"(send out heartbeat on time{*}"heartbeat-interval":{plus}{*}"exceeded-duration":{length})",
-     "of the leader, over one interval", PauseTold::again},
-    {"a log of corosync", "Corosync main process was not scheduled {*}for {length}",
-     "over 80 % of the token timeout"},
-    {"a log of corosync", "Process pause detected for {length}", "over half of the token timeout",
-     PauseTold::roughly},
-    {"a log of Galera", "last inactive check more than {*}ago (PT{length})",
-     "over three times evs.inactive_check_period"},
-    {"a log of Hazelcast", "System clock apparently jumped from {*} since last heartbeat (+{length}",
-     "that are long enough to look like a jump of the clock"},
-    {"a log of Hazelcast", "because of huge system clock jump! Clock-Jump: {length}",
-     "over half of the heartbeat timeout", PauseTold::roughly},
-    {"a log of keepalived", "thread timer expired {length}", "over min_auto_priority_delay",
-     PauseTold::again},
-    {"a log of FRR", "CPU starvation: {*} getting executed {length} late", "over 4 s", PauseTold::again},
-    {"a log of CockroachDB", "disk slowness detected: {*} has been ongoing for {length}",
-     "of the disk, over 5 s", PauseTold::stall},
-    {"a log of Orleans", "Thread Pool is exhibiting delays of {length}", "over 1 s", PauseTold::again},
-});
-// clang-format on
+void set_pause_field(std::string_view key, std::string_view value, PauseWords& entry) {
+  if (key == "logged") {
+    entry.among = value;
+  } else if (key == "unless") {
+    entry.unless = value;
+  } else if (key == "unit") {
+    const std::optional<Unit> unit = unit_of(value);
+    FLATLINE_CHECK(unit.has_value(), "each unit in pause_lines.txt is ns, us, ms or s");
+    entry.bare = *unit;
+  } else {
+    FLATLINE_CHECK(key == "kind", "pause_lines.txt has only the keys that its head lists");
+    FLATLINE_CHECK(value == "repeated" || value == "approximate" || value == "stall",
+                   "pause_lines.txt has only the kinds that its head lists");
+    entry.told = value == "repeated" ? PauseTold::again
+                 : value == "stall"  ? PauseTold::stall
+                                     : PauseTold::roughly;
+  }
+}
+
+// The entries of embedded/pause_lines.txt, whose head describes the format.
+std::vector<PauseWords> parse_pause_entries(std::string_view text) {
+  std::vector<PauseWords> entries;
+  std::string_view heading;
+  while (!text.empty()) {
+    const std::size_t length = std::min(text.find('\n'), text.size());
+    const std::string_view line = trimmed(text.substr(0, length));
+    text.remove_prefix(std::min(length + 1, text.size()));
+    if (line.empty() || line.starts_with('#')) continue;
+    if (line.starts_with('[') && line.ends_with(']')) {
+      heading = line.substr(1, line.size() - 2);
+      continue;
+    }
+    const std::string_view key = line.substr(0, line.find(':'));
+    const std::string_view value = trimmed(line.substr(std::min(key.size() + 1, line.size())));
+    FLATLINE_CHECK(!heading.empty() && (key == "line" || !entries.empty()),
+                   "pause_lines.txt begins with a heading and a line");
+    if (key == "line") {
+      entries.push_back({heading, value, {}});
+    } else {
+      set_pause_field(key, value, entries.back());
+    }
+  }
+  return entries;
+}
 
 struct PauseUnit {
   std::string_view name;
@@ -131,25 +132,31 @@ std::optional<std::int64_t> length_by(const PauseWords& words, std::string_view 
   return length < 0 ? std::nullopt : std::optional(length);
 }
 
-const TextFinder& pause_finder() {
-  static const TextFinder finder = [] {
-    std::vector<std::string_view> texts;
-    texts.reserve(kPauseWords.size());
-    for (const PauseWords& words : kPauseWords) texts.push_back(words_before_hole(words.pattern));
-    return TextFinder(texts);
-  }();
-  return finder;
+// Finds the leading text of all entries in one pass over a line.
+TextFinder finder_of_pauses(const std::vector<PauseWords>& entries) {
+  std::vector<std::string_view> texts;
+  texts.reserve(entries.size());
+  for (const PauseWords& entry : entries) {
+    texts.push_back(words_before_hole(entry.pattern));
+    FLATLINE_CHECK(!texts.back().empty() && entry.pattern.find("{length}") != std::string::npos,
+                   "each line in pause_lines.txt begins with fixed text and has a {length}");
+    FLATLINE_CHECK(!entry.among.empty(), "each entry of pause_lines.txt says what is logged");
+  }
+  return TextFinder(texts);
 }
 
 }  // namespace
 
 std::optional<PauseSaid> pause_said_in(std::string_view line) {
+  static const std::vector<PauseWords> entries =
+      parse_pause_entries(built_in_bytes(embedded_files(), "pause_lines.txt"));
+  static const TextFinder finder = finder_of_pauses(entries);
   std::vector<std::size_t> rows;
-  pause_finder().find(line, rows);
+  finder.find(line, rows);
   std::sort(rows.begin(), rows.end());
   rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
   for (const std::size_t row : rows) {
-    const PauseWords& words = kPauseWords.at(row);
+    const PauseWords& words = entries[row];
     if (!words.unless.empty() && line.find(words.unless) != std::string_view::npos) continue;
     const std::size_t at = line.find(words_before_hole(words.pattern));
     if (const auto length = length_by(words, line.substr(at)))
