@@ -117,22 +117,34 @@ Coverage take_file(ScannedLog::Told* told, const Placing& placing, std::vector<N
   return covered;
 }
 
+// Sorts the rotated files of each log by time, so that lines with the same timestamp keep their
+// order across a rotation.
+std::vector<ScannedLog> in_order_of_writing(std::vector<ScannedLog> logs) {
+  std::vector<std::tuple<std::string, std::int64_t, std::int64_t, std::size_t>> keys;
+  keys.reserve(logs.size());
+  for (const ScannedLog& log : logs) {
+    const Coverage::Span span = coverage_of(log, dating_of(log)).span();
+    keys.emplace_back(without_rotation(log.path), span.first, span.last, keys.size());
+  }
+  std::sort(keys.begin(), keys.end());
+  std::vector<ScannedLog> sorted;
+  sorted.reserve(logs.size());
+  for (const auto& key : keys) sorted.push_back(std::move(logs[std::get<3>(key)]));
+  return sorted;
+}
+
 }  // namespace
 
 SignsRead signs_of(std::vector<ScannedLog> logs, const Author& author, const Telling& telling,
                    Names names) {
-  // Lines of the same instant keep their order across a rotation.
-  const auto order = [](const ScannedLog& log) {
-    const Coverage::Span span = coverage_of(log, dating_of(log)).span();
-    return std::tuple(without_rotation(log.path), span.first, span.last);
-  };
-  std::stable_sort(logs.begin(), logs.end(),
-                   [&](const ScannedLog& a, const ScannedLog& b) { return order(a) < order(b); });
+  logs = in_order_of_writing(std::move(logs));
   AlarmLog out;
   doubt_lines(logs, author, out);
   const std::vector<Placing> placings = placings_of(logs, out);
   Signs signs{{}, std::move(names), {}, habits_of(telling)};
-  std::map<std::tuple<std::string, std::string, std::ptrdiff_t>, std::uint32_t> observers;
+  // By path, then by the writer's name and the part of the file. The names are views into `logs`.
+  std::map<std::string, std::map<std::pair<std::string_view, std::ptrdiff_t>, std::uint32_t>>
+      observers;
   std::map<std::string, Coverage> of_logs;  // by the path without its rotation
   for (std::size_t i = 0; i < logs.size(); ++i) {
     ScannedLog& log = logs[i];
@@ -149,13 +161,13 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const Author& author, const Tel
       for (const std::string& value : told->dials) add_value(out.dials, value);
       for (const std::string& value : told->releases) add_value(out.releases, value);
     }
+    auto& of_path = observers[path];
     for (std::size_t s = begin; s < signs.all.size(); ++s) {
       NodeSign& sign = signs.all[s];
       const std::string& name = log.writers[sign.observer];
       const auto part =
           std::upper_bound(log.cuts.begin(), log.cuts.end(), sign.line) - log.cuts.begin();
-      const auto [place, is_new] =
-          observers.try_emplace({path, name, part}, signs.observers.size());
+      const auto [place, is_new] = of_path.try_emplace({name, part}, signs.observers.size());
       if (is_new) {
         const std::string whole = name.empty() ? std::filesystem::path(path).stem().string() : name;
         signs.observers.push_back(
