@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "trace/text/vocabulary.hpp"
 #include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {
@@ -13,12 +14,8 @@ std::vector<LogWords> with_failures(std::vector<LogWords> products,
                                     const std::vector<LogWords>& guests) {
   products.insert(products.end(), guests.begin(), guests.end());
   Telling words;
-  for (const char* text :
-       {" is down", " is DOWN", " is dead", " is unreachable", " as dead", " as failed", " as down",
-        " as DOWN", " as unreachable", "not responding", "eartbeat timeout", "eartbeat timed out",
-        "issed heartbeat", " declared dead", "ost heartbeat", "no heartbeat", "node_failed",
-        "ode failed", "ode failure"})
-    words.push_back({Sign::symptom, text});
+  const WordList phrases("failure phrases");
+  for (std::string& text : phrases.texts()) words.push_back({Sign::symptom, std::move(text)});
   products.push_back({"", {std::move(words)}});
   return products;
 }

@@ -60,8 +60,10 @@ void add_entries(std::string_view line, bool within, WordList::Entries& list) {
     line.remove_prefix(std::min(line.size(), word.size() + 2));
     const bool begins_word = within && word.starts_with('_');
     if (begins_word) word.remove_prefix(1);
+    const bool is_quoted = word.starts_with('"');
+    if (is_quoted) word = word.substr(1, word.size() - 2);
     KeyRoom room;
-    list.all.push_back({std::string(within ? word : key_of_word(word, room)),
+    list.all.push_back({std::string(within || is_quoted ? word : key_of_word(word, room)),
                         static_cast<int>(list.all.size()), begins_word});
   }
 }
@@ -110,6 +112,12 @@ std::optional<int> WordList::place_of(std::string_view text) const {
     if (list.all[i].text == key) return list.all[i].place;
   }
   return std::nullopt;
+}
+
+std::vector<std::string> WordList::texts() const {
+  std::vector<std::string> out(entries().all.size());
+  for (const auto& entry : entries().all) out[static_cast<std::size_t>(entry.place)] = entry.text;
+  return out;
 }
 
 bool WordList::is_within(std::string_view text) const {

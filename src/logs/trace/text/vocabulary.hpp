@@ -4,7 +4,9 @@
 #include <atomic>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/built_in.hpp"
 
@@ -22,6 +24,8 @@ class WordList {
   [[nodiscard]] bool has(std::string_view text) const { return place_of(text).has_value(); }
   /// Whether an entry stands within `text`. Its "_" stands for the edge of a word.
   [[nodiscard]] bool is_within(std::string_view text) const;
+  /// All entries, in the order of the file. A quoted entry keeps its case and its blanks.
+  [[nodiscard]] std::vector<std::string> texts() const;
 
   struct Entries;
 
