@@ -1,4 +1,4 @@
-// Which product wrote the logs among the user's files.
+// Decides which product wrote the logs among the user's files.
 
 #include <algorithm>
 
@@ -7,15 +7,17 @@
 namespace flatline::trace {
 namespace {
 
-// A library writes the lines on leases, also into the logs of other products.
+// Whether the patterns are those of a library for leases, which writes into the logs of other
+// products.
 bool is_of_library(const LogWords& product) {
   return std::ranges::any_of(product.tellings, [](const Telling& telling) {
     return std::ranges::any_of(telling, is_of_lease, &SignPattern::sign);
   });
 }
 
-// The user's product comes first, then any other one, then a guess. Verdicts come before marks. A
-// library that the user did not ask for speaks only in a log that is nobody else's.
+// The product that the user named comes first, then any other product, then guessed patterns.
+// Verdicts weigh more than marks. A library that the user did not name is chosen only if no product
+// matches.
 std::optional<Author> likeliest(const std::vector<Author>& authors, const FilesRead& read,
                                 const AlarmWords& words) {
   const std::size_t asked = words.products.size(), known = asked + words.others.size();
@@ -51,8 +53,8 @@ std::optional<Problem> verdict_without_time(const std::vector<ScannedLog>& logs)
   return std::nullopt;
 }
 
-// Whether the files may be a quiet log of the product that the user names, although no line shows
-// it.
+// Whether the files may be an alarm-free log of the product that the user named, although no line
+// identifies the product.
 bool may_be_quiet_log(const FilesRead& read, const std::vector<Author>& authors,
                       const ObserveOptions& options) {
   const AlarmWords& words = options.words;
@@ -69,8 +71,8 @@ bool may_be_quiet_log(const FilesRead& read, const std::vector<Author>& authors,
          });
 }
 
-// A pattern may be out of date, so that the alarms stand in lines that nothing reads.
-// `of_guests`: lines that are known to tell of another product's alarms.
+// Raises a doubt if many lines report a failure and match no pattern: a pattern may be out of date.
+// `of_guests`: lines that are known to be alarms of another product.
 std::optional<Doubt> doubt_on_unread(const std::vector<ScannedLog>& logs, std::int64_t verdicts,
                                      std::int64_t of_guests) {
   constexpr std::int64_t kFewest = 5, kForEachVerdict = 3;
@@ -92,10 +94,10 @@ std::optional<Doubt> doubt_on_unread(const std::vector<ScannedLog>& logs, std::i
 
 struct Guest {
   std::string name;
-  std::int64_t lines = 0;  // on its alarms
+  std::int64_t lines = 0;  // that report its alarms
 };
 
-// "rabbitmq-client" is a guest in the log of "rabbitmq".
+// The guests of `host` that have alarms in its logs. "rabbitmq-client" is a guest of "rabbitmq".
 std::vector<Guest> guests_of(const std::string& host, const std::vector<ScannedLog>& logs,
                              const std::vector<LogWords>& guests) {
   std::vector<Guest> out;
@@ -110,7 +112,8 @@ std::vector<Guest> guests_of(const std::string& host, const std::vector<ScannedL
   return out;
 }
 
-// `may_be_meant`: the user named no product, and the host has no alarm.
+// Tells the user how to read the guest's alarms. `may_be_meant`: the user named no product, and the
+// host has no alarm.
 void point_to(const Guest& guest, bool may_be_meant, AlarmLog& log) {
   if (!may_be_meant) {
     log.repairs.push_back(
@@ -125,7 +128,7 @@ void point_to(const Guest& guest, bool may_be_meant, AlarmLog& log) {
                      true, false});
 }
 
-// Guessed words stand behind all products.
+// The guessed patterns come after all products.
 bool is_guessed(const FilesRead& read, const Author& author) {
   return read.has_guess && author.product + 1 == read.products.size();
 }
@@ -151,7 +154,7 @@ void describe(const FilesRead& read, const std::vector<Author>& authors, const A
         other.product >= options.words.products.size())
       continue;
     if (is_of_library(product) && is_of_library(read.products[other.product]))
-      continue;  // the same lines
+      continue;  // both match the same lines
     const std::string& name = read.products[other.product].name;
     log.repairs.push_back(
         {"lines of another product are left out; to read them, say --system " + name, 0, 0});

@@ -22,7 +22,7 @@ bool is_recording(std::string_view line) {
   return line.starts_with(kRecordingMark);
 }
 
-// Logs of other things have times in front as well.
+// Any log has timestamps, so the line must also mention heartbeats.
 bool is_heartbeat_line(std::string_view line) {
   return is_log_line(line) && speaks_of_heartbeats(line);
 }
@@ -71,8 +71,8 @@ constexpr std::array kForms{
     Form{Format::table, Kind::heartbeats, "a table", nullptr, nullptr, true, true},
 };
 
-// The form that claims most of these lines, the first in the list if several claim as many.
-// Foreign lines may stand anywhere. A table if none claims any.
+// The format that claims most of these lines; in a tie, the first in the list. Foreign lines may
+// stand anywhere. Without any claim, the overall shape decides, and the default is a table.
 Format recognised(std::span<const std::string_view> lines) {
   std::array<std::size_t, kForms.size()> claimed{};
   for (const std::string_view line : lines) {
@@ -85,8 +85,8 @@ Format recognised(std::span<const std::string_view> lines) {
       }
     }
   }
-  // A few lines of a log may look like anything. Only pauses and heartbeats stand among other
-  // lines.
+  // One or two lines of a log may resemble any format. Such claims count only for pauses and
+  // heartbeats, which do occur among other lines.
   const auto stamped =
       static_cast<std::size_t>(std::count_if(lines.begin(), lines.end(), [](std::string_view line) {
         return is_log_line(trimmed(line));
@@ -101,7 +101,7 @@ Format recognised(std::span<const std::string_view> lines) {
     return form.fits != nullptr && form.fits(lines);
   });
   if (whole != kForms.end()) return whole->format;
-  // Each line of a log is a heartbeat if it says nothing else.
+  // Without other evidence, each line of a log is taken for a heartbeat.
   const auto mostly = [&](bool (*is_one)(std::string_view)) {
     std::size_t texts = 0, found = 0;
     for (const std::string_view line : lines) {
@@ -189,7 +189,7 @@ Result<Opened> open_trace(LineReader lines, bool unwraps) {
   }
   if (unwraps) out.lines.unwrap();
   const std::vector<std::string_view> ahead = out.lines.ahead();
-  // Text may follow where the look ahead ends.
+  // If the look-ahead is full of blank lines, text may still follow.
   constexpr std::size_t kMostBlankLines = 1000;
   out.is_empty = ahead.size() < kMostBlankLines &&
                  std::all_of(ahead.begin(), ahead.end(), [](std::string_view line) {
@@ -198,7 +198,7 @@ Result<Opened> open_trace(LineReader lines, bool unwraps) {
   out.format = recognised(ahead);
   if (out.format == Format::log && is_table_of_times(ahead)) out.format = Format::table;
   if (out.format == Format::table && is_matrix(ahead)) out.format = Format::matrix;
-  // The header of a table with a column for each node may fill all that was looked at.
+  // The header of a table with a column for each node may fill the whole look-ahead.
   constexpr std::size_t kFewLines = 16;
   if (out.format == Format::table && ahead.size() < kFewLines &&
       is_alarm_table(rows_ahead(out.lines, 1)))

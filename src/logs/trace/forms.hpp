@@ -1,5 +1,5 @@
 #pragma once
-// The forms of files that this room reads, and how each is recognised.
+// The file formats that flatline reads, and how each is recognised.
 
 #include <span>
 #include <string>
@@ -10,25 +10,25 @@
 
 namespace flatline::trace {
 
-/// A form of file. kForms in forms.cpp is the one list of them.
+/// A file format. kForms in forms.cpp lists them all.
 struct Form {
   Format format = Format::table;
   Kind kind = Kind::heartbeats;
   std::string_view name;  ///< "the output of ping"
   /// Whether a line, without blanks at its ends, can only come from such a file.
   bool (*claims)(std::string_view line) = nullptr;
-  /// Whether all of them together can only come from such a file. Asked where no line is claimed.
+  /// Whether the first lines together can only come from such a file. Used if no line is claimed.
   bool (*fits)(std::span<const std::string_view> lines) = nullptr;
   bool from_top = false;     ///< Its reader begins at the top, not at the first line claimed.
-  bool has_targets = false;  ///< One of them may be named (--target).
+  bool has_targets = false;  ///< The file may hold several targets, and --target chooses one.
 };
 
 const Form& form_of(Format format);
 
-/// Whether any log may look like this: only its words tell what it is about.
+/// Whether the format is generic, so that only the words in the file show what it is about.
 bool is_any_text(Format format);
 
-/// A file whose format is known from its first lines. Nothing is taken from it yet.
+/// A file whose format is known from its first lines. No line is consumed yet.
 struct Opened {
   LineReader lines;
   Format format = Format::table;
@@ -40,8 +40,8 @@ struct Opened {
 Result<Opened> open_trace(const std::string& path, bool unwraps = true);
 Result<Opened> open_trace(LineReader lines, bool unwraps = true);
 
-/// Passes over the lines above the first one of the format, unless its reader begins at the top.
-/// Gives how many of them are not blank.
+/// Skips the lines above the first one that the format claims, unless its reader begins at the top.
+/// Returns how many of them are not blank.
 Result<std::int64_t> skip_to_form(Opened& opened);
 
 /// A problem at the next line of a file that has just been opened.

@@ -68,7 +68,8 @@ void take_pauses(std::vector<FileRead>& files, Observations& out) {
   }
 }
 
-// Any text can be made to look like heartbeats, so a better reading of the file rules that out.
+// Almost any log can be read as heartbeats. So a better reading of the files rules that reading
+// out.
 void take_heartbeats(std::vector<FileRead>& files, const ObserveOptions& options,
                      Observations& out) {
   const bool is_asked = options.kind == Kind::heartbeats || names_columns(options.columns);
@@ -94,7 +95,7 @@ void take_heartbeats(std::vector<FileRead>& files, const ObserveOptions& options
   }
 }
 
-// One line among heartbeats does not make them another kind of file.
+// Ranks the kinds. A single alarm or pause does not outrank the heartbeats of the same files.
 std::vector<Kind> kinds_of(const Observations& seen, const std::vector<FileRead>& files) {
   const bool all_are_heard = std::all_of(files.begin(), files.end(), [](const FileRead& file) {
     return file.is_empty || file.has_heartbeats();
@@ -118,7 +119,7 @@ std::optional<Problem> problem_of(const FileRead& file) {
   return std::nullopt;
 }
 
-// A file that gave nothing is a quiet log beside others, or the reason for a refusal.
+// Handles the files that gave nothing. Each is either a quiet log beside others, or an error.
 std::optional<Problem> judge_the_rest(const std::vector<FileRead>& files, Observations& out) {
   const bool has_alarms = out.kind() == Kind::alarms && !out.alarms->alarms.empty();
   for (const FileRead& file : files) {
@@ -222,7 +223,7 @@ Result<Observations> observe(const std::vector<std::string>& paths, const Observ
     return refusal_of(files, options, out);
   if (options.kind) std::rotate(out.kinds.begin(), asked, asked + 1);
   if (auto problem = judge_the_rest(files, out)) return *std::move(problem);
-  // Heartbeats show their silences themselves.
+  // Heartbeats show their own gaps, so unmatched lines on failures do not matter there.
   if (const auto& unread = read.value().unread; unread && out.kind() != Kind::heartbeats)
     out.doubts.push_back(*unread);
   if (options.lists_lines) complete_lines(files, out);

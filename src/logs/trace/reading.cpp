@@ -36,7 +36,7 @@ bool is_stamped_text(std::span<const std::string_view> lines) {
          });
 }
 
-// Whether no other lines can stand in such a file.
+// Whether a file of this format can hold nothing but heartbeats.
 bool is_only_heartbeats(Format format) {
   return format == Format::recording || format == Format::leases || format == Format::pcap ||
          format == Format::pcapng;
@@ -54,7 +54,7 @@ class Pass {
   }
 
   std::optional<Problem> read(const std::string& path);
-  /// Words that were guessed too late for the files before.
+  /// Patterns that were guessed after other files had been read. The pass must then start again.
   [[nodiscard]] const std::optional<LogWords>& late_guess() const { return late_guess_; }
   Result<FilesRead> finish();
 
@@ -70,11 +70,12 @@ class Pass {
   std::unique_ptr<AlarmForm> form_;
   std::size_t first_of_form_ = 0;
   bool has_verdicts_ = false;
-  std::vector<std::string> short_logs_;  // their lines, since a rotation may cut a log into pieces
+  // Lines kept for the next guess, since a rotation may cut a log into short files.
+  std::vector<std::string> short_logs_;
   std::optional<LogWords> late_guess_;
 };
 
-// What the user says comes before a signature, and a product's lines come before a guess.
+// The user's options beat a format's signature, and a product's lines beat a guess.
 Format Pass::format_for(Opened& opened, bool is_known) const {
   const Format format = opened.format;
   if (options_.words.are_given)
@@ -107,7 +108,7 @@ std::optional<Problem> Pass::read(const std::string& path) {
     for (const std::string_view line : ahead) {
       const bool is_of_product = scanner_->knows(line);
       is_known = is_known || is_of_product;
-      // A log of a product may quote a word of a document.
+      // A product's log may quote a keyword of a document, such as "apiVersion".
       if (is_of_product && is_document(file.format) &&
           (find_log_stamp(line) || is_stamped_text(ahead)) &&
           !form_of(file.format).claims(trimmed(line)))
@@ -180,7 +181,8 @@ std::optional<Problem> Pass::read_text(Opened opened, bool is_known, FileRead& f
     scanner_->take(line, lines.line());
     if (pauses.take(line) && options_.lists_lines) file.pause_lines.push_back(lines.line());
   });
-  // The reader of heartbeats goes first. The other readers listen, and go on where it stops.
+  // The reader of heartbeats pulls the lines, and the other readers get them as listeners. The loop
+  // below reads whatever it leaves.
   const bool may_have_heartbeats = !is_any || !is_known || file.speaks_of_heartbeats ||
                                    options_.kind == Kind::heartbeats ||
                                    names_columns(options_.columns);
@@ -203,7 +205,7 @@ std::optional<Problem> Pass::read_text(Opened opened, bool is_known, FileRead& f
     file.has_product = true;
   }
   has_verdicts_ = has_verdicts_ || has_verdicts;
-  // A collector's log may be cut off. Alarms may not, because their ends would be missing.
+  // A GC log may be cut off. A log of alarms may not, because their ends would be missing.
   if (broken && (!lines.cut_short() || !pauses.has_begun() || has_verdicts)) return broken;
   if (broken) pauses.cut_off();
   if (pauses.has_begun()) file.pauses = pauses.finish();

@@ -1,5 +1,5 @@
 #pragma once
-// One pass over each of the user's files, in which every reader that fits gets its lines.
+// Reads each of the user's files once, and gives its lines to every reader that fits.
 
 #include <cstdint>
 #include <memory>
@@ -19,13 +19,13 @@ struct FileRead {
   std::string path;
   Format format = Format::table;
   bool is_empty = false;
-  bool is_of_alarms = false;          ///< An AlarmForm has taken it.
+  bool is_of_alarms = false;          ///< An AlarmForm has read the file.
   bool speaks_of_heartbeats = false;  ///< In its first lines.
   bool has_stamps = false;
   bool has_product = false;  ///< A line fits a pattern.
-  bool is_marked = false;    ///< A line can only be that of a product.
+  bool is_marked = false;    ///< A line matches a mark, which identifies a product.
   std::optional<Result<ToldPauses>> pauses;
-  std::vector<std::int64_t> pause_lines;  ///< If lines are to be listed.
+  std::vector<std::int64_t> pause_lines;  ///< Only with ObserveOptions::lists_lines.
   std::optional<PauseLog> histograms;
   std::optional<Result<std::vector<std::shared_ptr<const SenderTrace>>>> senders;
 
@@ -40,7 +40,8 @@ struct FilesRead {
   std::vector<ScannedLog> logs;
   Names names;
   std::map<std::string, std::string> zones;
-  std::optional<Doubt> unread;       ///< On lines that speak of a failure; signs_of_logs() sets it.
+  /// On unmatched lines that report a failure; signs_of_logs() sets it.
+  std::optional<Doubt> unread;
   std::optional<SignsRead> of_form;  ///< Alarms of documents or tables.
 };
 
@@ -49,7 +50,7 @@ inline bool names_product(const AlarmWords& words) {
   return words.products.size() == 1 || !words.others.empty();
 }
 
-/// Fails on a file that cannot be read, or whose signature shows a form that it does not keep to.
+/// Fails on a file that cannot be read, or that has the signature of a format and violates it.
 Result<FilesRead> read_files(const std::vector<std::string>& paths, const ObserveOptions& options);
 
 /// The alarms of the logs among the files; nothing if they are no logs of a product.
@@ -57,7 +58,7 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
 
 /// Adds the lines that gave these signs.
 void list_lines(const Signs& signs, std::vector<TakenLine>& lines);
-/// Adds those of pauses and heartbeats, puts all in order, and reads their texts.
+/// Adds the lines of pauses and heartbeats, sorts all lines, and reads their texts.
 void complete_lines(const std::vector<FileRead>& files, Observations& out);
 
 }  // namespace flatline::trace

@@ -1,4 +1,4 @@
-// The lines that were taken, so that a person can check the reading.
+// Lists the lines that were used, so that a person can check how they were read.
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-"""flatline inspect of what clusters have called dead: the lines of many products, from truths that are known."""
+"""flatline inspect on the alarms of many products, in logs that are generated from known outages."""
 
 import json
 from datetime import timedelta
@@ -19,7 +19,7 @@ TIMES = range(-60, 500_000, STEP)  # since EPOCH
 
 
 def near_changes(number):
-    """Times at which somebody looks, every STEP seconds, but only around what happens to the node."""
+    """Sample times, every STEP seconds, but only around the node's outages."""
     ends = [(b, 500_000 if length is None else b + length) for n, b, length, _ in TRUTH if n == number]
     return [at for at in TIMES if any(b - 40 < at < e + 40 for b, e in ends) or at in (TIMES[0], TIMES[-1])]
 
@@ -40,7 +40,7 @@ class Alarms(ProgramTest):
         return found["false_alarms"], found["crashes"], found["lengths_s"]
 
     def near(self, found, off, crashes=3):
-        """The numbers of TRUTH, told by whoever looked only now and then."""
+        """Checks the numbers of TRUTH. Sampling may put each length off by `off` seconds."""
         self.assertEqual(found[:2], (len(LENGTHS), crashes), found)
         for length, true in zip(found[2], LENGTHS):
             self.assertLessEqual(abs(length - true), off, found)
@@ -61,7 +61,7 @@ class Alarms(ProgramTest):
         self.write("a.log", log_of(PRODUCTS["unknown, a state at the end"]))
         self.assertIn('lines with "{node} is considered dead" until "{node} is alive"',
                       " ".join(self.succeed("inspect", "a.log").err.split()))
-        # Nobody comes back: no pair of sentences, but no heartbeats either.
+        # No node returns, so no pair of patterns can be guessed. The lines are no heartbeats either.
         self.write("b.log", "".join(f"{iso(at)} WARN web-{n} is gone\n" for n, at, _, _ in TRUTH))
         self.refuse(3, ["inspect", "b.log"], "many lines say that something is down", "--down PATTERN")
 
@@ -79,7 +79,7 @@ class Alarms(ProgramTest):
                 events.append(event(number, begin + length, "NodeReady", "kubelet"))
             if what == "restart":
                 events.append(event(number, begin + length - 5, "Starting", "kubelet", message="Starting kubelet."))
-        # What is no false alarm: a drained node, one that says itself that it is not ready, another program's start.
+        # No false alarms: a drained node, a node that reports itself as not ready, and another program's start.
         events += [event(1, 5000, "NodeNotSchedulable", "kubelet"), event(1, 5100, "NodeNotReady", "node-controller"),
                    event(1, 5400, "NodeReady", "kubelet"), event(1, 5500, "NodeSchedulable", "kubelet"),
                    event(2, 7000, "NodeNotReady", "kubelet"), event(2, 7020, "NodeReady", "kubelet"),
@@ -89,7 +89,7 @@ class Alarms(ProgramTest):
         whole = json.dumps({"apiVersion": "v1", "items": events, "kind": "List"}, indent=4)
         self.near(self.told("events.json", whole), 1)
         self.assertEqual(self.inspect("events.json")["planned"], 1)
-        # A watch gives one after the other; the newer API has other names.
+        # A watch prints one event after the other. The newer API has other keys.
         self.near(self.told("watch.json", "".join(json.dumps(one) + "\n" for one in events)), 1)
         newer = [{**one, "regarding": one["involvedObject"], "note": one["message"], "deprecatedCount": 1,
                   "deprecatedFirstTimestamp": one["firstTimestamp"], "deprecatedLastTimestamp": one["lastTimestamp"],
@@ -123,7 +123,7 @@ class Alarms(ProgramTest):
         self.assertEqual(found[1:], (0, [20, None, 40]))
 
     def test_table_of_events(self):
-        """It says how long ago something was."""
+        """The table gives ages in place of times."""
         text = """LAST SEEN            TYPE     REASON               OBJECT            MESSAGE
 58s                  Normal   NodeReady            node/node-2       Node node-2 status is now: NodeReady
 93s                  Normal   NodeNotReady         node/node-2       Node node-2 status is now: NodeNotReady
@@ -148,7 +148,7 @@ class Alarms(ProgramTest):
         changes = [one for _, one in sorted(nodes[9:], key=lambda change: change[0])]
         stream = "".join(json.dumps(one, indent=4) + "\n" for one in nodes[:9] + changes)
         found = self.told("nodes.json", stream)
-        # Ten minutes away look like a false alarm: no restart is told.
+        # An absence of ten minutes counts as a false alarm, because nothing reports a restart.
         self.assertEqual((found[0], found[1]), (7, 2))
         self.assertEqual(self.inspect("nodes.json")["planned"], 1)
         self.assertIn("all in z", self.succeed("inspect", "nodes.json").out.replace("\n", " ")
@@ -191,7 +191,7 @@ class Alarms(ProgramTest):
         self.near(self.told("booted.json", answer(every) + answer(starts)), STEP)
 
     def test_lease_renewals_are_heartbeats_of_every_node(self):
-        """A look every 30 s at leases that are renewed every 10 s. Nobody looked for half an hour."""
+        """Leases are renewed every 10 s and sampled every 30 s. Half an hour has no samples."""
         silences, step = {3: (20_000, 70), 5: (50_000, 130)}, 30
         result = []
         for number in range(1, 7):
@@ -256,7 +256,7 @@ class Alarms(ProgramTest):
                 self.assertEqual(self.told("outages.csv", header + "\n" + "\n".join(lines) + "\n")[:2], (6, 0))
         checks = "time,node,duration_ms\n" + "".join(f"{at(n)},web-1,{n % 7 + 2}\n" for n in range(60))
         self.assertEqual(self.inspect(self.write("checks.csv", checks))["kind"], "heartbeats")
-        # All are up for as long as anybody looks ahead.
+        # All nodes are up throughout the rows that the reader samples.
         quiet = "".join(f"{at(15 * n)},1,{0 if n in (6000, 6001) else 1}\n" for n in range(7000))
         self.assertEqual(self.told("wide.csv", "Time,web-1,web-2\n" + quiet), (1, 0, [30]))
         lasted = "node,down,duration\na,2026-03-01 10:00,42\nb,2026-03-01 11:00,5m3s\n"

@@ -1,4 +1,4 @@
-"""What flatline reads from the logs of real clusters, beside what was done to them."""
+"""Compares what flatline reads from the logs of real clusters with the faults that were injected."""
 
 import csv
 import io

@@ -1,4 +1,4 @@
-"""The five laws of reading (TRACES.md), over the logs of real clusters and a sample of every product and kind."""
+"""The five rules of reading (TRACES.md), over the logs of real clusters and a sample of every product and kind."""
 
 import json
 import random

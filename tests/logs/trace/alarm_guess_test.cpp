@@ -24,7 +24,7 @@ TEST_CASE("an unknown log: the same nodes go and come") {
                  "12:00:04 b2 is online"}) == "{node} is offline | {node} is online");
   CHECK(guessed({"12:00:01 lost a", "12:00:02 found a", "12:00:03 lost b", "12:00:04 found b"}) ==
         "lost {node} | found {node}");
-  // What differs from line to line is no part of the sentence, and what a node was does not count.
+  // Words that vary are no part of the pattern, and a node's old state is ignored.
   CHECK(guessed({"12:00:01 a on eth1 from UP to DOWN", "12:00:02 a on eth1 from DOWN to UP",
                  "12:00:03 b on eth1 from UP to DOWN", "12:00:04 b on eth1 from DOWN to UP"}) ==
         "{node} on {*} from UP to DOWN | {node} on {*} from DOWN to UP");

@@ -1,4 +1,4 @@
-"""Logs as threads, full disks and old releases leave them."""
+"""Logs that are damaged by concurrent threads, full disks and old releases."""
 
 import json
 

@@ -49,7 +49,7 @@ Heard heard_in(const std::string& text) {
 }  // namespace
 
 TEST_CASE("an answer of Loki holds the lines of a log, the newest first") {
-  // Of each stream, so many seconds behind the first line of all.
+  // `from`: the seconds by which the stream starts after the first line.
   const auto stream = [](const std::string& host, double from) {
     std::string out = R"({"stream":{"app":"hb","host":")" + host + R"("},"values":[)";
     for (int second = 4; second >= 0; --second)
@@ -121,7 +121,7 @@ TEST_CASE("Test-Connection: both tables of PowerShell") {
   REQUIRE(seven.senders.contains("db.example"));
   CHECK(seven.senders.at("db.example").size() == 2);
   CHECK_FALSE(seven.facts.numbered_by_rows);
-  // Without the errors nothing tells what was lost.
+  // Without the errors, the file does not show which pings were lost.
   const Heard five = heard_in(
       "Source        Destination     IPV4Address      IPV6Address          Bytes    Time(ms)\n"
       "------        -----------     -----------      -----------          -----    --------\n"

@@ -176,7 +176,7 @@ TEST_CASE("products log their own pauses") {
     CHECK(r.log.format == sample.form);
     CHECK(r.lengths() == sample.lengths);
   }
-  // Go stops the world first and last.
+  // The first and the last phase of Go's collector stop the program.
   const ReadPauses go = read_pauses_of(
       "gc 1 @1.000s 0%: 2.0+5.0+3.0 ms clock, 0.2+0/0.5/0+0.8 ms cpu, 4->4->0 MB, 5 MB goal, 8 "
       "P\n");

@@ -15,7 +15,7 @@ using flatline::trace::take_stamp;
 
 namespace {
 
-// What was read, in words; what is left of the text behind "|".
+// Describes the parsed timestamp. The unparsed rest follows behind "|".
 std::string read_stamp(std::string_view text) {
   const auto stamp = take_stamp(text);
   if (!stamp) return "none";

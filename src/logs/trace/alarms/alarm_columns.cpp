@@ -1,4 +1,4 @@
-// Which columns of a table tell of outages or of changes of state.
+// Finds the columns of a table of outages, or of a table of state changes.
 
 #include "trace/alarms/alarm_rows.hpp"
 #include "trace/text/vocabulary.hpp"
@@ -20,7 +20,7 @@ class AlarmColumnFinder {
   [[nodiscard]] std::size_t rows_with(std::size_t column, Sign sign) const {
     return all_.count(column, [&](std::string_view cell) { return sign_of_state(cell) == sign; });
   }
-  // A few rows of a table of changes may note other things.
+  // A few rows of a table of state changes may hold something other than a state.
   [[nodiscard]] bool holds_states(std::size_t column) const {
     const std::size_t known = all_.count(
         column, [](std::string_view cell) { return sign_of_state(cell) || is_bad_result(cell); });
@@ -66,7 +66,7 @@ void AlarmColumnFinder::find_node() {
   out_.node = all_.named(Meaning::sender,
                          [&](std::size_t i) { return may_name(i) && all_[i].given() > 0; });
   if (out_.node) return;
-  // The names of nodes stand in each row, and come again.
+  // A column of node names has a value in each row, and its values repeat.
   out_.node = all_.only([&](std::size_t i) {
     const Contents& found = all_[i];
     return may_name(i) && found.given() == rows() && found.numbers + found.days == 0 &&
@@ -81,7 +81,7 @@ void AlarmColumnFinder::find_node() {
 void AlarmColumnFinder::find_end(std::size_t begin, bool is_named) {
   out_.at = all_.instants(begin);
   const auto end = all_.named(Meaning::end, [&](std::size_t i) {
-    // All alerts may still be firing: then no row has an end.
+    // If all alerts are still firing, the column of ends is empty.
     const bool has_none = !are_objects_ && (is_named || all_[i].given() == 0) &&
                           all_[i].numbers == 0 && !holds_states(i) && all_[i].days == 0;
     return i != begin && (all_[i].stamps + all_[i].clocks > 0 || all_.has_instants(i) || has_none);
@@ -91,11 +91,11 @@ void AlarmColumnFinder::find_end(std::size_t begin, bool is_named) {
 
 bool AlarmColumnFinder::find_outages(std::optional<std::size_t> time) {
   auto begin = all_.named(Meaning::begin, [&](std::size_t i) {
-    // "down time" above clocks may be lengths.
+    // A column "down time" with values such as 00:05:00 may hold durations.
     return may_be_time(i) && !(all_[i].clocks > 0 && time && i != time &&
                                surely_holds(all_.name(i), Meaning::length));
   });
-  // The reader says what is wrong with times that nobody can read.
+  // Accept a column of unreadable times, so that the reader can say what is wrong with them.
   const auto any = [](std::size_t) { return true; };
   if (!begin && !are_objects_ && out_.node && !all_.named(Meaning::arrival, any)) {
     begin = all_.named(Meaning::begin,
@@ -116,7 +116,7 @@ bool AlarmColumnFinder::find_outages(std::optional<std::size_t> time) {
     return begin || !surely_holds(all_.name(out_.end->column.index), Meaning::state);
   }
   if (are_objects_) return false;
-  // Health checks last some time as well, but less than a second.
+  // A health check also has a duration, but one of less than a second.
   auto length = all_.named(Meaning::length, [&](std::size_t i) {
     if (i == at || all_[i].stamps > 0) return false;
     return begin || (surely_holds(all_.name(i), Meaning::length) &&
@@ -133,7 +133,7 @@ bool AlarmColumnFinder::find_outages(std::optional<std::size_t> time) {
       (!named_state || !rank_of(all_.name(*named_state), Meaning::reason)))
     return false;
   out_.length = all_.lengths(*length);
-  // "time,duration" of nobody in particular may be anything.
+  // A table "time,duration" without a node need not be about outages.
   return begin || only_downs || out_.node || column_words(all_.name(*length)).find("duration") != 0;
 }
 
@@ -144,7 +144,7 @@ bool AlarmColumnFinder::find_changes(std::size_t time) {
     return is_other(i) && (holds_states(i) || (!are_objects_ && rows() == 0));
   });
   if (!out_.state && !are_objects_) {
-    // Numbers beside the states make it a table of measurements, unless names say otherwise.
+    // If no header names the state, any numeric column makes this a table of measurements.
     const auto has_numbers = [&](std::size_t i) { return is_other(i) && all_[i].numbers > 0; };
     for (std::size_t i = 0; i < all_.size(); ++i) {
       if (has_numbers(i)) return false;
@@ -154,7 +154,7 @@ bool AlarmColumnFinder::find_changes(std::size_t time) {
   if (!out_.state) return false;
   out_.is_sampled = column_words(all_.name(*out_.state)) == "value";
   if (rows_with(*out_.state, Sign::down) > 0) return true;
-  // There may be a row for each heartbeat, with "ok" or "timeout", and no verdict on a node.
+  // A table that mostly says "ok" has a row for each heartbeat, and holds no alarms.
   return !are_objects_ && all_.count(*out_.state, says_success) * 3 <= rows() * 2;
 }
 
@@ -166,7 +166,7 @@ std::optional<AlarmColumns> AlarmColumnFinder::run() {
   });
   if (!time) time = all_.only([&](std::size_t i) { return all_[i].half(all_[i].stamps); });
   if (find_outages(time)) {
-    // "web-7 is down", from when to when.
+    // A message such as "web-7 is down" can serve as the name of the node.
     if (!out_.node)
       out_.node = all_.named(
           Meaning::text, [&](std::size_t i) { return column_words(all_.name(i)) == "message"; });
@@ -209,7 +209,7 @@ std::optional<Sign> sign_of_state(std::string_view cell) {
 }
 
 std::optional<AlarmColumns> alarm_columns(const Columns& all, bool are_objects) {
-  // A table with many more columns has one for each node.
+  // A wider table has one column for each node.
   constexpr std::size_t kMostColumns = 500;
   if (all.size() > kMostColumns) return std::nullopt;
   return AlarmColumnFinder(all, are_objects).run();

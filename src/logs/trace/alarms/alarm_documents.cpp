@@ -21,10 +21,10 @@ class DocumentBytes {
  public:
   explicit DocumentBytes(LineReader& lines) : lines_(lines), line_(lines.line() + 1) {}
 
-  // Goes to where the next document begins; false if there is none. A proxy's error has no line
-  // end, so the next reply may begin in the middle of a line.
+  // Moves to the beginning of the next document; false if there is none. The error text of a proxy
+  // has no line end, so the next reply may begin in the middle of a line.
   bool next_document(std::int64_t& left_out) {
-    bool is_front = true;  // only blanks stand before it on its line
+    bool is_front = true;  // only blanks precede this place in its line
     while (has_more()) {
       const char c = front();
       if (is_front && (c == '{' || c == '[')) return true;
@@ -54,7 +54,7 @@ class DocumentBytes {
   void token_ends() { token_begin_ = at_; }
 
   [[nodiscard]] std::int64_t line() const { return line_; }
-  // The line, if somebody who opens it sees this place.
+  // The current line, or 0 if this place lies too far into the line for a person to find.
   [[nodiscard]] std::int64_t visible_line() const { return at_ - line_begin_ < 1000 ? line_ : 0; }
   [[nodiscard]] const std::optional<Problem>& trouble() const { return trouble_; }
 
@@ -84,7 +84,7 @@ class DocumentBytes {
   std::optional<Problem> trouble_;
 };
 
-// What the parser of JSON reads from.
+// The input iterator for the JSON parser.
 class DocumentIterator {
  public:
   using iterator_category = std::input_iterator_tag;
@@ -106,7 +106,7 @@ class DocumentIterator {
   DocumentBytes* bytes_;
 };
 
-// Builds the objects of one document from what the parser finds, and hands them out.
+// Builds the objects of one document from the parser's events, and passes them to `take`.
 class DocumentBuilder {
  public:
   DocumentBuilder(DocumentBytes& bytes, const TakeObject& take) : bytes_(bytes), take_(take) {}
@@ -135,7 +135,7 @@ class DocumentBuilder {
     return true;
   }
   bool start_object(std::size_t /*size*/) {
-    // It is a list of objects after all.
+    // What began like a list of samples is a list of objects.
     if (rows_ != nullptr && depth_ == 1 && rows_->all.empty()) {
       rows_ = nullptr;
       if (!open(json::array())) return false;
@@ -184,7 +184,7 @@ class DocumentBuilder {
     json value;
     std::string key;
     std::int64_t line = 0;
-    std::size_t held = 0;  // before it
+    std::size_t held = 0;  // `held_` when this value was opened
   };
 
   template <typename Number>
@@ -226,7 +226,7 @@ class DocumentBuilder {
   const TakeObject& take_;
   std::vector<Open> open_;
   NumberRows values_, timestamps_;
-  NumberRows* rows_ = nullptr;  // that are being read
+  NumberRows* rows_ = nullptr;  // the list of samples that is being read, if any
   std::size_t depth_ = 0, width_ = 0, held_ = 0;
   bool is_full_ = false, has_taken_ = false;
 };

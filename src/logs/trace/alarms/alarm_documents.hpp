@@ -1,6 +1,5 @@
 #pragma once
-// Files of JSON, of any size and on as few lines as they like: one document, or several below each
-// other.
+// Reads JSON files of any size and line length, with one document or several in a row.
 
 #include <cstddef>
 #include <cstdint>
@@ -13,7 +12,7 @@
 
 namespace flatline::trace {
 
-/// A list of numbers, or a list of such lists, row after row. What is no number is NaN.
+/// A list of numbers, or a list of such lists, row after row. Any other value becomes NaN.
 struct NumberRows {
   std::vector<double> all;
   std::size_t rows = 0;  ///< 0 if the list has no lists in it.
@@ -25,12 +24,12 @@ struct DocumentObject {
   const nlohmann::json& fields;
   /// The line of its message, else its first line. 0 if it stands far into a long line.
   std::int64_t line = 0;
-  /// Samples are too many for a tree. `fields` has null in place of a list called "value",
-  /// "values" or "timestamps". These are the last such lists that were read.
+  /// Samples would need too much memory as JSON values. So `fields` has null in place of a list
+  /// called "value", "values" or "timestamps", and these point to the last such lists read.
   const NumberRows* values = nullptr;
   const NumberRows* timestamps = nullptr;
 };
-/// Returns true if the object is used up. The object around it then lacks it.
+/// Returns true if it has consumed the object. The enclosing object then lacks it.
 using TakeObject = std::function<bool(const DocumentObject&)>;
 
 struct DocumentsRead {
@@ -52,7 +51,7 @@ std::string_view text_in(const nlohmann::json& object, std::string_view name);
 Problem document_problem(const std::string& path, std::int64_t line, std::string message,
                          std::string expected);
 
-/// The refusal of a record that does not fit into the memory of its reader.
+/// The error for a record that exceeds the memory limit of its reader.
 Problem too_large(const std::string& path, std::int64_t line = 0);
 inline constexpr std::size_t kMostDocumentBytes = std::size_t{200} << 20;
 

@@ -1,4 +1,4 @@
-// Holds alarms against common sense.
+// Plausibility checks on the alarms.
 
 #include <algorithm>
 #include <map>
@@ -21,7 +21,8 @@ void doubt_shared_addresses(const std::vector<SeenAlarm>& alarms, const Signs& s
   std::map<std::uint32_t, double> others;  // by node: connections that ended no alarm
   for (const NodeSign& sign : signs.all) others[sign.node] += sign.sign == Sign::up ? 1 : 0;
   for (const SeenAlarm& alarm : alarms) others[alarm.node] -= alarm.is_back ? 1 : 0;
-  // So many of them fall into the alarms by chance: one for each, if only chance ends the alarms.
+  // Estimates how many of those connections fall into an alarm by chance. If only chance ends the
+  // alarms, that is one for each alarm.
   const auto span = static_cast<double>(signs.all.back().at_ns - signs.all.front().at_ns + 1);
   double by_chance = 0, ended = 0;
   for (const SeenAlarm& alarm : alarms) {

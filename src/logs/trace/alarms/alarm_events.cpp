@@ -16,7 +16,7 @@ namespace {
 
 struct Age {
   std::int64_t ns = 0;
-  std::int64_t step_ns = 0;  // the smallest unit that it has
+  std::int64_t step_ns = 0;  // the smallest unit in the text
 };
 
 // "5m12s", "3d4h"; nothing for anything else.
@@ -54,8 +54,8 @@ bool is_type(std::string_view word) {
   return word == "Normal" || word == "Warning";
 }
 
-// Columns are set apart by blanks, and differ by version and options. Which is which is told by
-// what stands there.
+// Blanks separate the columns, and the columns differ by version and options. So each column is
+// recognised by its content.
 std::optional<EventRow> event_row(std::string_view line) {
   constexpr std::size_t kMostWords = 40;
   std::vector<std::string_view> words;
@@ -69,7 +69,7 @@ std::optional<EventRow> event_row(std::string_view line) {
     return std::nullopt;
   EventRow out;
   out.reason = *(type + 1);
-  // Before the type, or behind the reason where a node is described.
+  // The age stands before the type, or behind the reason in `kubectl describe`.
   const auto age = std::find_if(words.begin(), std::min(type + 3, words.end()),
                                 [](std::string_view word) { return age_of(word).has_value(); });
   if (age == std::min(type + 3, words.end())) return std::nullopt;

@@ -1,4 +1,4 @@
-// Alarms that say more about their observer than about their node.
+// Alarms that come from a fault of their observer, not of their node.
 
 #include <algorithm>
 #include <map>
@@ -11,7 +11,7 @@ namespace {
 
 using AlarmPlaces = std::vector<std::size_t>;
 
-// The false alarms that the writer of the sign raised shortly before it. `own` are all of its
+// The false alarms that the sign's observer raised shortly before the sign. `own`: all of its
 // alarms.
 AlarmPlaces raised_with(const NodeSign& sign, const AlarmPlaces& own,
                         const std::vector<SeenAlarm>& alarms) {
@@ -28,7 +28,8 @@ AlarmPlaces raised_with(const NodeSign& sign, const AlarmPlaces& own,
   return out;
 }
 
-// The writer's name among the others: the node that they had given up when it lost them.
+// The name by which the others know the observer: the node that they had declared dead when the
+// observer lost them.
 std::uint32_t name_among_others(const NodeSign& sign, const std::set<std::uint32_t>& lost,
                                 const std::vector<SeenAlarm>& alarms) {
   constexpr std::ptrdiff_t kMostLookedAt = 1000;
@@ -70,7 +71,7 @@ void blame_cut_off(const Signs& signs, std::vector<SeenAlarm>& alarms) {
   if (std::none_of(signs.all.begin(), signs.all.end(), is_cut_off)) return;
   std::map<std::uint32_t, AlarmPlaces> by_observer;
   for (std::size_t i = 0; i < alarms.size(); ++i) by_observer[alarms[i].observer].push_back(i);
-  std::map<std::uint32_t, std::int64_t> looked_at;  // by observer: its last sign that was used
+  std::map<std::uint32_t, std::int64_t> looked_at;  // by observer: the time of its last sign used
   for (const NodeSign& sign : signs.all) {
     if (!is_cut_off(sign)) continue;
     const auto [last, is_first] = looked_at.try_emplace(sign.observer, sign.at_ns);

@@ -1,5 +1,5 @@
 #pragma once
-// The forms of alarms that are no logs: how each is recognised, and its reader.
+// The formats of alarms other than logs: a test that recognises each, and its reader.
 
 #include <memory>
 #include <optional>
@@ -11,10 +11,10 @@
 
 namespace flatline::trace {
 
-/// What files say of their nodes, before it becomes alarms.
+/// What the files say about their nodes, before it is turned into alarms.
 struct SignsRead {
   SignBook signs;
-  AlarmLog log;  ///< All but what SignBook::tell() fills in.
+  AlarmLog log;  ///< Lacks the fields that SignBook::tell() fills in.
 };
 
 /// Reads all files of one form, in the order of their names.
@@ -31,12 +31,12 @@ class AlarmForm {
   virtual Result<SignsRead> finish() = 0;
 };
 
-/// Answers of Prometheus and its kin.
+/// Replies of Prometheus and of compatible programs.
 std::unique_ptr<AlarmForm> samples_form();
 /// Events and nodes of Kubernetes, as JSON or YAML.
 std::unique_ptr<AlarmForm> kubernetes_form();
-/// Tables, JSON objects of outages, and the rows of kubectl get events. `may_be_quiet`: a header
-/// alone is a record without an alarm.
+/// Tables, JSON objects of outages, and the rows of kubectl get events. With `may_be_quiet`, a
+/// table with only a header is a valid record without alarms.
 std::unique_ptr<AlarmForm> table_form(bool may_be_quiet);
 
 bool is_kubernetes(std::string_view line);
@@ -44,7 +44,7 @@ bool is_kubernetes_yaml(std::string_view line);
 bool is_samples(std::string_view line);
 bool is_alarm_table(std::span<const std::string_view> lines);
 
-/// The refusal of events in which no node is given up.
+/// The error for events in which no node is declared dead.
 Problem no_node_in(const std::string& path);
 
 }  // namespace flatline::trace

@@ -48,7 +48,7 @@ std::vector<Token> tokens_of(std::string_view line, std::size_t from) {
   return out;
 }
 
-// The words of a line that say what became of a node: tokens `first` to `last`.
+// The words of a line that give a node's new state: the tokens `first` to `last`.
 struct State {
   Sign sign = Sign::down;
   std::size_t first = 0, last = 0;
@@ -65,7 +65,7 @@ std::optional<State> state_in(const std::vector<Token>& tokens) {
   for (std::size_t i = 0; i < tokens.size(); ++i) {
     const bool is_up = kUpWords.has(tokens[i].lower);
     if (!is_up && !kDownWords.has(tokens[i].lower)) continue;
-    // "from UP to DOWN": what it was does not count, and what it became counts most.
+    // In "from UP to DOWN" the old state is skipped, and the new state beats other state words.
     const bool is_former = (i > 0 && tokens[i - 1].lower == "from") ||
                            (is_state(i + 2) && is_arrow(tokens[i + 1].lower));
     const bool becomes = i > 0 && is_arrow(tokens[i - 1].lower);
@@ -81,7 +81,7 @@ bool has_digit(std::string_view text) {
   return std::any_of(text.begin(), text.end(), is_digit);
 }
 
-// Text from one place of a line to another as a pattern: what has digits may be anything.
+// Turns the text from `begin` to `end` into a pattern. A token with a digit becomes {*}.
 std::string pattern_between(std::string_view line, const std::vector<Token>& tokens,
                             std::size_t begin, std::size_t end) {
   std::string out;
@@ -94,9 +94,10 @@ std::string pattern_between(std::string_view line, const std::vector<Token>& tok
   return out + std::string(line.substr(begin, end - begin));
 }
 
-// One way in which lines may name a node and its state.
+// A candidate pattern for lines that name a node and its state.
 struct Sentence {
-  std::map<std::string, std::vector<std::size_t>, std::less<>> lines;  // by the node it would name
+  // By the text in the place of {node}.
+  std::map<std::string, std::vector<std::size_t>, std::less<>> lines;
   std::size_t count = 0, apart = 0;
 };
 using Sentences = std::map<std::string, Sentence>;
@@ -113,7 +114,7 @@ void add_sentences(std::string_view line, std::size_t number, const std::vector<
         before
             ? "{node}" + pattern_between(line, tokens, tokens[i].end, tokens[state.last].end)
             : pattern_between(line, tokens, tokens[state.first].begin, tokens[i].begin) + "{node}";
-    // A blank alone behind the name would not find it again; the word before it does.
+    // "{node} {*}" would match any word, so the preceding word is added as an anchor.
     if (pattern.starts_with("{node} {*}")) {
       if (i == 0 || has_digit(tokens[i - 1].lower)) continue;
       pattern.insert(0, line.substr(tokens[i - 1].begin, tokens[i].begin - tokens[i - 1].begin));
@@ -126,7 +127,7 @@ void add_sentences(std::string_view line, std::size_t number, const std::vector<
   }
 }
 
-// Those that most lines have.
+// The valid patterns that match the most lines.
 std::vector<Sentences::const_iterator> frequent(const Sentences& all) {
   constexpr std::size_t kKept = 40;
   std::vector<Sentences::const_iterator> out;
@@ -139,8 +140,9 @@ std::vector<Sentences::const_iterator> frequent(const Sentences& all) {
   return out;
 }
 
-// How well two sentences tell of the same nodes in turns: how often one that was given up came back
-// before it was given up again, of how many, and by how many names.
+// How well a down pattern and an up pattern alternate. `kept`: downs that an up of the same node
+// followed before the next down. `names`: nodes that both patterns name. `apart`: the distances in
+// tokens between the name and the state, added up.
 struct Turns {
   std::size_t kept = 0, names = 0, apart = 0;
 };
@@ -164,14 +166,15 @@ std::optional<Turns> turns_of(const Sentence& down, const Sentence& up) {
       }
     }
   }
-  // Nearly all that are given up return, and a word that never changes names nobody.
+  // Most downs must be followed by an up. A single word that never changes is no node's name,
+  // unless it looks like one.
   if (out.kept < 2 || out.kept * 2 < down.count || broken * 5 > out.kept ||
       (out.names == 1 && !has_name))
     return std::nullopt;
   return out;
 }
 
-// The lines turned round if the newest stands first; else nothing.
+// The lines in reverse order if the newest comes first; else empty.
 std::vector<std::string_view> oldest_first(std::span<const std::string_view> lines) {
   std::size_t up = 0, down = 0;
   std::optional<std::int64_t> last;

@@ -1,5 +1,5 @@
 #pragma once
-// What the log of an unknown program says when a node is given up, and when it is back.
+// Guesses the lines in which an unknown program declares a node dead or alive.
 
 #include <optional>
 #include <span>
@@ -12,8 +12,8 @@ namespace flatline::trace {
 /// Whether a text says that something is down: "is considered dead", "not responding".
 bool says_down(std::string_view text);
 
-/// The two sentences that differ in a word such as "dead" and "alive" and name the same nodes in
-/// turns, as patterns. Nothing if there are no such two, or if the lines rather tell of heartbeats.
+/// Finds two patterns that differ in a word such as "dead" and "alive", and that alternate for the
+/// same nodes. Nothing if there is no such pair, or if most lines report heartbeats.
 std::optional<LogWords> guessed_words(std::span<const std::string_view> lines);
 
 }  // namespace flatline::trace

@@ -14,7 +14,7 @@ namespace flatline::trace {
 namespace {
 
 using nlohmann::json;
-// Places in an object, each a path of names. The API events.k8s.io has its own names.
+// Paths of keys into an object. The API events.k8s.io uses other keys, hence the alternatives.
 using FieldPath = std::initializer_list<const char*>;
 using FieldPaths = std::initializer_list<FieldPath>;
 
@@ -29,7 +29,7 @@ const json& inside(const json& object, FieldPath path) {
   return *at;
 }
 
-// The first of several places that holds a text.
+// The text at the first of these paths that has one.
 std::string_view words(const json& object, FieldPaths places) {
   for (const FieldPath path : places) {
     const json& found = inside(object, path);
@@ -44,7 +44,7 @@ std::int64_t whole(const json& object, FieldPath path) {
   return found.is_number_integer() ? found.get<std::int64_t>() : 0;
 }
 
-// The first of several places that holds an instant. Clients write an unset time as the year 1.
+// The time at the first of these paths that has one. Clients write an unset time as the year 1.
 std::optional<std::int64_t> instant(const json& object, FieldPaths places) {
   for (const FieldPath path : places) {
     std::string_view text = words(object, {path});
@@ -85,7 +85,7 @@ constexpr auto kReasons = std::to_array<std::pair<std::string_view, NodeNews>>({
     {"Uncordon", NodeNews::stays},
 });
 
-// Whether somebody is taking the node out.
+// Whether the node is cordoned or being removed.
 bool is_leaving(const json& node) {
   const json& taints = inside(node, {"spec", "taints"});
   return inside(node, {"spec", "unschedulable"}) == true ||
@@ -126,7 +126,7 @@ bool KubernetesReader::take(const json& object) {
     take_json_event(object);
     return true;
   }
-  // A list has no name. Neither has what `--output-watch-events` puts around an object.
+  // A list has no name, nor does the wrapper that `--output-watch-events` puts around an object.
   if (words(object, {{"metadata", "name"}}).empty()) return false;
   // The items of the API's own lists have no kind.
   const std::string_view kind = text_in(object, "kind");
@@ -160,8 +160,8 @@ void KubernetesReader::take_json_event(const json& event) {
                                                    {"deprecatedSource", "component"},
                                                    {"reportingComponent"},
                                                    {"reportingController"}});
-  // A kubelet stamps its events by its own clock. That is ahead if the API server stored the event
-  // before it happened. Both times are cut to whole seconds.
+  // A kubelet stamps its events by its own clock. That clock is ahead if the API server seems to
+  // have stored the event before it happened. Both times are cut to whole seconds.
   constexpr std::int64_t kRoundingNs = 1'000'000'000;
   const bool is_ahead = created && first - *created > kRoundingNs && component == "kubelet";
   const std::int64_t ahead = is_ahead ? first - *created : 0;
@@ -180,7 +180,7 @@ void KubernetesReader::take_event(std::string_view reason, std::string_view node
   kept_from_ns_ = std::min(kept_from_ns_, last_ns);
   const auto* const found = std::find_if(kReasons.begin(), kReasons.end(),
                                          [&](const auto& one) { return one.first == reason; });
-  // kube-proxy starts as well.
+  // kube-proxy also sends "Starting".
   const bool is_other =
       reason == "Starting" && (component == "kube-proxy" || !mentions(message, "kubelet"));
   if (found == kReasons.end() || node.empty() || is_other) {
@@ -192,7 +192,8 @@ void KubernetesReader::take_event(std::string_view reason, std::string_view node
   if (report.news == NodeNews::given_up && component == "kubelet")
     report.news = NodeNews::not_ready;
   if (reason == "Shutdown" && mentions(message, "cancellation")) report.news = NodeNews::stays;
-  // Only alarms widen the record. A kubelet counts its other events for as long as it runs.
+  // Only the first time of an alarm extends the record. A kubelet keeps counting its other events
+  // for as long as it runs.
   report.is_old = report.news != NodeNews::given_up && first_ns < last_ns;
   if (!report.is_old) counted_from_ns_ = std::min(counted_from_ns_, first_ns);
   add(node, report);
@@ -211,7 +212,7 @@ void KubernetesReader::take_node(const json& node) {
   for (const json& condition : inside(node, {"status", "conditions"})) {
     if (const auto heard = instant(condition, {{"lastHeartbeatTime"}})) signs_.saw(*heard);
     const auto since = instant(condition, {{"lastTransitionTime"}});
-    // The controller also gives up a node that has never reported.
+    // The controller also sets "Unknown" for a node that has never reported. That is no alarm.
     if (text_in(condition, "type") != "Ready" || !since ||
         text_in(condition, "reason") == "NodeStatusNeverUpdated")
       continue;

@@ -13,10 +13,9 @@
 
 namespace flatline::trace {
 
-/// What Kubernetes says of a node. Of two things in one second, the earlier in this list came
-/// first.
+/// What Kubernetes reports about a node. Reports within the same second are sorted in this order.
 enum class NodeNews : std::uint8_t {
-  cordoned,   ///< It lasts until somebody takes it back.
+  cordoned,   ///< Lasts until the node is uncordoned.
   leaves,     ///< The node shuts down, or an autoscaler removes it.
   not_ready,  ///< The node says so itself, so it is alive.
   given_up,   ///< The controller has heard nothing for the grace period.
@@ -27,15 +26,15 @@ enum class NodeNews : std::uint8_t {
   removed,
 };
 
-/// One time that Kubernetes said something.
+/// One report of Kubernetes about a node.
 struct NodeReport {
   std::int64_t at_ns = 0;
-  /// Kubernetes counts repeated events, and keeps only the first and the last instant. This is the
-  /// first, and `number` counts from there.
+  /// Kubernetes counts repeated events, and keeps only the first and the last time. `first_ns` is
+  /// the first time, and `number` is the count at this report.
   std::int64_t first_ns = 0, number = 1;
   NodeNews news = NodeNews::ready;
   std::uint8_t reason = 0;  ///< Each reason is counted by itself.
-  bool is_old = false;      ///< It was so before the record began.
+  bool is_old = false;      ///< The state dates from before the record.
   bool is_planned = false;  ///< The node was cordoned or being deleted then.
   std::uint32_t file = 0;
   std::int64_t line = 0;
@@ -44,19 +43,19 @@ struct NodeReport {
 
 class KubernetesReader {
  public:
-  /// Where the objects stand that are taken from now on.
+  /// Sets the file and line of the objects that are taken next.
   void at(const std::string& path, std::int64_t line);
-  /// Takes an event or a node, as `kubectl get ... -o json` gives them. True for every object of
-  /// Kubernetes that is no list, also if it tells of no node.
+  /// Takes an event or a node, as `kubectl get ... -o json` gives them. Returns true for every
+  /// Kubernetes object except a list, even if the object is about no node.
   bool take(const nlohmann::json& object);
-  /// The same of an event in another form, seen `count` times from `first_ns` to `last_ns`.
+  /// The same for an event in another format, seen `count` times from `first_ns` to `last_ns`.
   void take_event(std::string_view reason, std::string_view node, std::string_view message,
                   std::string_view component, std::int64_t first_ns, std::int64_t last_ns,
                   std::int64_t count);
   /// All signs, once everything was taken.
   SignBook finish();
 
-  /// What finish() found besides: form, remarks and doubts.
+  /// The other results of finish(): form, remarks and doubts.
   [[nodiscard]] const AlarmLog& log() const { return log_; }
   [[nodiscard]] std::int64_t left_out() const { return log_.left_out; }
   /// Whether events of pods say that their node is not ready.
@@ -77,7 +76,7 @@ class KubernetesReader {
   std::int64_t line_ = 0;
   std::size_t bytes_ = 0;
   std::int64_t events_ = 0, not_ready_events_ = 0, node_objects_ = 0;
-  // Of events: the earliest first instant, and the earliest last one.
+  // Over all events: the earliest first time, and the earliest last time.
   std::int64_t counted_from_ns_ = INT64_MAX, kept_from_ns_ = INT64_MAX;
   bool has_pods_not_ready_ = false;
 };
@@ -86,11 +85,11 @@ class KubernetesReader {
 struct ReportsTold {
   std::int64_t without_length = 0;  ///< Alarms.
   std::int64_t own_words = 0;       ///< Times that a node itself said that it is not ready.
-  std::int64_t early_returns = 0;   ///< That are stamped before their alarm.
+  std::int64_t early_returns = 0;   ///< Returns that are stamped before their alarm.
   bool hides_restarts = false;      ///< Alarms without a length may be restarts or planned.
 };
 
-/// Puts the alarms of one node into the book (alarm_node_reports.cpp).
+/// Adds the signs of one node to `out` (alarm_node_reports.cpp).
 void tell_reports(const std::string& node, std::vector<NodeReport> reports,
                   const std::vector<std::string>& files, SignBook& out, ReportsTold& told);
 

@@ -8,7 +8,7 @@
 namespace flatline::trace {
 namespace {
 
-// A group that has just started elects its first leader.
+// An election this soon after a start is the first election, and no change of the leader.
 constexpr std::int64_t kFirstElectionNs = minutes(2).ns;
 
 class Succession {
@@ -41,7 +41,7 @@ class Succession {
         out.back().sign = sign;
       };
       if (change.is_planned) add(Sign::leaves);
-      // A leader that alone reports its fall has noticed it late, so the length is not known.
+      // If only the former leader reports the change, it noticed late, so the length is unknown.
       add(change.is_by_former_alone ? Sign::flapped : Sign::down);
       if (change.has_restarted) add(Sign::gone);
       if (change.is_planned) add(Sign::stays);
@@ -79,7 +79,7 @@ class Succession {
     }
   }
 
-  // The change that another line has told already.
+  // The same change of the leader, if an earlier line has reported it; else null.
   Change* told(const NodeSign& sign) {
     const auto found =
         last_to_.find(sign.id != 0 ? std::pair(0U, sign.id) : std::pair(sign.node, 0U));
@@ -120,7 +120,8 @@ class Succession {
 
   void add_change(const NodeSign& sign, const View& view) {
     std::uint32_t former = sign.id == 0 && view.node != 0 ? view.node : leader_;
-    // A node does not lose sight of itself: another one has led in between.
+    // The observer lost the leader and finds the same node again, so an unknown node may have led
+    // in between.
     if (former == sign.node && view.has_lost) former = 0;
     Change change;
     change.down = {sign.at_ns, former != 0 ? former : unnamed_, 0, sign.observer};
@@ -141,12 +142,12 @@ class Succession {
   const std::vector<bool>& is_named_;
   std::uint32_t unnamed_;
   std::map<std::uint32_t, View> views_;               // by observer
-  std::uint32_t leader_ = 0;                          // as far as anybody knows
-  bool has_stopped_ = false, has_restarted_ = false;  // since it leads
+  std::uint32_t leader_ = 0;                          // the latest that any observer knows
+  bool has_stopped_ = false, has_restarted_ = false;  // of the leader, since its election
   std::optional<std::int64_t> handover_ns_;
   std::vector<Change> changes_;
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::size_t> last_to_;  // by term, else by node
-  std::vector<NodeSign> lives_;  // a writer that logs the new leader is alive
+  std::vector<NodeSign> lives_;  // an observer that logs the new leader is alive
 };
 
 }  // namespace

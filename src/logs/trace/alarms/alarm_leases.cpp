@@ -1,5 +1,6 @@
-// Each candidate for a lease tells only of itself. How a term ends stands in the log of its holder,
-// and when it was taken away in the log of the next one. The files may tell of several leases.
+// Alarms from the logs of candidates for a lease. Each candidate reports only on itself. The
+// holder's log shows how a term ended, and the successor's log shows when the lease was taken over.
+// The files may cover several leases.
 
 #include <algorithm>
 #include <map>
@@ -18,7 +19,7 @@ struct Term {
   End end = End::none;
   std::int64_t end_ns = 0;
   bool has_predecessor = false;
-  std::pair<std::uint32_t, std::uint32_t> end_line = {};  // with its file
+  std::pair<std::uint32_t, std::uint32_t> end_line = {};  // file and line
 };
 
 class Terms {
@@ -30,7 +31,7 @@ class Terms {
     }
     if (!is_of_lease(sign.sign)) return;
     std::map<std::uint32_t, std::size_t>& own = own_[sign.observer];
-    // A line that names no lease is about the writer's newest.
+    // A line that names no lease is about the observer's latest term.
     const auto last =
         sign.id == 0 ? std::ranges::max_element(own, {}, &Place::second) : own.find(sign.id);
     if (sign.sign == Sign::gives_up)
@@ -39,7 +40,7 @@ class Terms {
       Term& term = all_[last->second];
       if (sign.sign == Sign::acquires && term.end == Term::End::none &&
           sign.at_ns - term.begin_ns.value_or(0) <= kTogetherNs)
-        return;  // The line stands there twice.
+        return;  // a duplicate line
       finish(term, Term::End::started_anew, sign);
       own.erase(last);
     }
@@ -73,18 +74,19 @@ class Terms {
   }
 
   void give_up(const NodeSign& sign, Term* term) {
-    // An operator stamps its stop in whole seconds, so that line may seem older than the loss above
-    // it.
+    // An operator logs its stop in whole seconds, so the stop may seem earlier than a loss of the
+    // lease that precedes it in the file.
     if (term != nullptr && term->end == Term::End::stopped && sign.file == term->end_line.first &&
         sign.line < term->end_line.second)
       term->end = Term::End::none;
     if (term != nullptr && term->end == Term::End::none)
       return finish(*term, Term::End::gave_up, sign);
-    // A process that stops may fail to renew on its way out, and a line may stand there twice.
+    // A stopping process may fail to renew the lease, and a line may be duplicated. Neither is a
+    // new loss.
     if (term != nullptr &&
         sign.at_ns - term->end_ns <= (term->end == Term::End::stopped ? kOneEventNs : kTogetherNs))
       return;
-    // The line on the beginning of this term is missing, but that of its successor may be there.
+    // The log lacks the beginning of this term, but the successor's term may be known already.
     Term& untold = add(sign);
     finish(untold, Term::End::gave_up, sign);
     const auto holder = holders_.find(sign.id);
@@ -102,7 +104,7 @@ class Terms {
   std::map<std::uint32_t, std::map<std::uint32_t, std::size_t>> own_;  // by observer and lease
 };
 
-// Nothing for a term that goes on, or whose holder has stopped without a successor.
+// Nothing if the term continues, or if its holder stopped and has no successor.
 std::optional<SeenAlarm> alarm_of(const Term& term) {
   const bool is_over = term.end != Term::End::none;
   if (!term.taken_ns && (!is_over || term.end == Term::End::stopped)) return std::nullopt;
@@ -113,7 +115,7 @@ std::optional<SeenAlarm> alarm_of(const Term& term) {
   alarm.is_back = is_over;
   alarm.planned = term.end == Term::End::stopped;
   alarm.restarted = term.end == Term::End::started_anew;
-  // Who gives up before anybody takes over was cut off, and no line says for how long.
+  // A holder that gives up before the takeover was cut off, and no line says for how long.
   alarm.has_length = term.end != Term::End::gave_up || taken < end;
   return alarm;
 }

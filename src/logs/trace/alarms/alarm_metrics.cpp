@@ -13,12 +13,12 @@ using MetricWords = std::initializer_list<std::string_view>;
 
 constexpr std::size_t kMostNamed = 5;
 
-// The first of these that is there says who is meant.
+// The first of these labels that a series has names its node.
 const MetricWords kWhose{"node",     "nodename", "kubernetes_node", "kubernetes_io_hostname",
                          "hostname", "host",     "server",          "member",
                          "peer",     "instance", "target",          "pod",
                          "name",     "backend",  "service",         "job"};
-// These say who exported the series, or where it was stored.
+// These labels name the exporter of the series, or the place where it was stored.
 const MetricWords kExporter{"instance", "pod",      "container",  "uid",     "namespace",
                             "service",  "endpoint", "prometheus", "replica", "prometheus_replica"};
 
@@ -26,7 +26,7 @@ bool is_among(std::string_view word, MetricWords words) {
   return std::find(words.begin(), words.end(), word) != words.end();
 }
 
-// Whether a name has one of the parts. "_" stands between its words and at both ends.
+// Parts of the names of alerts and metrics.
 const WordList kDeathAlerts("alert of death within"), kOtherAlerts("alert of other things within");
 const WordList kHealthMetrics("metric of health within"),
     kOtherMetrics("metric of other things within");
@@ -45,13 +45,13 @@ bool is_alert_of_death(std::string_view name) {
   return kDeathAlerts.is_within(words) && !kOtherAlerts.is_within(words);
 }
 
-// Roles, counters and parts of a node are 0 or 1 as well.
+// Metrics of roles, counters and parts of a node can also be 0 or 1, and are ruled out.
 bool is_metric_of_health(std::string_view name) {
   const std::string words = column_words(name);
   return kHealthMetrics.is_within(words) && !kOtherMetrics.is_within(words);
 }
 
-// A metric with a series for each state, of which one is 1.
+// For a metric with one series for each state. The series of the current state is 1.
 SampleMeaning meaning_of_state(std::string_view label) {
   const std::string state = column_words(label);
   if (is_among(state, {"down", "critical", "failed", "dead", "unreachable", "offline"}))
@@ -66,7 +66,7 @@ SampleMeaning meaning_of_condition(const SeriesLabels& labels) {
   if (label_of(labels, "condition") != "Ready") return SampleMeaning::nothing;
   const std::string_view status = label_of(labels, "status");
   if (status.empty()) return SampleMeaning::either;
-  // A node says "false" of itself, so it is alive.
+  // The node itself reports the status "false", so it is alive.
   if (status == "false") return SampleMeaning::nothing;
   return status == "unknown" ? SampleMeaning::down : SampleMeaning::ready;
 }
@@ -75,13 +75,13 @@ SampleMeaning meaning_of(const SeriesLabels& labels) {
   const std::string_view metric = label_of(labels, "__name__");
   if (const std::string_view alert = label_of(labels, "alertname");
       metric == kAlerts || !alert.empty()) {
-    // Kubernetes has given the node up while its alert is still pending.
+    // Kubernetes has already declared the node dead while the alert is still pending.
     const bool waits =
         label_of(labels, "alertstate") == "pending" && !alert.starts_with("KubeNode");
     return waits ? SampleMeaning::nothing : SampleMeaning::down;
   }
   if (metric == "kube_lease_renew_time") {
-    // Other leases are those of elections.
+    // Leases in other namespaces belong to leader elections.
     return is_among(label_of(labels, "namespace"), {"", "kube-node-lease"})
                ? SampleMeaning::renewed
                : SampleMeaning::nothing;
@@ -122,7 +122,8 @@ SeriesKey key_of(const SeriesLabels& labels) {
   // The servers of two backends of HAProxy may have the same name.
   const std::string_view backend = label_of(labels, first_label(labels, {"proxy", "backend"}));
   if (whose == "server" && !backend.empty()) key.node = std::string(backend) + "/" + key.node;
-  // An exporter that restarts shows the same state, but it counts by itself.
+  // A restarted exporter continues a state, but begins a new counter. So only counters are kept
+  // apart by exporter.
   const bool counts = key.meaning == SampleMeaning::flaps;
   for (const auto& [name, value] : labels) {
     if (name != whose && name != "alertstate" && (counts || !is_among(name, kExporter)))

@@ -15,17 +15,17 @@ namespace flatline::trace {
 
 /// What a series of samples says of its node.
 enum class SampleMeaning : std::uint8_t {
-  up,        ///< 1: it is up, 0: it is down. Where only zeros are asked for, the rest is missing.
-  down,      ///< The other way round: an alert that fires.
-  either,    ///< One of these two, but no label says which.
-  ready,     ///< 1: it is up. 0: it is in one of several other states, of which one is `down`.
-  planned,   ///< 1: somebody has taken it out.
-  started,   ///< When it started.
-  cordoned,  ///< 1: nothing new is placed there.
-  renewed,   ///< When it was heard last: kube_lease_renew_time.
-  flaps,     ///< How often it went down.
-  leaders,   ///< How often it saw a new leader.
-  marker,    ///< Of no node. It shows when the query had data.
+  up,        ///< 1: up, 0: down. A query for `== 0` lacks the ones.
+  down,      ///< 1: down, 0: up, as for an alert that fires.
+  either,    ///< `up` or `down`, but no label says which.
+  ready,     ///< 1: up. 0: in one of several other states, such as down.
+  planned,   ///< 1: the node is in maintenance.
+  started,   ///< The value is the node's start time.
+  cordoned,  ///< 1: no new work is scheduled on the node.
+  renewed,   ///< The value is the time of the last heartbeat: kube_lease_renew_time.
+  flaps,     ///< Counts how often the node went down.
+  leaders,   ///< Counts how often the node saw a new leader.
+  marker,    ///< Belongs to no node. It shows when the query had data.
   nothing    ///< Another metric.
 };
 
@@ -34,9 +34,9 @@ using SeriesLabels = std::map<std::string, std::string, std::less<>>;
 /// Samples with the same key are one series.
 struct SeriesKey {
   std::string node;
-  std::string who;  ///< Looks at it, where several do.
+  std::string who;  ///< Tells several observers of one node apart.
   SampleMeaning meaning{};
-  /// Series that have the same were asked for in the same way. Of a marker: its label `shows`.
+  /// Series with the same metric come from the same query. For a marker: its label `shows`.
   std::string metric;
   // The library of Debian's emscripten has no <=> for strings.
   bool operator<(const SeriesKey& other) const {
@@ -46,30 +46,30 @@ struct SeriesKey {
 };
 
 inline constexpr std::string_view kNodeConditions = "kube_node_status_condition";
-/// The metric of all series that have the name of an alert.
+/// The metric of every series that has the label `alertname`.
 inline constexpr std::string_view kAlerts = "ALERTS";
-/// What to ask Prometheus for, as messages say it.
+/// The query that messages recommend.
 inline constexpr std::string_view kUsualQuery =
     "kube_node_status_condition{condition=\"Ready\",status=\"unknown\"}";
 
 std::string_view label_of(const SeriesLabels& labels, std::string_view name);
 SeriesKey key_of(const SeriesLabels& labels);
-/// Empty if no label tells it.
+/// Empty if no label gives the zone.
 std::string_view zone_in(const SeriesLabels& labels);
-/// The product whose verdicts the series shows. Empty if whoever asked has judged.
+/// The product whose verdicts the series shows. Empty if the verdicts are the monitoring's own.
 std::string_view product_in(const SeriesLabels& labels);
 
 /// "a, b, c", and "..." in place of the sixth and later ones.
 std::string some_of(const std::set<std::string, std::less<>>& names);
 
-/// Lets those alerts pass that say that a node is dead, and remembers the others.
+/// Passes the alerts that say that a node is dead, and remembers the names of the others.
 class AlertFilter {
  public:
-  /// One without a name passes.
+  /// An alert without a name passes.
   bool passes(std::string_view name);
-  /// The same of a series: ALERTS{alertname="NodeDown"}.
+  /// The same for the name of a series: ALERTS{alertname="NodeDown"}.
   bool passes_series(std::string_view series);
-  /// Says which were left out, if any.
+  /// Adds a note that lists the alerts that were left out, if any.
   void remark(std::vector<Repair>& out) const;
 
  private:

@@ -1,4 +1,4 @@
-// Who is meant by a sign.
+// Resolves which node each sign is about.
 
 #include <cstdlib>
 #include <map>
@@ -9,7 +9,7 @@
 namespace flatline::trace {
 namespace {
 
-// Some lines name a node only by the id that other lines have beside its name.
+// Some lines name a node only by its id. Other lines have both the id and the name.
 void replace_ids(std::vector<NodeSign>& signs) {
   const auto pairs = [](const NodeSign& sign) {
     return sign.node != 0 && sign.id != 0 && !is_of_leader(sign.sign);
@@ -70,7 +70,7 @@ void name_from_above(Signs& signs, AlarmLog& log) {
     ++all;
   }
   if (nameless == 0) return;
-  // Such a name is used once, and is no node.
+  // A made-up name is used only once, like that of a session.
   signs.habits.names_sessions = signs.habits.names_sessions || 2 * nameless > all;
   log.doubts.push_back({"The line that names the node is missing above " +
                             std::to_string(nameless) +
@@ -85,7 +85,8 @@ std::vector<bool> name_nodes(Signs& signs, AlarmLog& log) {
   if (observers == 0) return is_named;
   replace_ids(signs.all);
   join_ports(signs);
-  // A writer has its first name from the top of its log. A session has its name only from then on.
+  // An observer's first name holds from the top of its log. A session's name holds only from the
+  // line that gives it.
   std::vector<std::uint32_t> names(observers, 0);
   std::set<std::pair<std::uint32_t, std::uint32_t>> own;
   for (const NodeSign& sign : signs.all) {

@@ -1,4 +1,4 @@
-// From what Kubernetes says of one node to its signs.
+// Turns the reports of Kubernetes on one node into signs.
 //
 // The controller sends NodeNotReady once for each alarm. So a node with two such events was back in
 // between, even if the record does not say when.
@@ -13,7 +13,7 @@
 namespace flatline::trace {
 namespace {
 
-// No grace period is so short: a node that has reported within this time cannot be given up.
+// Every grace period is longer, so a node that reported within this time cannot have timed out.
 constexpr std::int64_t kJustHeardNs = 10 * std::int64_t{1'000'000'000};
 
 bool is_return(NodeNews news) {
@@ -21,12 +21,13 @@ bool is_return(NodeNews news) {
          news == NodeNews::restarted;
 }
 
-// A report, and how often it was repeated without a time before the next known instant.
+// A report, and the number of its repetitions without a timestamp up to the next known one.
 struct CountedReport : NodeReport {
   std::int64_t unseen = 0, unseen_until_ns = 0;
 };
 
-// In the order of time. A watch, or files that overlap, show an event again with each new count.
+// Sorts by time and removes duplicates. A watch, or overlapping files, show an event again with
+// each new count.
 std::vector<CountedReport> counted_once(std::vector<NodeReport> reports) {
   const auto event = [](const NodeReport& one) {
     return std::tie(one.news, one.reason, one.first_ns);
@@ -128,10 +129,10 @@ class NodeTeller {
                                    });
     const bool is_followed = next != reports_.end();
     const bool is_back = is_followed && is_return(next->news);
-    // The next return that has a time may belong to a later alarm that has none.
+    // The next return with a timestamp may belong to a later alarm without one.
     const bool has_end =
         is_back && (report.unseen == 0 || unseen_returns_until_ns_ <= report.at_ns);
-    // The controller repeats what the node has said itself.
+    // The controller only repeats that the node reported itself as not ready.
     const bool is_echo = is_just_heard && heard_->news == NodeNews::not_ready;
     const bool is_early = is_just_heard && !is_echo && !is_back;
     heard_ = nullptr;
@@ -141,7 +142,7 @@ class NodeTeller {
       is_down_ = has_end || (!is_followed && !is_early);
       say(report, is_down_ ? Sign::down : Sign::flapped);
     }
-    // The others are spread over the time in which they happened.
+    // Repetitions without a timestamp are spread evenly over the time in which they happened.
     const std::int64_t from =
         has_end ? std::min(next->at_ns, report.unseen_until_ns) : report.at_ns;
     for (std::int64_t n = 1; n <= report.unseen && !out_.overflow(); ++n)
@@ -154,7 +155,7 @@ class NodeTeller {
   SignBook& out_;
   ReportsTold& told_;
   bool is_down_ = false, is_cordoned_ = false, is_leaving_ = false;
-  const NodeReport* heard_ = nullptr;  // the last report of its readiness, if that ended no alarm
+  const NodeReport* heard_ = nullptr;  // the last report of readiness, unless it ended an alarm
   std::int64_t unseen_returns_until_ns_ = INT64_MIN;
 };
 

@@ -12,7 +12,7 @@
 namespace flatline::trace {
 namespace {
 
-// No name of a host is longer.
+// No host name is longer.
 constexpr std::size_t kLongestName = 255;
 
 bool is_gap(char c) {
@@ -36,7 +36,7 @@ std::string_view without_marks(std::string_view name) {
   return name;
 }
 
-// "consumer-7-0c1a2b3c-...": the last part is another one each time.
+// Removes the UUID from "consumer-7-0c1a2b3c-...", because it changes with each start.
 std::string_view without_uuid(std::string_view name) {
   constexpr std::size_t kUuid = 36;
   if (name.size() < kUuid + 2 || name[name.size() - kUuid - 1] != '-') return name;
@@ -214,7 +214,7 @@ void SignMatcher::keep(Hole hole, std::string_view text, Caught& caught) {
   }
 }
 
-// `at`: where the text of the first piece stands; behind the last one afterwards.
+// `at` is the position of the first piece's text. On success it moves behind the last piece.
 bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& at, Caught& caught) {
   std::size_t here = at;
   for (std::size_t i = 0; i < run.size(); ++i) {
@@ -231,7 +231,7 @@ bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& a
       while (from < end) {
         std::size_t to = from;
         while (to < end && !is_gap(line[to]) && line[to] != ',') ++to;
-        // Words with a colon behind them begin something else.
+        // A word that ends with a colon begins something other than a list of names.
         if (to > from && line[to - 1] == ':') return false;
         const std::string_view name = without_marks(line.substr(from, to - from));
         if (!name.empty()) caught.nodes.push_back(name);
@@ -261,7 +261,7 @@ bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& a
 
 bool SignMatcher::match_run(const Run& run, std::string_view line, std::size_t& begin,
                             std::size_t& at, Caught& caught) {
-  // A run that begins with a name is told by the text behind it.
+  // A run that begins with a name is found by the text behind the name.
   const bool name_first = run.front().text.empty();
   const std::string& text = run[name_first ? 1 : 0].text;
   for (std::size_t found = line.find(text, at); found != std::string_view::npos;

@@ -1,5 +1,5 @@
 #pragma once
-// One pattern of alarm_words.hpp, taken apart.
+// One parsed pattern of alarm_words.hpp.
 
 #include <string>
 #include <string_view>
@@ -11,24 +11,24 @@ namespace flatline::trace {
 
 class SignMatcher {
  public:
-  /// REQUIRES: problem_of_pattern() has nothing against it.
+  /// REQUIRES: problem_of_pattern() accepts the pattern.
   explicit SignMatcher(const SignPattern& pattern);
 
   [[nodiscard]] Sign sign() const { return sign_; }
-  /// The longest text that must stand in a line.
+  /// The longest fixed text of the pattern. Every matching line contains it.
   [[nodiscard]] std::string_view anchor() const;
-  /// Adds what the line says of each node, and where it begins to say so; false if the pattern does
-  /// not fit.
+  /// Adds a sign for each node that the line names, and sets `begin` to where the match begins.
+  /// False if the pattern does not match.
   bool match(std::string_view line, std::size_t& begin, std::vector<SignSeen>& seen) const;
 
  private:
   enum class Hole : std::uint8_t { none, node, nodes, id, zone };
-  /// Text with a hole behind it or none.
+  /// Fixed text, and the placeholder that follows it, if any.
   struct Piece {
     std::string text;
     Hole hole = Hole::none;
   };
-  /// Pieces that stand close together. Anything may stand before them.
+  /// Adjacent pieces. Any text may precede a run.
   using Run = std::vector<Piece>;
   struct Caught {
     std::string node;
@@ -37,7 +37,7 @@ class SignMatcher {
   };
 
   static bool match_at(const Run& run, std::string_view line, std::size_t& at, Caught& caught);
-  /// Looks from `at` on; the run stands from `begin` to `at` then.
+  /// Searches from `at` on. On success the run lies from `begin` to `at`.
   static bool match_run(const Run& run, std::string_view line, std::size_t& begin, std::size_t& at,
                         Caught& caught);
   static void keep(Hole hole, std::string_view text, Caught& caught);
@@ -51,11 +51,12 @@ class SignMatcher {
     std::string problem, expected;
   };
   static Parsed parse(std::string_view text);
-  /// Takes off what stands at the ends of a pattern and matches no text.
+  /// Removes the markers at both ends of a pattern that match no text, such as {self} and {10s
+  /// ago}.
   static void take_ends(std::string_view& text, Parsed& out);
 
   Sign sign_;
-  std::vector<Run> once_, each_;  // `each_` is looked for behind `once_`, again and again
+  std::vector<Run> once_, each_;  // `each_` is matched repeatedly behind `once_`
   bool at_front_ = false, is_self_ = false;
   std::int64_t ago_ns_ = 0;
 };

@@ -39,7 +39,7 @@ class ReplyReader {
     if (fields.contains("metric") && (fields.contains("values") || fields.contains("value")))
       return take_series(object);
     if (fields.contains("schema") && fields.contains("data")) return take_frame(object);
-    // A label may have any name, so a reply is known by two fields.
+    // A label may have any name, so one field alone does not identify a reply.
     const auto status = fields.find("status"), data = fields.find("data");
     const bool has_status = status != fields.end();
     const bool is_of_grafana = fields.contains("frames") || (has_status && status->is_number());
@@ -128,7 +128,7 @@ class ReplyReader {
   std::string path_;
   SampleReader& samples_;
   Replies& replies_;
-  bool has_series_ = false;  // in this reply
+  bool has_series_ = false;  // in the current reply
 };
 
 Result<DocumentsRead> read_promtool(LineReader lines, SampleReader& samples, Replies& replies) {
@@ -151,7 +151,8 @@ Result<DocumentsRead> read_promtool(LineReader lines, SampleReader& samples, Rep
       text = trimmed(text.substr(arrow + kSeriesArrow.size()));
     }
     // "0 @[1793812125]"
-    if (const std::size_t at = text.find(" @["); at != std::string_view::npos && text.ends_with(']')) {
+    if (const std::size_t at = text.find(" @[");
+        at != std::string_view::npos && text.ends_with(']')) {
       add_sample(samples, series, sample_value(text.substr(at + 3, text.size() - at - 4)) * 1000,
                  sample_value(text.substr(0, at)));
     } else if (text.starts_with(kError)) {

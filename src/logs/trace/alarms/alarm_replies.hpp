@@ -27,7 +27,7 @@ struct Replies {
 
   /// "Prometheus gave an error in 10 of 15 replies: ..."; empty if there was none.
   [[nodiscard]] std::string failures() const;
-  /// The same of warnings.
+  /// The same for warnings.
   [[nodiscard]] std::string partial_ones() const;
   [[nodiscard]] std::vector<Doubt> doubts() const;
 };

@@ -9,11 +9,11 @@
 
 namespace flatline::trace {
 
-/// What people write for a state: "DOWN", "0", "unreachable".
+/// The sign for a state in a cell: "DOWN", "0", "unreachable".
 std::optional<Sign> sign_of_state(std::string_view cell);
-/// What a state in a table means under the name of its series.
+/// What a cell means, given the name of its series.
 SampleMeaning meaning_of_cell(std::string_view series, std::string_view cell);
-/// Adds what the samples of a table tell, once all its rows are read.
+/// Adds the signs of a table's samples to `out`. Call it after the last row.
 std::optional<Problem> tell_table_samples(SampleReader& samples, const FieldRows& rows,
                                           SignsRead& out);
 
@@ -23,15 +23,15 @@ struct AlarmColumns {
   TimeField at;  ///< When the outage began, or the state changed.
   std::optional<TimeField> end;
   std::optional<LengthField> length;
-  bool is_sampled = false;  ///< There is a row for each look at the state, not for each change.
-  bool has_ups = false;     ///< Rows also tell from when to when a node was up.
+  bool is_sampled = false;  ///< There is a row for each sample of the state, not for each change.
+  bool has_ups = false;     ///< Some rows are periods in which a node was up.
 
   [[nodiscard]] bool has_outages() const { return end || length; }
 };
-/// Nothing if the rows tell of something else. `are_objects`: any log has objects with a time, a
-/// host and an event, so these have to prove more.
+/// Nothing if the rows are about something else. With `are_objects` the test is stricter, because
+/// any JSON log has objects with a time, a host and an event.
 std::optional<AlarmColumns> alarm_columns(const Columns& all, bool are_objects);
-/// Both readers count instants by `clock`.
+/// This reader and read_state_columns() convert timestamps with `clock`.
 std::optional<Problem> read_alarm_rows(FieldRows& rows, const AlarmColumns& columns,
                                        StampClock& clock, SignsRead& out);
 

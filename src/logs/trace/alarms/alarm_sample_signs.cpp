@@ -1,4 +1,4 @@
-// From series of samples to signs of nodes: states, and counters of alarms or of leaders.
+// Turns series of samples into signs. A series is a state, or counts alarms or leaders.
 
 #include <algorithm>
 #include <cmath>
@@ -22,7 +22,7 @@ bool is_healthy(const SeriesKey& key, const SampleRun& run) {
          (key.meaning == SampleMeaning::up || key.meaning == SampleMeaning::ready);
 }
 
-// How much a counter rose before its run `i`. It begins again with 0 when its program restarts.
+// How much a counter rose just before its run `i`. A counter restarts from 0 with its program.
 std::int64_t rise_before(const SampleRuns& runs, std::size_t i) {
   constexpr double kLargest = 1e9;
   const double before = runs[i - 1].value, now = runs[i].value;
@@ -65,7 +65,7 @@ class SampleTeller {
   }
 
  private:
-  // How a metric was asked for.
+  // What the query for one metric shows.
   struct Query {
     bool has_down = false, is_continuous = false;
     std::set<SampleMeaning> show_recoveries;
@@ -128,12 +128,13 @@ class SampleTeller {
   void tell_state(const SeriesKey& key, const SampleRuns& runs) {
     const Query& query = queries_[key.metric];
     unplanned_since_ms_.reset();
-    // The series for "down" is exact. This one only shows that the node exists.
+    // The query also has the exact series for "down", so this series only shows that the node
+    // exists.
     if (key.meaning == SampleMeaning::ready && query.has_down)
       return say(key, runs.front(), runs.front().first_ms, Sign::stays);
     if (!query.show_recoveries.contains(key.meaning) && (!is_marked_ || key.metric == kAlerts))
       return tell_alarms_alone(key, runs);
-    // A node that joins is not up until it is set up.
+    // A new node is not up at first, and that is no alarm.
     bool joins = query.is_continuous && key.meaning != SampleMeaning::down &&
                  all_.is_gap(runs.front().first_ms - all_.first_ms);
     for (std::size_t i = 0; i < runs.size(); ++i) {
@@ -149,7 +150,7 @@ class SampleTeller {
     }
   }
 
-  // The series exists only while its node is down.
+  // For a series that exists only while its node is down.
   void tell_alarms_alone(const SeriesKey& key, const SampleRuns& runs) {
     lacks_recoveries_ = true;
     std::int64_t until = runs.front().first_ms;
@@ -168,7 +169,7 @@ class SampleTeller {
     if (!has_marker_ || until < all_.last_ms) end_alarm(key, runs.back(), until + all_.step_ms);
   }
 
-  // The value is the time of the start, so one sample after it is enough.
+  // The value is the start time, so one later sample is enough to date a restart.
   void tell_starts(const SeriesKey& key, const SampleRuns& runs) {
     has_starts_ = true;
     for (std::size_t i = 0; i < runs.size(); ++i) {
@@ -184,7 +185,7 @@ class SampleTeller {
     }
   }
 
-  // A counter adds the alarms that the states have missed.
+  // Adds the alarms that a counter shows and the samples of the state missed.
   void tell_flaps(const SeriesKey& key, const SampleRuns& runs) {
     say(key, runs.front(), runs.front().first_ms, Sign::stays);
     auto begin = begins_.begin();
@@ -199,8 +200,8 @@ class SampleTeller {
     }
   }
 
-  // Each member counts for itself, also when it loses the leader and finds the same one again. So
-  // the middle one speaks, of those that were there for longest.
+  // Each member has its own counter, which also rises when the member loses the leader and finds
+  // the same one again. So this takes the median of the members that were seen longest.
   void tell_leaders(const std::vector<const OneSeries*>& members) {
     std::int64_t longest = 0;
     std::set<std::string> clusters;
@@ -276,14 +277,14 @@ class SampleTeller {
   AlarmLog& log_;
   std::map<std::string, Query> queries_;
   bool has_marker_ = false;
-  bool is_marked_ = false;  // the query promises to show recoveries
+  bool is_marked_ = false;  // a marker says that the query shows recoveries
   bool lacks_recoveries_ = false, has_flaps_ = false;
   bool has_starts_ = false, may_hide_reboots_ = false;
-  std::optional<std::string> broad_metric_;  // whose alarms may be other states
+  std::optional<std::string> broad_metric_;  // a metric whose 0 may mean other states than down
   std::uint32_t observer_ = 0;
   std::size_t told_ = 0;
   std::int64_t joined_ = 0;
-  // Of the node that is being told.
+  // State of the current node.
   std::vector<const SampleRuns*> cordons_;
   std::vector<std::int64_t> begins_;
   std::optional<std::int64_t> unplanned_since_ms_;

@@ -1,4 +1,4 @@
-// The time that samples cover. A day without data is no quiet day.
+// Finds the time that samples cover. A day without data does not count as a day without alarms.
 
 #include <algorithm>
 #include <cmath>
@@ -11,7 +11,7 @@ namespace flatline::trace {
 namespace {
 
 constexpr std::int64_t kSpanMinuteMs = 60'000, kSpanDayMs = 1440 * kSpanMinuteMs;
-// The label `shows` of the guide's marker.
+// The label `shows` of the marker series in the query of docs/guide/alarms.md.
 constexpr std::string_view kNodeCount = "node_count";
 
 // "3d", "5h", "20m"
@@ -55,7 +55,8 @@ SampleRuns covered_by(const Samples& samples) {
   return out;
 }
 
-// The marker of the guide counts the nodes. vector(1) answers whether or not there is a metric.
+// Whether a marker proves that the metric had data. The guide's marker counts the nodes, but
+// vector(1) has a value even without the metric.
 bool comes_from_metric(const SeriesKey& key, const SampleRuns& runs) {
   return key.metric == kNodeCount ||
          (!key.metric.empty() && std::any_of(runs.begin(), runs.end(),
@@ -72,7 +73,7 @@ std::int64_t mean_value(const SampleRuns& runs) {
   return std::llround(sum / count);
 }
 
-// `up == 1` drops the alarms, and leaves gaps in their place.
+// Detects a query such as `up == 1`, which drops the alarms and leaves gaps in their place.
 bool has_only_gaps(const Samples& samples, std::int64_t common_gaps) {
   bool has_gaps = false;
   for (const auto& [key, runs] : samples.series) {

@@ -12,8 +12,8 @@ namespace {
 
 constexpr std::int64_t kHourOfMs = 3'600'000;
 
-// The shortest gap that is common. Two answers may meet a second apart, and a series that exists
-// only during alarms has many long gaps.
+// The sampling interval: the shortest gap that is frequent. Two replies may meet a second apart,
+// and a series that exists only during alarms has many long gaps.
 std::int64_t usual_gap(const std::map<SeriesKey, SampleRuns>& series) {
   std::map<std::int64_t, std::int64_t> counts;
   std::int64_t most = 0;
@@ -38,7 +38,7 @@ std::int64_t usual_gap(const std::map<SeriesKey, SampleRuns>& series) {
   return usual == counts.end() ? 0 : usual->first;
 }
 
-// Nodes are up most of the time, and most are up when the record begins.
+// Guesses whether 0 means "up". Nodes are up most of the time, and most are up at the beginning.
 bool is_zero_healthy(const Samples& all) {
   double zeros_ms = 0, ones_ms = 0, seen_ms = 0, series = 0, begin_with_zero = 0, stretches = 0;
   bool is_marked = false;
@@ -61,7 +61,7 @@ bool is_zero_healthy(const Samples& all) {
   // The series of the guide's query begin with an alarm.
   if (is_marked && is_rare) return begin_with_zero * 2 < series;
   if (zeros_ms > 0 && ones_ms > 0) return zeros_ms > ones_ms && begin_with_zero * 2 > series;
-  // A single value that comes in short runs is what somebody asked for: the trouble.
+  // If only one value occurs, and in short runs, the query has filtered for the unhealthy value.
   const bool is_brief = seen_ms < stretches * kLongestAbsence.seconds() * 1000;
   return zeros_ms > 0 ? !is_brief && !is_rare : is_brief && is_rare;
 }
@@ -222,7 +222,7 @@ std::map<std::string, std::vector<SampleReader::Renewal>> SampleReader::take_ren
     std::vector<Renewal>& all = out[key.node];
     for (const SampleRun& run : runs) {
       if (run.value < 0 || run.value > kLatestRenewal) continue;
-      bytes_ += (run.count - 1) * sizeof(Renewal);  // the first takes the place of the run
+      bytes_ += (run.count - 1) * sizeof(Renewal);  // the first one reuses the run's memory
       for (std::uint32_t i = 0; i < run.count && !is_full(); ++i)
         all.push_back({run.first_ms + i * run.gap_ms(), std::llround(run.value * 1000)});
     }

@@ -1,5 +1,5 @@
 #pragma once
-// States that somebody looked at now and then: answers of Prometheus and Grafana, and tables.
+// Sampled states of nodes, from replies of Prometheus and Grafana or from tables.
 
 #include <cstddef>
 #include <cstdint>
@@ -16,19 +16,19 @@
 
 namespace flatline::trace {
 
-/// Samples of one value that follow each other at even times.
+/// Consecutive samples with the same value, at even intervals.
 struct SampleRun {
   std::int64_t first_ms = 0, last_ms = 0;
   double value = 0;
   std::uint32_t count = 1;
   std::uint32_t place = 0;  ///< Where it was read: an index into Samples::places.
 
-  /// The time between two of them; 0 if there is only one.
+  /// The interval between two samples; 0 if there is only one.
   [[nodiscard]] std::int64_t gap_ms() const {
     return count > 1 ? (last_ms - first_ms) / (count - 1) : 0;
   }
 };
-/// No vector, because that would need twice the memory while it grows.
+/// A deque, because a vector would need twice the memory while it grows.
 using SampleRuns = std::deque<SampleRun>;
 
 /// All series of a record, with their runs in order.
@@ -43,21 +43,21 @@ struct Samples {
   std::int64_t step_ms = 0;       ///< The usual time between two samples.
   std::int64_t first_ms = 0, last_ms = 0;
 
-  /// Whether a sample is missing in so long a time.
+  /// Whether a sample is missing between two samples that are `ms` apart.
   [[nodiscard]] bool is_gap(std::int64_t ms) const { return ms > step_ms + step_ms / 2; }
 };
 
 struct SampleSpan {
-  bool is_evidence = false;    ///< A series is of a node, or a marker proves that all were well.
-  bool is_continuous = false;  ///< Quiet times have samples too, so other times were not watched.
+  bool is_evidence = false;    ///< A series belongs to a node, or a marker proves that all were up.
+  bool is_continuous = false;  ///< Healthy times have samples too, so a gap is unobserved time.
 };
 
-/// Collects samples, and tells what they say of their nodes.
+/// Collects samples, and turns them into signs.
 class SampleReader {
  public:
-  /// Where the samples stand that are added from now on.
+  /// Sets the file and line of the samples that are added next.
   void at(const std::string& path, std::int64_t line);
-  /// The series with these labels, to add to. Null if it tells of no node. Valid until finish().
+  /// The series with these labels, for add(). Null if it is about no node. Valid until finish().
   SampleRuns* series(const SeriesLabels& labels);
   SampleRuns* series(std::string_view node, SampleMeaning meaning) {
     return series(SeriesKey{std::string(node), "", meaning, ""});
@@ -73,18 +73,18 @@ class SampleReader {
 
   /// The signs of all nodes. Call it once.
   SignBook finish();
-  /// What finish() found besides: product, step, nodes, remarks and doubts.
+  /// The other results of finish(): product, step, nodes, remarks and doubts.
   [[nodiscard]] const AlarmLog& log() const { return log_; }
   [[nodiscard]] bool is_evidence() const { return span_.is_evidence; }
   [[nodiscard]] bool is_continuous() const { return span_.is_continuous; }
 
-  /// What somebody saw of a node's lease.
+  /// One sample of a node's lease.
   struct Renewal {
-    std::int64_t seen_ms = 0;     ///< When it was looked at.
-    std::int64_t renewed_ms = 0;  ///< When it had been renewed last, by the node's clock.
+    std::int64_t seen_ms = 0;     ///< The time of the sample.
+    std::int64_t renewed_ms = 0;  ///< The time of the last renewal, by the node's clock.
     auto operator<=>(const Renewal&) const = default;
   };
-  /// All of them in order, by node.
+  /// The renewals of each node, in order.
   std::map<std::string, std::vector<Renewal>> take_renewals();
 
  private:
@@ -103,12 +103,11 @@ class SampleReader {
   bool has_samples_ = false;
 };
 
-/// Puts the alarms of all series into the book (alarm_sample_signs.cpp). False if they are too
-/// many.
+/// Adds the signs of all series to `out` (alarm_sample_signs.cpp). False if there are too many.
 bool tell_samples(const Samples& samples, SignBook& out, AlarmLog& log);
 /// Whether the query shows healthy nodes too, and not only the time around an alarm.
 bool shows_quiet_times(const SeriesKey& key, const SampleRuns& runs, const Samples& samples);
-/// Finds the time that the samples cover, and holds it against common sense
+/// Finds the time that the samples cover, and adds doubts if it is implausible
 /// (alarm_sample_span.cpp).
 SampleSpan tell_span(const Samples& samples, SignBook& out, AlarmLog& log);
 

@@ -79,7 +79,7 @@ void SignBook::take(const SignBook& other, std::uint32_t observer, std::int64_t 
 }
 
 void SignBook::tell(AlarmLog& log) {
-  // A reader that leaves gaps out of the span has set it.
+  // A reader that excludes gaps from the span has set the span already.
   if (log.span_ns == 0) {
     log.from_ns = first_ns_;
     log.span_ns = last_ns_ - first_ns_ - missed_ns_;

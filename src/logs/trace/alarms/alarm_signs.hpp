@@ -1,5 +1,6 @@
 #pragma once
-// What the readers of alarms share: signs of nodes, whatever the form that told them.
+// What the readers of alarms share. A sign is one statement about a node, such as "down" or "up",
+// whatever format it came from.
 
 #include <array>
 #include <cstdint>
@@ -14,12 +15,12 @@
 
 namespace flatline::trace {
 
-/// What the files of one reading may hold. More would take over 500 MB of memory.
+/// Limits for all files together. More would take over 500 MB of memory.
 inline constexpr std::size_t kMostSigns = 1'800'000, kMostNames = 1'000'000;
 /// Instants lie from 1938 to 2109, so that their differences do not overflow.
 inline constexpr std::int64_t kEarliestSignNs = -1'000'000'000'000'000'000,
                               kLatestSignNs = 4'400'000'000'000'000'000;
-/// The refusal of files with more signs or names.
+/// The error for files that exceed these limits.
 Problem too_many_signs(const std::string& path);
 
 /// Gives each name a number. The empty name has 0.
@@ -44,19 +45,19 @@ class Names {
 /// What one observer says of one node.
 struct NodeSign {
   std::int64_t at_ns = 0;
-  std::uint32_t node = 0, id = 0;  ///< Places in Names; 0: not told.
+  std::uint32_t node = 0, id = 0;  ///< Indices into Names; 0: not given.
   std::uint32_t observer = 0;
-  std::uint32_t file = 0, line = 0;  ///< The file is a place in Names; 0: not known.
+  std::uint32_t file = 0, line = 0;  ///< The file is an index into Names; 0: unknown.
   Sign sign = Sign::down;
-  bool is_self = false;    ///< It is about the observer.
-  bool is_change = false;  ///< It stands for a change of the leader, and for no line.
-  std::uint8_t for_s = 0;  ///< Of Sign::nothing: how long the observer's alarms do not count.
+  bool is_self = false;    ///< The sign is about the observer itself.
+  bool is_change = false;  ///< Derived from a change of the leader, not read from a line.
+  std::uint8_t for_s = 0;  ///< For Sign::nothing: how long the observer's alarms are ignored.
 };
 
 /// The writer of a log: a file with its rotations, a container, or a host in a syslog.
 struct Observer {
   std::string name, path;
-  std::int64_t last_ns = 0;  ///< Of its log.
+  std::int64_t last_ns = 0;  ///< The end of its log.
 };
 
 /// What the patterns of a log can show. Metrics and tables have the defaults.
@@ -64,14 +65,14 @@ struct Habits {
   bool is_log = false;      ///< A line is an event, so a second `down` may be a second alarm.
   bool may_repeat = false;  ///< The patterns are guessed or given: a `down` may be repeated.
   bool shows_returns = true;
-  bool shows_restarts = true;  ///< Also without the node's own log.
+  bool shows_restarts = true;  ///< Even without the node's own log.
   bool shows_stops = true;
   bool names_sessions = false;
   bool names_addresses = false;  ///< A node is all clients at one address.
-  bool refers_above = false;     ///< A verdict without a node is on the last one that was `named`.
+  bool refers_above = false;     ///< A verdict without a node is about the last `named` node.
 };
 
-/// All that files say of their nodes.
+/// Everything that the files say about their nodes.
 struct Signs {
   std::vector<NodeSign> all;
   Names names;
@@ -84,24 +85,24 @@ class SignBook {
   SignBook() = default;
   explicit SignBook(Signs signs) : signs_(std::move(signs)) {}
 
-  /// `observer`: of those within one file.
+  /// `observer` tells the observers within one file apart.
   void add(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id = {},
            std::uint32_t observer = 0);
-  /// The same of something that had happened before the record began.
+  /// Like add(), but does not extend the span: the sign may date from before the record.
   void knew(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id = {});
   void in_zone(std::string_view node, std::string_view zone);
-  /// Something was told of this instant, if of no node.
+  /// Extends the span of the record to this time.
   void saw(std::int64_t at_ns);
-  /// Nobody watched for so long between the first instant and the last. The span leaves it out.
+  /// Takes `ns` of unobserved time out of the span.
   void missed(std::int64_t ns) { missed_ns_ += ns; }
 
-  /// Where the signs stand that are added or taken from now on, for `inspect --lines`.
+  /// Set the file and line of the next signs, for `inspect --lines`.
   void in_file(const std::string& path) { file_ = signs_.names.place_of(path); }
   void at_line(std::int64_t line) { line_ = static_cast<std::uint32_t>(line); }
 
   [[nodiscard]] bool is_empty() const { return signs_.all.empty(); }
-  /// A refusal if the book got a sign or an instant beyond its limits. A full book takes no
-  /// more.
+  /// An error if there were too many signs or names, or a time out of range. Signs beyond the limit
+  /// are dropped.
   [[nodiscard]] std::optional<Problem> overflow() const;
 
   [[nodiscard]] std::int64_t count(Sign sign) const {
@@ -109,10 +110,11 @@ class SignBook {
   }
   [[nodiscard]] const Signs& signs() const { return signs_; }
   Habits& habits() { return signs_.habits; }
-  /// Takes over all that one file told, by one observer and with its clock put right.
+  /// Copies the signs of one file, keeps its observers apart from those of other files, and shifts
+  /// its times by `shift_ns`.
   void take(const SignBook& other, std::uint32_t observer, std::int64_t shift_ns = 0);
 
-  /// Fills in the alarms of all observers, and the doubts about them. This uses up the signs.
+  /// Fills in the alarms of all observers, and the doubts about them. Consumes the signs.
   void tell(AlarmLog& log);
 
  private:

@@ -74,13 +74,14 @@ bool has_state_columns(const Columns& all) {
   std::size_t columns = 0;
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (i == time) continue;
-    // Thousands of senders all begin with the numbers 0 and 1.
+    // A column of sequence numbers may also hold only 0 and 1, if there are thousands of senders.
     if (surely_holds(all.name(i), Meaning::number)) return false;
     const std::size_t states = states_in(all, i);
-    // Numbers beside the states make it a table of something else.
+    // A column with other numbers makes this a table of something else.
     if (all[i].numbers > states) return false;
     if (!is_state_column(all, i) || (states == 0 && !is_alert_series(all.name(i)))) continue;
-    // All may be up for long. One column of ones is no sign of states, unless its name is.
+    // All nodes may be up for long. But a single column of ones counts only if its name shows a
+    // state.
     is_sure =
         is_sure || ++columns > 1 || is_alert_series(all.name(i)) ||
         all.name(i).find("up{") != std::string_view::npos ||
@@ -94,7 +95,7 @@ std::optional<Problem> read_state_columns(FieldRows& rows, const Columns& all, S
   struct Series {
     std::size_t column = 0;
     std::string node;
-    SampleMeaning meaning{};  // of its numbers
+    SampleMeaning meaning{};  // of the column's numeric cells
     SampleRuns* of_numbers = nullptr;
     SampleRuns* of_words = nullptr;
   };

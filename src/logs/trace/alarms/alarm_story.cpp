@@ -1,4 +1,4 @@
-// Each alarm once, and what became of its node.
+// Merges the observers' views of each alarm, and decides what became of its node.
 
 #include "trace/alarms/alarm_story.hpp"
 
@@ -18,10 +18,11 @@ bool has_between(const std::vector<std::int64_t>& instants, std::int64_t from, s
   return first != instants.end() && *first <= to;
 }
 
-// Moves out the alarms on which the product did not act. An observer without any act may have had
-// its log filtered, so all of its alarms stay.
+// Removes and returns the alarms on which the product did not act. The log of an observer without
+// any action may have been filtered, so all of its alarms stay.
 std::vector<SeenAlarm> take_those_without_act(const Signs& signs, std::vector<SeenAlarm>& alarms) {
-  std::map<std::uint32_t, std::vector<std::int64_t>> acts;  // by node; 0: on any
+  // By node; 0: actions on no particular node.
+  std::map<std::uint32_t, std::vector<std::int64_t>> acts;
   std::set<std::uint32_t> with_acts;
   for (const NodeSign& sign : signs.all) {
     const bool is_change =
@@ -42,7 +43,7 @@ std::vector<SeenAlarm> take_those_without_act(const Signs& signs, std::vector<Se
   return out;
 }
 
-// A log without its writer's name still tells of a start, and of a stop before it.
+// A stop and the following start, from a log that does not name its own node.
 struct Downtime {
   std::uint32_t observer = 0;
   std::optional<std::int64_t> stop, start;
@@ -68,8 +69,9 @@ std::vector<Downtime> unnamed_downtimes(const Signs& signs, const std::vector<bo
   return out;
 }
 
-// The writer is the node that others saw back soonest after its start. Without a start, it is the
-// first that they lost after its stop and did not see back unchanged.
+// Guesses which alarms the downtime explains. The log's node is the one that others saw back
+// soonest after its start. Without a start, it is the first node that they lost after the stop and
+// that did not return without a restart.
 void explain_by(const Downtime& downtime, const std::vector<SeenAlarm*>& by_end,
                 std::vector<SeenAlarm>& by_begin) {
   std::vector<SeenAlarm*> fitting;
@@ -88,7 +90,7 @@ void explain_by(const Downtime& downtime, const std::vector<SeenAlarm*>& by_end,
       if (!at->is_back || at->restarted) fitting.push_back(&*at);
     }
   }
-  // The writer is none of the nodes that it has itself given up.
+  // An observer cannot be a node that it has itself declared dead.
   std::set<std::uint32_t> others;
   for (const SeenAlarm* alarm : fitting) {
     if (alarm->observer == downtime.observer) others.insert(alarm->node);
@@ -115,7 +117,7 @@ void explain_by_own_logs(const Signs& signs, const std::vector<bool>& is_named,
   for (const Downtime& downtime : downtimes) explain_by(downtime, by_end, alarms);
 }
 
-// Adds another observer's view of the same alarm. It lasts as long as the longest of them took it.
+// Merges another observer's view into the alarm. The longest known length counts.
 void join(SeenAlarm& one, const SeenAlarm& other) {
   const auto worth = [](const SeenAlarm& alarm) {
     return std::tuple(alarm.is_back && alarm.has_length, alarm.is_back, alarm.end - alarm.begin);
@@ -133,8 +135,8 @@ void join(SeenAlarm& one, const SeenAlarm& other) {
   one.has_only_left = one.has_only_left && other.has_only_left;
 }
 
-// Views that all overlap are one alarm. Two views of one observer never do, so another observer
-// cannot lower the count.
+// Merges views that all overlap into one alarm. Two views of one observer are never merged, so
+// another observer cannot lower the count.
 void count_once(std::vector<SeenAlarm>& alarms) {
   std::stable_sort(alarms.begin(), alarms.end(),
                    [](const SeenAlarm& a, const SeenAlarm& b) { return a.node < b.node; });
@@ -174,14 +176,14 @@ bool tells_ends(const Signs& signs, const std::vector<SeenAlarm>& alarms) {
   if (changes > 0) return 2 * explained_changes >= changes;
   if (alarms.empty() || 2 * explained >= alarms.size()) return true;
   if (!signs.habits.shows_returns || (signs.habits.names_sessions && explained == 0)) return false;
-  // Somebody may have kept the lines on nodes that are given up, and not the others.
+  // A log without any return may have been filtered for the down lines.
   return alarms.size() == 1 ||
          std::any_of(signs.all.begin(), signs.all.end(), [](const NodeSign& sign) {
            return sign.sign == Sign::up || sign.sign == Sign::alive || sign.sign == Sign::restarted;
          });
 }
 
-// Whether a restart shows even if no log is known as that of the node.
+// Whether restarts are visible even if no log is known to be the node's own.
 bool shows_restarts(const Signs& signs, const std::vector<bool>& is_named) {
   if (signs.habits.shows_restarts || signs.habits.names_sessions) return true;
   std::set<std::uint32_t> only_starting, judging;
@@ -201,7 +203,7 @@ Fate fate_of(const SeenAlarm& alarm, bool tells_ends) {
   if (!tells_ends) return Fate::unknown;
   if (alarm.has_only_left) return Fate::planned;
   if (alarm.restarted) return Fate::crashed;
-  // Nothing has to say that a former leader is back.
+  // No line has to report that a former leader is back.
   if (alarm.is_change && (!alarm.is_back || alarm.is_repeated)) return Fate::unknown;
   if (alarm.has_length && alarm.end - alarm.begin > kLongestAbsence.ns) return Fate::crashed;
   return alarm.is_back ? Fate::alive : Fate::open;
@@ -283,7 +285,7 @@ void tell_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
       std::count_if(alarms.begin(), alarms.end(), [](const SeenAlarm& alarm) {
         return alarm.is_repeated && !alarm.is_change && fate_of(alarm, true) == Fate::alive;
       });
-  // A log that also gives nodes up counts those alarms until its leader changes.
+  // A log with alarms but without a change of the leader counts as an ordinary log of alarms.
   if (log.leader_changed_at_ns.empty() && !alarms.empty()) log.is_of_leader = false;
   if (log.is_of_leader && !log.tells_ends)
     log.leader_changes = static_cast<std::int64_t>(log.leader_changed_at_ns.size());

@@ -1,7 +1,7 @@
 #pragma once
 // From signs of nodes to alarms, in steps that each have a file:
 //
-//   alarm_names.cpp    who is meant: writers of logs, and ids that stand for nodes
+//   alarm_names.cpp    which node a sign is about
 //   alarm_leaders.cpp  a change of the leader is an alarm on the former leader
 //   alarm_leases.cpp   so is the end of a term, where each candidate tells only of itself
 //   alarm_views.cpp    the alarms that each observer saw
@@ -16,21 +16,21 @@
 
 namespace flatline::trace {
 
-/// Lines on one matter come within this time, in either order.
+/// Lines about the same event come within this time, in either order.
 inline constexpr std::int64_t kTogetherNs = seconds(2).ns;
 /// A start is noticed within this time.
 inline constexpr std::int64_t kNearStartNs = seconds(15).ns;
 /// A line on the same node within this time repeats an alarm.
 inline constexpr std::int64_t kRepeatedNs = seconds(30).ns;
-/// What begins within this time has one cause.
+/// Alarms that begin within this time have one cause.
 inline constexpr std::int64_t kOneEventNs = seconds(60).ns;
 
-/// Fills in the nodes of verdicts that continue the line above. REQUIRES: the signs are in the
-/// order of their lines.
+/// Fills in the node of each verdict whose node is named in the line above. REQUIRES: the signs are
+/// in the order of their lines.
 void name_from_above(Signs& signs, AlarmLog& log);
 
-/// Fills in the nodes of signs that are about their writer or name an id. Gives, by observer,
-/// whether its own name is known. REQUIRES here and below: the signs are in the order of time.
+/// Fills in the node of each sign that is about its observer or gives only an id. Returns for each
+/// observer whether its own name is known. REQUIRES here and below: the signs are sorted by time.
 std::vector<bool> name_nodes(Signs& signs, AlarmLog& log);
 
 /// Adds the signs that changes of the leader imply, and notes the changes in `log`.
@@ -44,9 +44,10 @@ struct SeenAlarm {
   bool has_length = true;   ///< Else `end` is an upper bound.
   bool is_own_end = false;  ///< The observer itself saw the node away until `end`.
   bool restarted = false, planned = false, beyond_timeout = false;
-  bool is_change = false;      ///< Of the leader.
-  bool is_repeated = false;    ///< The node went down again without a line on its return.
-  bool has_only_left = false;  ///< It was removed unsuspected, and did not come back unchanged.
+  bool is_change = false;    ///< The alarm is a change of the leader.
+  bool is_repeated = false;  ///< The node went down again without a line on its return.
+  /// The node was removed without a suspicion, and did not return with the same id.
+  bool has_only_left = false;
 };
 /// The alarms of each observer, in the order in which they began.
 std::vector<SeenAlarm> alarms_as_seen(const Signs& signs, std::int64_t last_ns);
@@ -54,9 +55,10 @@ std::vector<SeenAlarm> alarms_as_seen(const Signs& signs, std::int64_t last_ns);
 /// The alarms on holders of leases, each once. Adds its doubts to `log`.
 std::vector<SeenAlarm> alarms_of_leases(const Signs& signs, AlarmLog& log);
 
-/// Takes out the alarms and restarts that an observer tells while an `ignore` holds.
+/// Removes the alarms and restarts that an observer reports while an `ignore` pattern is in force.
 void drop_ignored(Signs& signs);
-/// An observer that is cut off gives up all others. Makes these alarms one, on the observer.
+/// An observer that is cut off declares all others dead. Replaces these alarms with one alarm on
+/// the observer.
 void blame_cut_off(const Signs& signs, std::vector<SeenAlarm>& alarms);
 
 /// All steps. `last_ns`: the end of the record.

@@ -15,7 +15,7 @@ const WordList kPlannedReasons("reason planned within"), kCrashReasons("reason c
 const WordList kUnplannedReasons("reason unplanned within");
 const WordList kEndsToCome("cell not yet"), kOutageNames("outage within");
 
-// Some programs write the earliest date of all, or 0, where there is none.
+// Whether an end is missing. Some programs write the earliest possible date in its place.
 bool has_not_come(std::string_view cell) {
   return is_blank_cell(cell) || kEndsToCome.has(cell) || cell.starts_with("0001-01-01") ||
          cell.starts_with("0000-00-00") || cell.starts_with("1970-01-01");
@@ -29,7 +29,7 @@ class AlarmRows {
 
  private:
   using Row = std::span<const std::string_view>;
-  // A row that gives a node up and does not say for how long.
+  // A row that declares a node down and gives no end.
   struct Endless {
     std::int64_t at_ns = 0, line = 0;
     const std::pair<const std::string, std::int64_t>* node = nullptr;  // in latest_
@@ -48,8 +48,9 @@ class AlarmRows {
   SignsRead& out_;
   SampleReader samples_;
   AlertFilter alerts_;
-  std::string only_node_;                                    // if no column names one
-  std::map<std::string, std::int64_t, std::less<>> latest_;  // when each node was last given up
+  // The name to use if no column names a node.
+  std::string only_node_;
+  std::map<std::string, std::int64_t, std::less<>> latest_;  // the last time each node went down
   std::vector<Endless> endless_;
   bool has_returns_ = false, assumes_seconds_ = false;
   std::int64_t changes_ = 0, unknown_ = 0;
@@ -73,7 +74,7 @@ Result<std::optional<std::int64_t>> AlarmRows::end_of(Row row, std::int64_t begi
   if (columns_.length) {
     if (has_not_come(row[columns_.length->column])) return std::optional<std::int64_t>();
     if (!columns_.length->unit && !length_in(row[columns_.length->column], *columns_.length)) {
-      // Brackets hold a unit that is not known, or a pattern.
+      // Brackets in the header hold an unknown unit or a format, so seconds are not assumed then.
       const std::string name = rows_.name_of(columns_.length->column);
       assumes_seconds_ = name.find_first_of("([") == std::string::npos;
       if (assumes_seconds_) columns_.length->unit = seconds(1);
@@ -86,7 +87,7 @@ Result<std::optional<std::int64_t>> AlarmRows::end_of(Row row, std::int64_t begi
   if (cell == "0" || has_not_come(cell)) return std::optional<std::int64_t>();
   const Result<RowInstant> end = read_instant(rows_, row, *columns_.end, clock_);
   if (!end) return end.problems();
-  // One date for two clocks: the outage went past midnight.
+  // Both times of day share one date column, so the outage went past midnight.
   const bool is_next_day =
       end.value().ns < begin && columns_.end->day && columns_.end->day == columns_.at.day;
   if (end.value().ns < begin && !is_next_day)
@@ -147,7 +148,7 @@ std::optional<Problem> AlarmRows::take_change(Row row, std::string_view node) {
     samples_.add(node, meaning_of_cell(node, state), ns / 1'000'000, *sign == Sign::down ? 0 : 1);
     return samples_.is_full() ? std::optional(too_large(rows_.lines().path())) : std::nullopt;
   }
-  // Until a node comes back, it is not clear whether this table tells of that at all.
+  // Until the first return, it is unclear whether this table reports returns at all.
   if (sign == Sign::down && !has_returns_) return note_down(node, ns, false);
   if (!has_returns_ && (sign == Sign::up || sign == Sign::restarted)) {
     has_returns_ = true;
@@ -158,7 +159,7 @@ std::optional<Problem> AlarmRows::take_change(Row row, std::string_view node) {
   return std::nullopt;
 }
 
-// A node that is given up again must have come back in between.
+// Adds the rows without an end. A node that goes down again must have come back in between.
 void AlarmRows::tell_endless() {
   OtherWords returned;
   for (const Endless& one : endless_) {
@@ -207,7 +208,7 @@ std::optional<Problem> AlarmRows::run() {
     if (problem) return problem;
     if (columns_.zone) out_.signs.in_zone(node, row[*columns_.zone]);
   }
-  // Some tools also note other things than states.
+  // Some tools also log other things than states, so a few unknown words are allowed.
   if (unknown_ * 4 > changes_) return first_unknown_;
   tell_endless();
   if (assumes_seconds_)

@@ -17,8 +17,7 @@ namespace flatline::trace {
 
 /// Whether a line is a row of `kubectl get events`, or its header.
 bool is_event_row(std::string_view line);
-/// Whether the file has a JSON object for each outage or change, as programs for alarms export
-/// them.
+/// Whether the file has a JSON object for each outage or change, as alerting tools export them.
 bool are_alarm_objects(const LineReader& lines);
 
 }  // namespace flatline::trace

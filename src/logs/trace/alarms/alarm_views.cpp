@@ -8,32 +8,33 @@
 namespace flatline::trace {
 namespace {
 
-// Lines of one alarm stand this close where a log has lost the lines between them.
+// If a log shows no returns, two down lines within this time belong to one alarm.
 constexpr std::int64_t kSameLineNs = seconds(5).ns;
-// The slowest product gives up a stopped node within this time.
+// Even the slowest product declares a stopped node dead within this time.
 constexpr std::int64_t kAfterStopNs = minutes(30).ns;
 constexpr std::int64_t kLongAgo = INT64_MIN / 2;
 
-// One node in the eyes of one observer.
+// The state of one node, as one observer sees it.
 struct NodeView {
-  std::ptrdiff_t alarm = -1;  // the last one
+  std::ptrdiff_t alarm = -1;  // the index of the latest alarm
   bool is_down = false;
-  bool may_be_back = false;  // it has restarted, and the observer has not said yet that it is back
+  bool may_be_back = false;  // the node restarted, but this observer has not reported its return
   bool has_left = false;
-  bool has_line = false;  // a line has given the node up, and not only a change of the leader
+  bool has_line = false;  // a line declared the node dead, not only a change of the leader
   std::uint32_t id = 0;
-  std::int64_t said_ns = 0;                // when the observer last said that it is down
-  std::optional<std::int64_t> others_end;  // when another observer first saw it back
+  std::int64_t said_ns = 0;                // when the observer last reported the node down
+  std::optional<std::int64_t> others_end;  // when another observer first saw the node back
 };
 
-// What holds of a node, whoever tells it.
+// The state of a node that all observers share.
 struct NodeLife {
   bool is_leaving = false;
   std::int64_t stop_ns = kLongAgo, restart_ns = kLongAgo, gone_ns = kLongAgo;
   std::int64_t beyond_timeout_ns = kLongAgo;
   std::map<std::uint32_t, NodeView> views;  // by observer
 
-  // Whether its own log has told of a clean stop, and of no start long enough ago.
+  // Whether the node's own log shows a clean stop, and the node has not started since or has only
+  // just started.
   [[nodiscard]] bool is_stopped(std::int64_t at_ns) const {
     return at_ns - stop_ns <= kAfterStopNs &&
            (restart_ns <= stop_ns || at_ns - restart_ns <= kNearStartNs);
@@ -72,7 +73,7 @@ class Views {
         if (!life.is_stopped(sign.at_ns)) life.stop_ns = kLongAgo;
         return restarted(sign, life);
       case Sign::restarted:
-        // In a log, the restart completes the leave.
+        // In a log, a restart ends a planned absence.
         if (signs_.habits.is_log) life.is_leaving = false;
         return restarted(sign, life);
       case Sign::stops:
@@ -117,7 +118,8 @@ class Views {
  private:
   SeenAlarm& last(const NodeView& view) { return alarms_[static_cast<std::size_t>(view.alarm)]; }
 
-  // A line that qualifies an alarm may come just behind it.
+  // Sets a flag on the node's newest alarms. The line that explains an alarm may come just after
+  // it.
   void mark_fresh(const NodeSign& sign, NodeLife& life, bool SeenAlarm::*quality) {
     for (auto& [observer, view] : life.views) {
       if (view.alarm < 0 || sign.at_ns - last(view).begin > kTogetherNs) continue;
@@ -126,7 +128,7 @@ class Views {
     }
   }
 
-  // Whether a line on a node that is down tells of the alarm that is going on.
+  // Whether a further down line belongs to the node's current alarm.
   bool is_same_alarm(const NodeSign& sign, const NodeView& view, const NodeLife& life) {
     if (view.may_be_back) return sign.at_ns - life.restart_ns <= kOneEventNs;
     if (sign.sign == Sign::flapped && !sign.is_change) return false;
@@ -137,7 +139,7 @@ class Views {
     const std::int64_t since = sign.at_ns - view.said_ns;
     if (!observer.logs_returns)
       return since <= (sign.sign == Sign::still_down ? kOneEventNs : kSameLineNs);
-    // An observer that starts again finds the node still down.
+    // An observer that restarts reports the node as down again.
     if (sign.sign == Sign::still_down || observer.started_ns > view.said_ns)
       return !view.others_end || since <= kRepeatedNs;
     return since <= (signs_.habits.may_repeat ? kLongestAbsence.ns : kRepeatedNs);
@@ -146,7 +148,7 @@ class Views {
   void down(const NodeSign& sign, NodeLife& life) {
     NodeView& view = life.views[sign.observer];
     if (sign.id != 0) view.id = sign.id;
-    // A log may tell of one expiry in a line and again in an exception.
+    // A log may report one expiry in a line, and again in an exception.
     const bool is_echo = sign.sign == Sign::flapped && !sign.is_change && signs_.habits.is_log &&
                          view.alarm >= 0 && sign.at_ns - view.said_ns <= kTogetherNs;
     const bool goes_on = is_echo || (view.is_down && is_same_alarm(sign, view, life));
@@ -198,13 +200,13 @@ class Views {
       SeenAlarm& alarm = last(view);
       alarm.restarted = alarm.restarted || has_new_id;
       if (sign.id != 0 && !has_new_id) alarm.has_only_left = false;
-      // Observers may differ on a node. One that logs returns speaks for itself.
+      // Observers may disagree. If an observer logs returns, only its own line ends its alarm.
       if (!is_own && sign.sign == Sign::up && observers_[observer].logs_returns &&
           !alarm.is_change) {
         if (!view.others_end) view.others_end = sign.at_ns;
         continue;
       }
-      // A late line on a former leader may tell of the end of something else.
+      // A much later line on a former leader may be the end of a different outage.
       alarm.is_repeated = !view.has_line && !sign.is_change && !alarm.restarted &&
                           sign.at_ns - alarm.begin > kOneEventNs;
       alarm.has_length = !alarm.is_repeated;

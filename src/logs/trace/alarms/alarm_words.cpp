@@ -1,4 +1,5 @@
-// Looks for the texts of all patterns at once, then for the patterns.
+// Searches a line for the anchors of all patterns at once, then tries only the patterns whose
+// anchor it has.
 
 #include "flatline/trace/alarm_words.hpp"
 
@@ -56,7 +57,8 @@ const std::vector<SignFinder::Found>& SignFinder::find(std::string_view line) {
   std::sort(s.near.begin(), s.near.end());
   s.near.erase(std::unique(s.near.begin(), s.near.end()), s.near.end());
   const State::Known* last = nullptr;
-  std::array<bool, kSigns> spoken{};  // by the present telling; all but additions speak as one
+  // Signs that the current telling has matched; all signs except additions share entry 0.
+  std::array<bool, kSigns> spoken{};
   for (const std::size_t which : s.near) {
     const State::Known& known = s.patterns[which];
     const bool is_same =

@@ -1,4 +1,4 @@
-// The older ways to read alarms, as calls of observe().
+// tells_of_alarms() and read_alarms(), which are built on observe().
 
 #include "flatline/trace/alarms.hpp"
 

@@ -22,7 +22,7 @@ bool is_error_reply(std::string_view line) {
                                                   : line.starts_with("\"errorType\": \"");
 }
 
-// What both forms note of their files.
+// What the readers of samples and of Kubernetes' objects share.
 class DocumentForm : public AlarmForm {
  protected:
   std::optional<Problem> note(const std::string& path, const Result<DocumentsRead>& read) {

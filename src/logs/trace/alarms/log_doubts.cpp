@@ -1,4 +1,4 @@
-// Holds the reading of logs against common sense.
+// Plausibility checks on how the logs were read.
 
 #include <algorithm>
 #include <filesystem>
@@ -15,7 +15,7 @@ std::string days_text(std::int64_t ns) {
   return std::to_string(ns / hours(24).ns) + " days";
 }
 
-// "day1.log" and "day2.log" are of one family.
+// The file name without digits: "day1.log" and "day2.log" are one family.
 std::string family_of(const std::string& path) {
   std::string name = std::filesystem::path(without_rotation(path)).filename().string();
   std::erase_if(name, is_digit);

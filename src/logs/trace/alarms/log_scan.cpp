@@ -9,7 +9,7 @@
 namespace flatline::trace {
 namespace {
 
-// Adds the guests, and the words in which any program may give a node up.
+// Appends the guests, and then the phrases in which any program may report a failed node.
 std::vector<LogWords> with_failures(std::vector<LogWords> products,
                                     const std::vector<LogWords>& guests) {
   products.insert(products.end(), guests.begin(), guests.end());
@@ -20,7 +20,7 @@ std::vector<LogWords> with_failures(std::vector<LogWords> products,
   return products;
 }
 
-// Rows of numbers need no look.
+// Whether two letters follow each other. Rows of numbers are skipped by this test.
 bool has_words(std::string_view line) {
   std::size_t letters = 0;
   for (const char c : line) {
@@ -85,7 +85,7 @@ void LogScanner::take(std::string_view line, std::int64_t number) {
   const Wrapping wrapping = wrapping_of(line);
   auto moment = log_.times.at(line, wrapping, said_at);
   if (const auto correction = log_.times.take_correction()) correct(*correction);
-  // Among dates, a bare clock is a part of the message.
+  // In a log with dates, a time of day without a date is part of the message.
   if (moment && last_ && moment->dating == Dating::clock && last_->dating != Dating::clock)
     moment.reset();
   if (moment && wrapping.container.empty()) look_for_cut(*moment, number);
@@ -123,7 +123,8 @@ void LogScanner::correct(const LineTimes::Correction& correction) {
   last_.reset();
 }
 
-// Another log begins where two stamps lie well before the two above them. One alone is a stray.
+// Detects concatenated logs: a new log begins where two timestamps lie well before the two above
+// them. A single early timestamp is an outlier.
 void LogScanner::look_for_cut(const Moment& moment, std::int64_t number) {
   constexpr std::size_t kKept = 3;
   if (last_ && last_->dating != moment.dating) recent_.clear();
@@ -164,7 +165,7 @@ void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std:
       add_value(seen.sign == Sign::dial ? told.dials : told.releases, seen.id);
       continue;
     }
-    // The banner of a start stands above the first stamp of the new run.
+    // A start banner precedes the first timestamp of the new run, so it takes that timestamp.
     const bool waits = !has_stamp && (seen.sign == Sign::starts || seen.sign == Sign::self);
     if (!last_ && !waits) {
       if (is_verdict(seen.sign) && told.without_time++ == 0) told.first_without_time = number;
@@ -189,7 +190,7 @@ void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std:
 Result<ScannedLog> LogScanner::end() {
   if (signs_ > kMostSigns || names_.size() > kMostNames) return too_many_signs(log_.path);
   for (Coverage& coverage : log_.coverage) coverage.end_order();
-  // A log in no order, or with the newest line first, is one log.
+  // Many cuts mean one log that is unsorted or has its newest line first.
   constexpr std::size_t kMostCuts = 500, kFewestLines = 10;
   if (log_.cuts.size() > std::min(kMostCuts, static_cast<std::size_t>(log_.lines) / kFewestLines))
     log_.cuts.clear();
@@ -213,7 +214,7 @@ std::vector<Author> authors_of(const std::vector<ScannedLog>& logs) {
           });
     }
   }
-  // Of each product, the first telling with a verdict speaks.
+  // For each product, the first telling with a verdict is used.
   std::vector<Author> out;
   for (const auto& [which, author] : tellings) {
     if (out.empty() || out.back().product != author.product) {

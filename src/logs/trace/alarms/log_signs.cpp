@@ -14,7 +14,7 @@ const Coverage& coverage_of(const ScannedLog& log, Dating dating) {
   return log.coverage.at(static_cast<std::size_t>(dating));
 }
 
-// What the stamps of a log mostly tell.
+// The most frequent kind of timestamp in a log.
 Dating dating_of(const ScannedLog& log) {
   Dating most = Dating::dated;
   for (const Dating other : {Dating::yearless, Dating::clock}) {
@@ -23,7 +23,7 @@ Dating dating_of(const ScannedLog& log) {
   return most;
 }
 
-// Turns the instants of one file into those of the record.
+// Converts times from the clock of one file to that of the whole record.
 struct Placing {
   const ScannedLog* log = nullptr;
   std::int64_t year = 0;  // of its yearless stamps
@@ -51,7 +51,7 @@ std::optional<std::int64_t> dated_end(const std::vector<ScannedLog>& logs) {
   return out;
 }
 
-// A log without a year is put next to the others.
+// A log without years gets the year that puts it nearest to the other logs.
 std::vector<Placing> placings_of(const std::vector<ScannedLog>& logs, AlarmLog& out) {
   std::optional<std::int64_t> near = dated_end(logs);
   out.is_dated = near.has_value();
@@ -153,7 +153,7 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const Author& author, const Tel
     ScannedLog::Told* const told = found == log.told.end() ? nullptr : &found->second;
     const std::size_t begin = signs.all.size();
     const Coverage covered = take_file(told, placings[i], signs.all);
-    // A bare clock says nothing of the days that the other logs cover.
+    // A log with only times of day cannot add to the days that the other logs cover.
     if (told != nullptr || dating_of(log) != Dating::clock || author.lines == 0)
       of_logs[path].take(covered, [](std::int64_t ns) { return ns; });
     out.left_out += log.lines - (told == nullptr ? 0 : told->lines);

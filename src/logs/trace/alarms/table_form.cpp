@@ -53,7 +53,7 @@ class TableForm : public AlarmForm {
                            : read_table_of_alarms(std::move(lines), format, clock, read))
       return problem;
     if (!read.signs.is_empty()) log.is_dated = log.is_dated && clock.since_1970();
-    // The signs of a large table are not copied.
+    // The first table's signs are moved, to spare the copy of a large table.
     if (files_++ == 0 && clock.since_1970().value_or(0) == 0) {
       out_.signs = std::move(read.signs);
     } else {
@@ -96,7 +96,7 @@ std::unique_ptr<AlarmForm> table_form(bool may_be_quiet) {
 
 bool is_alarm_table(std::span<const std::string_view> lines) {
   const TableShape shape = shape_of(lines);
-  // Blanks also stand between the words of any log.
+  // Blanks as delimiters prove nothing, because they also separate the words of any log.
   if (shape.delimiter == ' ' || shape.width < 2) return false;
   const Columns all(shape);
   return alarm_columns(all, false) || has_state_columns(all);

@@ -36,7 +36,7 @@ std::string address_v4(Frame bytes) {
   return out;
 }
 
-// With the longest run of zeros as "::" (RFC 5952).
+// Writes the longest run of zeros as "::" (RFC 5952).
 std::string address_v6(Frame bytes) {
   std::array<std::uint32_t, 8> groups{};
   for (std::size_t i = 0; i < 8; ++i) groups[i] = network16(bytes, 2 * i);
@@ -68,7 +68,7 @@ std::string address_v6(Frame bytes) {
   return out;
 }
 
-// What is in an IP packet: protocol numbers as the IANA has them.
+// Reads the payload of an IP packet. The protocol numbers are IANA's.
 bool read_payload(Frame bytes, std::uint32_t protocol, std::size_t length, std::string_view from,
                   std::string_view to, Packet& out) {
   constexpr std::uint32_t kIcmp = 1, kTcp = 6, kUdp = 17, kIcmp6 = 58;
@@ -90,7 +90,7 @@ bool read_ip(Frame bytes, Packet& out) {
   if (bytes[0] / 16 == 4) {
     const std::size_t head = std::size_t{bytes[0]} % 16 * 4;
     if (head < 20 || bytes.size() < head) return false;
-    const bool goes_on = (network16(bytes, 6) & 0x1fff) != 0;  // a later piece of a long one
+    const bool goes_on = (network16(bytes, 6) & 0x1fff) != 0;  // a later fragment
     const std::size_t whole = network16(bytes, 2);
     return !goes_on &&
            read_payload(bytes.subspan(head), bytes[9], whole > head ? whole - head : 0,
@@ -101,7 +101,7 @@ bool read_ip(Frame bytes, Packet& out) {
   std::uint32_t next = bytes[6];
   std::size_t length = network16(bytes, 4);
   Frame rest = bytes.subspan(kHead);
-  // Headers between: hop-by-hop, routing, destination.
+  // Skips extension headers: hop-by-hop, routing, destination.
   while ((next == 0 || next == 43 || next == 60) && rest.size() >= 8) {
     const std::size_t size = (std::size_t{rest[1]} + 1) * 8;
     if (rest.size() < size) return false;
@@ -118,7 +118,7 @@ bool read_frame(Frame bytes, std::uint32_t link, Packet& out) {
   const auto behind = [&](std::size_t head) {
     return bytes.size() > head && read_ip(bytes.subspan(head), out);
   };
-  // The type stands at `type`, and the payload at `head`. Tags of virtual networks come between.
+  // `type` is the offset of the EtherType, and `head` that of the payload. VLAN tags move both.
   const auto behind_tags = [&](std::size_t type, std::size_t head) {
     for (; bytes.size() > head; type = head + 2, head += 4) {
       const std::uint32_t kind = network16(bytes, type);
@@ -139,7 +139,7 @@ bool read_frame(Frame bytes, std::uint32_t link, Packet& out) {
     case 101:
     case 228:
     case 229:
-      return behind(0);  // IP as it is
+      return behind(0);  // raw IP
     case 113:
       return behind_tags(14, 16);  // Linux, any device
     case 276:
@@ -171,7 +171,7 @@ class Capture : public PacketReader {
  protected:
   enum class Got : unsigned char { all, nothing, part };
 
-  // The next bytes, which are kept in buffer_ from `keep` on.
+  // Reads the next bytes into buffer_, at offset `keep`.
   Got take(std::size_t count, std::size_t keep = 0) {
     if (buffer_.size() < keep + count) buffer_.resize(keep + count);
     const std::size_t got = file_.read(reinterpret_cast<char*>(buffer_.data()) + keep, count);
@@ -191,7 +191,7 @@ class Capture : public PacketReader {
     return problem("the packets are of link type " + std::to_string(link),
                    "Ethernet, Linux cooked, loopback or raw IP (tcpdump -i any)");
   }
-  // Of whole units since 1970.
+  // Nanoseconds since 1970, clamped so that sums do not overflow.
   static std::int64_t ns_of(std::uint64_t seconds, std::uint64_t ns) {
     constexpr std::uint64_t kMost = static_cast<std::uint64_t>(INT64_MAX / 2 / kNsOfSecond);
     return static_cast<std::int64_t>(std::min(seconds, kMost) * kNsOfSecond + ns % kNsOfSecond);
@@ -214,7 +214,7 @@ class Pcap : public Capture {
       return problem("the head of the capture is cut off", "a whole capture");
     little_ = buffer_[0] != 0xa1;
     nanoseconds_ = (little_ ? buffer_[0] : buffer_[3]) == 0x4d;
-    link_ = number(20) & 0xffff;  // above it stand lengths of checksums
+    link_ = number(20) & 0xffff;  // the upper bits hold the length of the checksum
     return is_known_link(link_) ? std::nullopt : std::optional(unknown_link(link_));
   }
 
@@ -310,7 +310,7 @@ Result<std::optional<Packet>> Pcapng::next() {
   while (true) {
     if (const Got got = take(12); got != Got::all) return stop(got);
     const std::uint32_t type = number(0);
-    if (type == kSection) {  // the same in both byte orders; the mark that follows tells which
+    if (type == kSection) {  // the same in both byte orders; the magic number gives the order
       little_ = buffer_[8] == 0x4d;
       interfaces_.clear();
     }

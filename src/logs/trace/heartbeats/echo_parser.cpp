@@ -38,7 +38,7 @@ std::optional<Stamp> take_front_of_echo(std::string_view& text) {
     text.remove_prefix(wrapping.own);
   }
   for (int count = 0; count < 3; ++count) {
-    // The indent of a line stays.
+    // Removes a separator behind a timestamp, but keeps the line's indentation.
     if (out && !text.empty() &&
         std::string_view("-:|,;>\t").find(text.front()) != std::string_view::npos &&
         !text.starts_with("--"))
@@ -74,7 +74,7 @@ std::optional<Problem> EchoParser::begin(EchoRun run) {
 bool EchoParser::begins_again(const Echo& echo, const std::optional<Stamp>& stamp) const {
   const EchoRun& run = runs_[echo.run];
   if (run.answers == 0 || echo.number >= kSeenNumbers) return false;
-  // A copy follows at once. A late answer has waited for long.
+  // A duplicate follows at once, and a late reply has a long round trip. Neither is a restart.
   if (echo.number == run.last.number) {
     StampClock clock = clock_;
     return stamp && clock.at(*stamp).value_or(0) - run.last.stamp_ns > milliseconds(900).ns;

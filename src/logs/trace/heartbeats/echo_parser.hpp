@@ -1,5 +1,5 @@
 #pragma once
-// What programs like ping tell of their answers.
+// The base of the parsers for ping and similar programs.
 
 #include <algorithm>
 #include <memory>
@@ -13,12 +13,12 @@
 
 namespace flatline::trace {
 
-/// An answer to a ping.
+/// A reply to a ping.
 struct Echo {
   std::size_t run = 0;
   std::int64_t number = 0;
-  std::int64_t time_ns = 0;   ///< There and back.
-  std::int64_t stamp_ns = 0;  ///< When its line was written, if its run has stamps.
+  std::int64_t time_ns = 0;   ///< The round trip.
+  std::int64_t stamp_ns = 0;  ///< When the line was written, if the run has timestamps.
   std::int64_t line = 0;
 };
 
@@ -27,11 +27,11 @@ struct EchoRun {
   std::string target;
   std::int64_t first_line = 0;
   std::int64_t numbers_from = 0;        ///< The number of the first ping sent.
-  std::int64_t highest = -1;            ///< Of all numbers told of, answered or not.
-  std::optional<std::int64_t> sent;     ///< As the end says.
-  std::optional<Duration> interval;     ///< Between pings, if the file tells.
+  std::int64_t highest = -1;            ///< The highest number seen, answered or not.
+  std::optional<std::int64_t> sent;     ///< From the summary at the end.
+  std::optional<Duration> interval;     ///< Between pings, if the file gives it.
   std::optional<std::int64_t> date_ns;  ///< What `date` printed above the run.
-  std::int64_t step_ns = 0;             ///< How fine the stamps are; 0: there are none.
+  std::int64_t step_ns = 0;             ///< The resolution of the timestamps; 0: there are none.
   std::int64_t answers = 0;
   std::uint64_t seen = 0;  ///< A bit for each answer with a number below 64.
   Echo first, last;
@@ -50,28 +50,28 @@ class EchoParser {
   EchoParser& operator=(const EchoParser&) = delete;
   virtual ~EchoParser() = default;
 
-  /// Reads one line; `found` then has its answers.
+  /// Reads one line; found() then has its replies.
   std::optional<Problem> read(std::string_view line);
   [[nodiscard]] const std::vector<Echo>& found() const { return found_; }
 
-  /// The rest once all lines are read.
+  /// runs() and facts() are complete once all lines are read.
   [[nodiscard]] const std::vector<EchoRun>& runs() const { return runs_; }
   [[nodiscard]] virtual TraceFacts facts() const { return facts_; }
   /// Whether a run is read. `wanted` is the target that the user names, or empty.
   [[nodiscard]] virtual bool is_read(std::size_t run, const std::string& wanted) const {
     return wanted.empty() || runs_[run].target == wanted;
   }
-  /// Why some runs are not read although no target is wanted; empty if all are.
+  /// Why some runs are skipped although the user names no target; empty if none is.
   [[nodiscard]] virtual std::string why() const { return {}; }
 
  protected:
-  /// A line without its wrappers, and without the stamp in front of it.
+  /// Parses a line whose wrappers and leading timestamp are removed.
   virtual std::optional<Problem> take(std::string_view text, const std::optional<Stamp>& stamp) = 0;
-  /// Adds an answer to its run. A problem if only some answers of the run have a stamp.
+  /// Adds a reply to its run. Fails if only some replies of the run have a timestamp.
   std::optional<Problem> add(Echo echo, const std::optional<Stamp>& stamp);
   /// Begins a run at this line.
   std::optional<Problem> begin(EchoRun run);
-  /// Whether this answer shows that the program was started again, although no title says so.
+  /// Whether this reply shows that the program was restarted, although no title line says so.
   [[nodiscard]] bool begins_again(const Echo& echo, const std::optional<Stamp>& stamp) const;
 
   const LineReader& lines_;
@@ -81,22 +81,22 @@ class EchoParser {
  private:
   std::vector<Echo> found_;
   StampClock clock_, date_clock_;
-  std::optional<std::int64_t> date_ns_;  // of a line since the last run began
+  std::optional<std::int64_t> date_ns_;  // from the latest line of `date` since the last run began
   std::string buffer_;
 };
 
-/// Takes off the front of a line what docker, journald, ts or a loop have put there, and the stamp
-/// of ping -D. Gives the stamp that is nearest to the program.
+/// Removes the prefixes of docker, journald, ts or a shell loop, and the timestamp of ping -D.
+/// Returns the finest timestamp; among equals, the one nearest to the program.
 std::optional<Stamp> take_front_of_echo(std::string_view& text);
 
-/// The value of an option in a command that stands in the file: "$ ping -i 0.2 db". Nothing if the
-/// line does not call that program, or without the option.
+/// The value of an option in a command line within the file: "$ ping -i 0.2 db". Nothing if the
+/// line does not call that program, or lacks the option.
 std::optional<Duration> option_in_command(std::string_view line, std::string_view program,
                                           std::string_view option, std::int64_t ns_per_unit);
 
 std::unique_ptr<EchoParser> ping_parser(const LineReader& lines);
 std::unique_ptr<EchoParser> windows_ping_parser(const LineReader& lines);
-/// Of PowerShell's Test-Connection.
+/// For PowerShell's Test-Connection.
 std::unique_ptr<EchoParser> test_connection_parser(const LineReader& lines);
 std::unique_ptr<EchoParser> fping_parser(const LineReader& lines);
 std::unique_ptr<EchoParser> mtr_parser(const LineReader& lines);

@@ -1,7 +1,8 @@
-// Makes arrivals of the answers to pings. Each target is a sender, and its runs are joined.
+// Turns replies to pings into arrivals. Each target is a sender, and its runs are joined.
 //
-// Times are those of the stamps. Without stamps an answer came when its number was due, plus its
-// time there and back; with stamps of whole seconds also, as far as these allow it.
+// A fine timestamp is the time of arrival. Without timestamps, a reply arrives at the time its ping
+// was due, plus the round trip. With timestamps of whole seconds the same holds, but the result is
+// kept within the stamped second.
 
 #include <algorithm>
 #include <deque>
@@ -13,10 +14,10 @@
 namespace flatline::trace {
 namespace {
 
-constexpr Duration kUsualPeriod = seconds(1);  // of ping, fping and mtr, unless told otherwise
-/// Finer stamps are the instants of arrival, coarser ones only say where these lie.
+constexpr Duration kUsualPeriod = seconds(1);  // the default of ping, fping and mtr
+/// A timestamp up to this resolution is the time of arrival. A coarser one only bounds it.
 constexpr std::int64_t kFineStep = milliseconds(100).ns;
-/// A stamp that moves so far from one answer to the next tells of a clock, not of a silence.
+/// A jump this large between two replies is a change of the clock, not a silence.
 constexpr std::int64_t kStrayStep = hours(31 * 24).ns;
 
 std::unique_ptr<EchoParser> parser_of(Format format, const LineReader& lines) {
@@ -31,14 +32,15 @@ std::int64_t time_of_pings(std::int64_t count, Duration interval) {
   return interval.ns * std::min(count, kLongestTime.ns / std::max<std::int64_t>(interval.ns, 1));
 }
 
-// When an answer came by its number and its time, from ping 0 on.
+// The arrival of a reply by its number and round trip, counted from ping 0.
 std::int64_t due(const Echo& echo, Duration interval) {
   return time_of_pings(echo.number, interval) + echo.time_ns;
 }
 
-/// Stamps of whole seconds held against one interval.
+/// Fits timestamps of whole seconds to one interval between pings.
 struct Stretches {
-  /// Answers that one clock explains: by so much the stamps run ahead of the numbers.
+  /// Consecutive replies that one offset explains. The offset of the timestamps from due() lies
+  /// between `least` and `most`.
   struct Stretch {
     std::int64_t answers = 0, least = 0, most = 0;
   };
@@ -46,7 +48,7 @@ struct Stretches {
   void add(const Echo& echo, std::int64_t step_ns) {
     constexpr std::size_t kMost = 10'000;
     const std::int64_t least = echo.stamp_ns - due(echo, interval), most = least + step_ns;
-    // A program that was held up, or a clock that was set, begins another one.
+    // A stalled program, or a clock that was set, begins a new stretch.
     const bool other = all.empty() || least > all.back().most || most < all.back().least;
     if (other && all.size() < kMost) all.push_back({0, least, most});
     Stretch& last = all.back();
@@ -55,7 +57,7 @@ struct Stretches {
     last.least = std::max(last.least, least);
     last.most = std::min(last.most, most);
   }
-  /// The instant of the next answer. REQUIRES: add() has had it.
+  /// The arrival time of the next reply. REQUIRES: add() was called with it.
   std::int64_t take(const Echo& echo) {
     if (!ahead || all[now].answers == 0) {
       if (ahead && now + 1 < all.size()) ++now;
@@ -73,7 +75,7 @@ struct Stretches {
   std::optional<std::int64_t> ahead{};
 };
 
-// The plainest interval that fits the stamps of the first and the last answer.
+// The roundest interval that fits the timestamps of the first and the last reply.
 std::optional<Duration> interval_by_stamps(const EchoRun& run) {
   const std::int64_t places = run.last.number - run.first.number;
   const std::int64_t took =
@@ -86,7 +88,7 @@ std::optional<Duration> interval_by_stamps(const EchoRun& run) {
   return Duration{most / step * step};
 }
 
-/// Gives the answers of a file again: from memory if they all were kept, else from the file.
+/// Replays the replies of a file: from memory if all were kept, else from the file.
 class EchoReplay {
  public:
   EchoReplay(const std::string& path, Format format, const std::deque<Echo>& kept, std::size_t all)
@@ -143,7 +145,7 @@ class EchoSource : public Source {
     std::int64_t numbers_from = 0, runs = 0, pings = 0;
     std::optional<std::int64_t> sent;
     bool is_loop = true;    // each run has one ping
-    bool has_times = true;  // each answer has a stamp, or a date above it
+    bool has_times = true;  // each reply has a timestamp, or a date above it
     std::optional<Arrival> last;
     std::int64_t first_ns = 0;
   };
@@ -166,7 +168,7 @@ class EchoSource : public Source {
   std::unique_ptr<EchoParser> parser_;
   std::deque<Echo> kept_;
   std::size_t answers_ = 0;
-  std::optional<Problem> problem_;  // that ended the reading
+  std::optional<Problem> problem_;  // the error that ended the reading
   std::optional<EchoReplay> replay_;
   std::vector<Target> targets_;  // by sender
   std::vector<Plan> plans_;      // by run
@@ -290,7 +292,7 @@ void EchoSource::doubt_runs(const std::string& wanted) {
                    " assumed",
                run.first_line);
     }
-    // Nothing says how long the loop waited.
+    // Without times, the file does not show how long the loop waited.
     facts_.waits = facts_.waits || (is_loop && !target.has_times);
     has_copies = has_copies || run.answers > run.count() + run.count() / 4 + kSilence;
     if (target.runs == 1 || is_loop) continue;
@@ -350,7 +352,7 @@ std::int64_t EchoSource::instant_of(const Echo& echo, std::int64_t seq) {
     facts_.doubts.push_back({"The stamp of line " + std::to_string(echo.line) +
                              " lies more than a month from the one before it. The numbers of the "
                              "pings tell the time there."});
-  // It was sent when its number was due.
+  // Assume that this ping was sent when its number was due.
   const std::int64_t placed =
       target.last->sent->ns + echo.time_ns +
       time_of_pings(std::max<std::int64_t>(seq - *target.last->seq, 0), plan.stretches.interval);
@@ -381,7 +383,7 @@ Result<std::optional<Arrival>> EchoSource::next() {
   if (!target.last) target.first_ns = arrival.at.ns;
   if (target.last && arrival.at < target.last->at) {
     const std::int64_t step_ns = parser_->runs()[echo->run].step_ns;
-    // Without stamps, the order of the lines is surer than the interval that is assumed.
+    // Without timestamps, the order of the lines is more reliable than the assumed interval.
     if (step_ns > 0 && target.last->at - arrival.at > kLargestStepBack)
       return refusal("time goes backwards by more than 1 s", "the output of one ping -D");
     if (step_ns > 0 && step_ns <= kFineStep) repaired("time stepped back", line_);

@@ -1,5 +1,5 @@
 #pragma once
-// Forms that are known and not read: what they are called, and what to use in their place.
+// Formats that flatline recognises but does not read: their names, and what to use instead.
 
 #include <optional>
 #include <span>
@@ -9,8 +9,8 @@ namespace flatline::trace {
 
 struct ForeignForm {
   std::string_view name;     ///< "an SQL dump"
-  std::string_view instead;  ///< The command or option that gives a form that is read.
-  bool is_sure = false;      ///< Its rows may look like others, but never are.
+  std::string_view instead;  ///< The command or option that gives a readable format.
+  bool is_sure = false;      ///< Refused even if its rows look like a readable table.
 };
 std::optional<ForeignForm> foreign_form(std::span<const std::string_view> lines);
 

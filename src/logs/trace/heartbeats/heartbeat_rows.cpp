@@ -1,4 +1,4 @@
-// Of the rows of a log or a table those that tell of heartbeats.
+// Selects the rows of a log or a table that report heartbeats.
 
 #include "trace/heartbeats/heartbeat_rows.hpp"
 
@@ -57,13 +57,13 @@ class HeartbeatRows : public FieldRows {
   std::vector<std::string_view> fields_;
 };
 
-// The column whose texts say in which rows a heartbeat came: where most of them speak of one, else
-// the one whose name says that it holds what happened.
+// The text column that shows which rows are heartbeats: the one that mentions heartbeats most
+// often, else the one with a name such as "message".
 std::optional<std::size_t> column_of_texts(const FieldRows& rows, bool is_log) {
   std::optional<std::size_t> best;
   std::size_t most = 0;
   for (std::size_t i = 0; i < rows.width(); ++i) {
-    // "hb-3" is a host.
+    // Skip senders and times: "hb-3" may be the name of a host.
     const std::string name = i < rows.columns().size() ? rows.columns()[i] : "";
     if (rank_of(name, Meaning::sender) || rank_of(name, Meaning::arrival)) continue;
     std::size_t count = 0;
@@ -78,7 +78,7 @@ std::optional<std::size_t> column_of_texts(const FieldRows& rows, bool is_log) {
   return Columns(rows).named(Meaning::text, [](std::size_t) { return true; });
 }
 
-// What speaks against taking these lines of a log for heartbeats.
+// The reasons to doubt that these lines of a log are heartbeats.
 RowGuess guess_of(const Phrase& phrase, std::span<const std::string_view> texts) {
   RowGuess out;
   const std::string text = phrase.text(), usual = "; the most usual have \"" + text + "\"";
@@ -95,7 +95,8 @@ RowGuess guess_of(const Phrase& phrase, std::span<const std::string_view> texts)
   return out;
 }
 
-// A loop repeats its line of failure. A log of alarms has one such line for each alarm.
+// Tells a log of alarms from the log of a shell loop. A loop repeats its failure line during an
+// outage, and a log of alarms has one such line for each alarm.
 bool has_many_alarms(std::span<const std::string_view> texts, const std::optional<Phrase>& phrase) {
   std::size_t downs = 0, runs = 0;
   bool was_down = false;

@@ -1,5 +1,5 @@
 #pragma once
-// Rows of logs: lines of text or JSON, among them those that tell of heartbeats.
+// Reads logs of text or JSON as rows, and selects the rows that report heartbeats.
 
 #include <memory>
 #include <span>
@@ -12,17 +12,17 @@ namespace flatline::trace {
 /// The lines of a log as rows of two fields, its time and the rest. Lines without a time are passed
 /// over.
 Result<std::unique_ptr<FieldRows>> open_log_lines(LineReader lines);
-/// Whether a line begins as those of a log do: with a time stamp, maybe behind a prefix, and then a
-/// text and not another field of a table.
+/// Whether a line looks like that of a log: an optional prefix, a timestamp, and then text instead
+/// of another field of a table.
 bool is_log_line(std::string_view line);
 /// Whether a line holds a time and nothing else, as date prints it.
 bool is_time_alone(std::string_view line);
-/// Whether such lines stand above those that tell what was then: date; redis-cli ping.
+/// Whether such lines precede the lines that they date, as from `date; redis-cli ping`.
 bool has_times_above(std::span<const std::string_view> lines);
 
-/// If a column says what happened, only the rows in which a heartbeat came, with what that text
-/// says of its sender and number as further columns. In a log, where a column is called so that it
-/// must say it, this fails if it is not clear which rows these are.
+/// If a column says what happened, keeps only the rows that report a heartbeat, and adds the sender
+/// and the number from that text as further columns. Fails if there is such a column but it is
+/// unclear which rows are heartbeats, or if a log rather reports alarms.
 Result<std::unique_ptr<FieldRows>> heartbeats_among(std::unique_ptr<FieldRows> rows, bool is_log);
 
 }  // namespace flatline::trace

@@ -54,8 +54,8 @@ std::int64_t median_of(std::vector<std::int64_t> values, std::size_t part, std::
   return values[place];
 }
 
-// How often leases are renewed. Their ages are spread evenly over that time when they are looked
-// at, whatever the clocks: the middle half covers half of it.
+// Estimates the interval between renewals. The ages of leases at the samples are uniform over that
+// interval, whatever the clock offsets. So the interval is twice their interquartile range.
 std::int64_t interval_of(const Leases& leases) {
   constexpr std::size_t kEnough = 100'000;
   std::vector<std::int64_t> ages;
@@ -87,10 +87,10 @@ class LeaseBeats {
              std::vector<LeaseBeat>& out)
       : node_(node), interval_(interval_ms), step_(step_ms), out_(out) {}
 
-  /// Gives how often nobody looked for a while.
+  /// Returns the number of gaps in the samples.
   std::int64_t add(const Renewals& renewals) {
     std::int64_t unseen = 0;
-    // How late the node's clock and the exporter make a lease look at best.
+    // The smallest age of the lease: the offset of the node's clock, plus the exporter's delay.
     std::int64_t least = renewals.front().seen_ms - renewals.front().renewed_ms;
     for (const SampleReader::Renewal& one : renewals)
       least = std::min(least, one.seen_ms - one.renewed_ms);
@@ -104,8 +104,8 @@ class LeaseBeats {
       const std::int64_t age = before.seen_ms - before.renewed_ms - least;
       std::int64_t from = last_;
       if (age > interval_ + interval_ / 2) {
-        // Silent until that look, and heard again by the renewal that was seen next. In between,
-        // the middle is as likely as anything.
+        // The node was silent until the earlier sample, and had resumed by the renewal in the next
+        // one. Assume that it resumed halfway between them.
         const std::int64_t heard = before.seen_ms - least;
         const std::int64_t since = std::max<std::int64_t>(0, now.renewed_ms - heard - 1);
         from = now.renewed_ms - since / interval_ / 2 * interval_;

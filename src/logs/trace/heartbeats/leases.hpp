@@ -2,10 +2,10 @@
 // Renewals of Kubernetes' node leases, which kube-state-metrics exports as kube_lease_renew_time:
 // heartbeats of every node, for as long as Prometheus keeps them.
 //
-// Each sample says only when a lease was renewed last. Between two samples the renewals came as
-// usual, unless the lease was older than usual when it was looked at: then the node was silent from
-// that renewal on, at least until that look. So a silence that is longer than the step between two
-// samples is always seen, and its length is known to half a step; a shorter one is seen by chance.
+// Each sample gives only the time of the last renewal. Renewals between two samples are assumed to
+// be regular, unless a sample shows an unusually old lease: then the node was silent from that
+// renewal at least until that sample. So a silence longer than the sampling step is always seen,
+// and its length is known to half a step. A shorter one is seen only by chance.
 
 #include <memory>
 #include <string>

@@ -1,4 +1,4 @@
-// Lines of a log: the time in front of each, and what it says.
+// Reads a log as rows of two fields: the timestamp and the message.
 
 #include <algorithm>
 #include <array>
@@ -21,7 +21,7 @@ struct Stamps {
   std::size_t count = 0;
 };
 
-// Whether the time is named as one of something else: "sent=2026-...".
+// Whether a key shows that the time is not that of the arrival: "sent=2026-...".
 bool is_named_otherwise(std::string_view line, std::size_t begin) {
   while (begin > 0 && (line[begin - 1] == '"' || line[begin - 1] == '\'')) --begin;
   if (begin == 0 || line[begin - 1] != '=') return false;
@@ -30,8 +30,8 @@ bool is_named_otherwise(std::string_view line, std::size_t begin) {
   return is_other_time(line.substr(from, begin - 1 - from));
 }
 
-// The stamps in front of what a line says. Looking for a second one takes long, so where a log
-// usually `has_one`, only a colon is a reason to.
+// The timestamps in front of a line's message. The search for a second one is slow. So if the log
+// usually `has_one`, the search goes on only where a colon follows.
 Stamps stamps_of(std::string_view line, bool has_one = false) {
   Stamps out;
   std::size_t from = 0;
@@ -83,7 +83,7 @@ class LogLines : public FieldRows {
   bool split(std::string_view line);
 
   LineReader lines_;
-  std::size_t stamp_ = 0;  // which of them
+  std::size_t stamp_ = 0;      // the index of the timestamp to use
   bool has_one_stamp_ = true;  // in each of the first lines
   std::string message_;
   bool times_above_ = false;  // times stand on lines of their own
@@ -92,8 +92,8 @@ class LogLines : public FieldRows {
   std::array<std::string_view, 2> fields_;
 };
 
-// The program's own stamp, which comes last, is nearest to what happened; but not one in whole
-// seconds, or without a day, behind a better one.
+// Prefers the finest timestamp, and then one with a year. Among equals the last one wins: it is the
+// program's own, and nearest to the event.
 void LogLines::choose_stamp(const std::vector<std::string_view>& lines) {
   constexpr std::int64_t kFine = 1'000'000;
   std::array<std::size_t, kMostStamps> better{};

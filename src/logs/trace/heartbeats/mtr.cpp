@@ -1,10 +1,10 @@
-// Arrivals from the output of mtr --raw, which names hosts by their place on the way, from 0:
+// Arrivals from the output of mtr --raw, which numbers the hosts by their hop, from 0:
 //
 //   x 1 33001         sent to host 1, with this number
 //   h 1 192.0.2.7     its address; "d" its name
 //   p 1 4352 33001    answered after so many microseconds
 //
-// The last host is the target. Before mtr knows how far away that is, it looks for hosts behind it,
+// The last host is the target. Until mtr knows the target's distance, it also probes later hops,
 // and the target answers for them too.
 
 #include <algorithm>
@@ -19,9 +19,9 @@ namespace flatline::trace {
 namespace {
 
 constexpr std::size_t kMostHosts = 256;
-constexpr std::size_t kMostPending = 100'000;  // it has 32,536 numbers
+constexpr std::size_t kMostPending = 100'000;  // mtr has 32,536 sequence numbers
 
-/// A line of it: a letter, the host, and what follows.
+/// A line of mtr: a letter, the hop, and the rest.
 struct MtrLine {
   char letter = 0;
   std::size_t host = 0;
@@ -66,7 +66,8 @@ class Mtr : public EchoParser {
  public:
   explicit Mtr(const LineReader& lines) : EchoParser(lines) { facts_.format = Format::mtr; }
 
-  // Of each run of mtr, the nearest place at which the wanted host, or else the last, has answered.
+  // In each run of mtr, only one hop is read: the nearest at which the wanted host answered. The
+  // default is the last host.
   [[nodiscard]] bool is_read(std::size_t run, const std::string& wanted) const override {
     const auto next = std::upper_bound(starts_.begin(), starts_.end(), run);
     const std::size_t begin = *(next - 1);
@@ -94,10 +95,10 @@ class Mtr : public EchoParser {
   std::optional<Problem> take(std::string_view text, const std::optional<Stamp>& stamp) override;
   std::optional<Problem> take_answer(const MtrLine& line, const std::optional<Stamp>& stamp);
 
-  std::vector<std::string> names_;        // by place, as the runs
-  std::map<std::int64_t, Sent> pending_;  // by mtr's number, which is used again and again
+  std::vector<std::string> names_;        // by hop, parallel to `runs_`
+  std::map<std::int64_t, Sent> pending_;  // by mtr's number, which it reuses
   std::optional<Duration> interval_;
-  std::vector<std::size_t> starts_{0};  // where the places of each run of mtr begin among the runs
+  std::vector<std::size_t> starts_{0};  // for each run of mtr, its first index in `runs_`
   std::int64_t first_sent_ = -1, last_sent_ = -1;  // mtr's numbers
 };
 
@@ -111,7 +112,8 @@ std::optional<Problem> Mtr::take(std::string_view text, const std::optional<Stam
     return std::nullopt;
   }
   if (line->letter == 'x') {
-    // Each run of mtr begins with the same number, which a long run only reaches from 65535.
+    // Each run of mtr begins with the same number. A long run also returns to that number, but only
+    // after 65535.
     constexpr std::int64_t kLastNumber = 65535;
     if (line->numbers[0] == first_sent_ && line->host == 0 && last_sent_ != kLastNumber &&
         lines_.ended()) {
@@ -132,7 +134,7 @@ std::optional<Problem> Mtr::take(std::string_view text, const std::optional<Stam
   if (line->letter == 'h') run.target = shown(line->text);
   if (line->letter == 'd') names_[line->host] = shown(line->text);
   if (line->letter == 'x') {
-    // The last number may lack digits, but it was sent all the same.
+    // The number in the last line may be cut off, but the ping was sent.
     pending_[line->numbers[0]] = {line->host, ++run.highest};
     run.sent = run.highest + 1;
     if (pending_.size() > kMostPending) pending_.clear();
@@ -146,7 +148,7 @@ std::optional<Problem> Mtr::take_answer(const MtrLine& line, const std::optional
     return lines_.problem("", "the answer has no number, so that lost ones can't be told",
                           "the output of mtr --raw of version 0.87 or later");
   const auto sent = pending_.find(line.numbers[1]);
-  // The file may begin behind the line that tells of it.
+  // The file may begin after the line that sent this ping.
   if (sent == pending_.end() || sent->second.host != line.host) return std::nullopt;
   if (line.numbers[0] > kLongestTime.ns / 1000)
     return lines_.problem("", "the answer took more than 36 years", "microseconds");

@@ -6,7 +6,7 @@ namespace flatline::trace {
 namespace {
 
 constexpr std::int64_t kWindow = 64;
-// A counter that overflows begins again just as it ended.
+// The sizes at which counters wrap around to 0.
 constexpr std::int64_t kCounters[] = {std::int64_t{1} << 16, std::int64_t{1} << 32};
 constexpr std::int64_t kNearOverflow = 32;
 constexpr std::int64_t kMost = std::int64_t{1} << 60;
@@ -14,8 +14,7 @@ constexpr std::int64_t kMostMissed = 1'000'000;
 
 }  // namespace
 
-// Time from a number to the next, as measured since the sender began; 0 as long as that tells
-// little.
+// The mean time between two numbers since the sender started; 0 while there are too few.
 std::int64_t Numbering::interval_ns() const {
   constexpr std::int64_t kFewest = 3;
   const std::int64_t numbers = highest_ - first_;
@@ -28,18 +27,19 @@ std::int64_t Numbering::due_after_ns(std::int64_t number) const {
   return number - highest_ > kMost / interval ? 0 : (number - highest_) * interval;
 }
 
-// One that is late was not seen yet and lies shortly before the highest; a copy follows at once.
+// A lower number is no restart if it is late (not seen yet, and just below the highest) or a
+// duplicate (it follows at once).
 bool Numbering::is_restart(std::int64_t number, std::int64_t waited_ns) const {
   const std::int64_t interval = interval_ns();
   if (interval <= 0) return false;
   const std::int64_t back = highest_ - number;
   if (back < 0) {
-    // So many cannot have been sent since.
+    // A jump ahead is a restart if there was no time to send so many heartbeats.
     constexpr std::int64_t kMuchMore = 100, kFew = 1000;
     return !may_leap_ && -back > kFew && -back / kMuchMore > waited_ns / interval;
   }
   const bool was_seen = back < kWindow ? (seen_ >> back & 1) != 0 : true;
-  constexpr std::int64_t kFirstLate = 3;  // what was sent before the record began
+  constexpr std::int64_t kFirstLate = 3;  // late ones that were sent before the record began
   const bool before_all = number < lowest_ - kFirstLate;
   return back > 0 && (was_seen || before_all) && waited_ns >= interval / 4;
 }
@@ -62,7 +62,7 @@ void Numbering::see(std::int64_t number) {
 }
 
 Numbering::Numbered Numbering::take(std::int64_t number, std::int64_t at_ns) {
-  if (number > kMost) return {number};  // it counts nothing
+  if (number > kMost) return {number};  // too large to be a counter
   const std::int64_t waited_ns = at_ns - last_ns_;
   last_ns_ = at_ns;
   if (!any_) {
@@ -80,7 +80,7 @@ Numbering::Numbered Numbering::take(std::int64_t number, std::int64_t at_ns) {
   }
   bool restarted = false;
   if (is_restart(number, waited_ns)) {
-    // Its place is where it would be had the sender gone on.
+    // Continue with the number that the sender would have reached without the restart.
     const std::int64_t interval = interval_ns();
     const std::int64_t missed =
         std::clamp<std::int64_t>((waited_ns + interval / 2) / interval - 1, 0, kMostMissed);

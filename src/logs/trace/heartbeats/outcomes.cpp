@@ -24,7 +24,7 @@ std::optional<OutcomeField::Holds> outcome_in(const Columns& all, std::size_t co
   if (is(Meaning::success) && are_flags) return Holds::success_flags;
   if (is(Meaning::failure)) return are_flags ? std::optional(Holds::failure_flags) : std::nullopt;
   if (is(Meaning::round_trip) && all[column].given() * 2 > rows) return Holds::round_trips;
-  // Without a name, the contents tell.
+  // A column without a name is judged by its contents.
   const bool is_nameless =
       all.name(column).empty() || column_words(all.name(column)).starts_with("http");
   if (is_nameless && count([](std::string_view cell) { return cell == "200"; }) * 2 > rows)
@@ -32,7 +32,7 @@ std::optional<OutcomeField::Holds> outcome_in(const Columns& all, std::size_t co
   if (is_nameless && are_flags && all[column].numbers == 0 &&
       count([](std::string_view cell) { return kTrueCells.has(cell); }) * 2 > rows)
     return Holds::success_flags;
-  // A word that stands in all rows is no verdict, and texts are judged as sentences.
+  // A failure word in every row says nothing about one heartbeat. Phrase judges columns of text.
   if (is(Meaning::text) || count(says_failure) == rows) return std::nullopt;
   return Holds::anything;
 }
@@ -49,10 +49,11 @@ bool OutcomeField::failed(std::string_view cell) const {
     case Holds::success_flags:
       return kFalseCells.has(cell);
     case Holds::failure_flags:
-      // A counter of failures stays at 1 after the first.
+      // "1" is no failure: the column may be a counter of failures, which stays at 1 after the
+      // first.
       return cell != "1" && kTrueCells.has(cell);
     case Holds::errors:
-      // A number may be the error of a clock.
+      // A number in a column "error" may be the error of a clock, so only text counts.
       return cell.find_first_not_of("0123456789.,+-e") != std::string_view::npos &&
              !is_digit(cell.front()) && !says_success(cell) && !is_blank_cell(cell) &&
              !kFalseCells.has(cell);

@@ -27,7 +27,7 @@ struct OutcomeField {
   [[nodiscard]] bool failed(std::string_view cell) const;
 };
 
-/// All such columns, told by their names and by what stands in many rows.
+/// All such columns, recognised by their names and contents.
 std::vector<OutcomeField> outcomes_of(const FieldRows& rows, const RowLayout& layout);
 
 }  // namespace flatline::trace

@@ -11,20 +11,20 @@
 namespace flatline::trace {
 namespace {
 
-// So many packets are looked at before it is decided which of them are heartbeats.
+// This many packets are read ahead to decide which packets are heartbeats.
 constexpr std::size_t kLookedAtPackets = 20'000;
 
 // A packet passes all interfaces of a host within this time.
 constexpr std::int64_t kCopyWithinNs = 1'000'000;
 
-/// What goes from one endpoint to another.
+/// The packets from one endpoint to another.
 struct Flow {
   std::vector<std::int64_t> times;
   bool is_doubled = false;  // most packets were captured more than once
 
   void drop_copies();
   [[nodiscard]] std::int64_t usual_gap() const;
-  // How many of its packets come at about the usual distance.
+  // How many packets follow their predecessor at about the usual interval.
   [[nodiscard]] std::size_t regular() const;
   [[nodiscard]] bool answers(const Flow& questions) const;
 };
@@ -62,13 +62,14 @@ std::size_t Flow::regular() const {
   return count;
 }
 
-// Each answer has a question of its own before it, and most follow it closely.
+// Whether this flow answers `questions`: each packet has its own request before it, and most follow
+// that request closely.
 bool Flow::answers(const Flow& questions) const {
   const std::int64_t soon = questions.usual_gap() / 4;
   std::size_t asked = 0, answered = 0, prompt = 0;
   for (const std::int64_t at : times) {
     while (asked < questions.times.size() && questions.times[asked] <= at) ++asked;
-    // The capture may begin between a question and its answer.
+    // The capture may begin between a request and its reply.
     if (asked == 0) continue;
     if (++answered > asked) return false;
     if (at - questions.times[asked - 1] < soon) ++prompt;
@@ -81,7 +82,7 @@ struct Received {
   std::map<Endpoint, Flow> from;
   std::size_t count = 0;
 };
-/// By receiver, and by whether they are replies to echoes.
+/// By receiver, and by whether the packets are echo replies.
 using Traffic = std::map<std::pair<Endpoint, bool>, Received>;
 
 Traffic traffic_of(const std::deque<Packet>& packets) {
@@ -133,15 +134,15 @@ class Packets : public Source {
   std::string target_;
   std::deque<Packet> ahead_;
   Endpoint receiver_;
-  std::set<Endpoint> peers_;  // get heartbeats from the receiver
+  std::set<Endpoint> peers_;  // endpoints to which the receiver sends heartbeats
   bool several_peers_ = false;
   std::set<std::pair<Endpoint, Endpoint>> doubled_;  // flows, by sender and receiver
-  bool replies_ = false;                             // of echoes
+  bool replies_ = false;                             // the heartbeats are echo replies
   bool with_ports_ = false;                          // several senders share an address
   std::string name_;
   std::map<std::string, std::size_t, std::less<>> places_;
   std::vector<Last> last_;
-  std::vector<Numbering> numbers_;  // of echoes
+  std::vector<Numbering> numbers_;  // by sender, for ICMP echoes
   std::int64_t others_ = 0, line_ = 0;
   bool ended_ = false;
 };
@@ -160,7 +161,7 @@ void Packets::choose_receiver(const Traffic& received) {
     replies_ = to.second;
   }
   if (best == nullptr || best->from.size() != 1) return;
-  // Questions are sent whether or not the other one lives; it is the answers that tell.
+  // Requests are sent whether or not the peer is alive. So if there are replies, use those.
   const Endpoint& only = best->from.begin()->first;
   for (const bool reply : {true, false}) {
     const auto back = received.find({only, reply});
@@ -179,7 +180,8 @@ void Packets::choose_receiver(const Traffic& received) {
   }
 }
 
-// In BFD and the like both sides send by their own clocks, to one port or over one connection.
+// In BFD and the like, both sides send on their own timers, to one port or over one connection.
+// Finds the peers whose reverse flow is also heartbeats.
 void Packets::choose_ways_back(const Traffic& received) {
   const auto forth = received.find({receiver_, replies_});
   if (forth == received.end()) return;
@@ -218,15 +220,15 @@ bool Packets::is_heartbeat(const Packet& packet) const {
          (packet.to == receiver_ || goes_back(packet));
 }
 
-// Heartbeats that were held back also come at once, but on the same interface.
+// Heartbeats that were delayed also arrive together, but on the same interface.
 bool Packets::is_copy(const Packet& packet, const Last& last) const {
   if (!last.any || std::abs(packet.at_ns - last.at_ns) >= kCopyWithinNs) return false;
   return packet.device != 0 ? packet.device != last.device
                             : doubled_.contains({packet.from, packet.to});
 }
 
-// Ports of the sender's side change when it starts again; only if several are in use at once they
-// are several senders.
+// A sender's port changes when it restarts. So ports tell senders apart only if several are in use
+// at the same time.
 void Packets::choose_names() {
   struct Span {
     std::int64_t first = 0, last = 0;

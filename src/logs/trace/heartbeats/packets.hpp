@@ -34,10 +34,10 @@ class Endpoint {
 struct Packet {
   std::int64_t at_ns = 0;
   Endpoint from, to;
-  std::int64_t line = 0;   ///< Of text; of a capture the packet's number.
+  std::int64_t line = 0;   ///< In a capture: the packet's number.
   std::int64_t echo = -1;  ///< The number of an ICMP echo.
-  std::size_t device = 0;  ///< Stands for the interface that saw it; 0: not told.
-  bool is_reply = false;   ///< Of an echo.
+  std::size_t device = 0;  ///< Identifies the interface that saw it; 0: unknown.
+  bool is_reply = false;   ///< An ICMP echo reply.
   bool is_empty = false;   ///< Without payload: it opens, confirms or closes a connection.
 };
 
@@ -56,15 +56,15 @@ class PacketReader {
   [[nodiscard]] virtual std::optional<std::int64_t> since_1970() const { return 0; }
   /// Lines or packets so far that could not be read.
   [[nodiscard]] std::int64_t left_out() const { return left_out_; }
-  /// The line or packet with which the file stops half way; 0: it does not.
+  /// The line or packet within which the file is cut off; 0: it is complete.
   [[nodiscard]] std::int64_t cut_at() const { return cut_at_; }
 
  protected:
   std::int64_t left_out_ = 0, cut_at_ = 0;
 };
 
-/// The heartbeats: of all that is sent, what one receiver gets most regularly, and what it sends
-/// back by its own clock.
+/// Selects the heartbeats: the packets to the receiver with the most regular traffic, and those
+/// that this receiver sends back on its own timer.
 Result<std::unique_ptr<Source>> open_packets(std::unique_ptr<PacketReader> packets, Format format,
                                              const std::string& target);
 

@@ -11,7 +11,7 @@
 namespace flatline::trace {
 namespace {
 
-// One that tells of no heartbeat that came counts as little.
+// A sentence that reports a received heartbeat weighs this many times more than any other.
 constexpr std::size_t kRather = 20;
 const WordList kLevels("log level"), kTelling("log telling");
 const WordList kSpeaks("heartbeat within"), kSpeakingWords("heartbeat word");
@@ -50,12 +50,12 @@ bool is_filling(std::string_view word) {
   return varies(word) || word.find_first_not_of("-|=*/") == std::string_view::npos;
 }
 
-// What a text has in common with others of its kind.
+// What texts of the same kind have in common.
 struct Shape {
-  std::vector<std::string> words;  // empty: has digits, so it varies
+  std::vector<std::string> words;  // empty: a word with digits, which varies
   std::vector<std::string> keys;
   std::size_t count = 0;
-  bool is_other = false;  // tells of no heartbeat that came
+  bool is_other = false;  // does not report a received heartbeat
 
   void add(const Shape& other) {
     count += other.count;
@@ -63,7 +63,7 @@ struct Shape {
       if (std::find(keys.begin(), keys.end(), key) == keys.end()) keys.push_back(key);
     }
   }
-  // How many words are needed: "ping OK" may have "- 12.3" behind it.
+  // How many words a matching text must have: "- 12.3" behind "ping OK" is optional.
   [[nodiscard]] std::size_t needed() const {
     std::size_t end = words.size();
     while (end > 0 && is_filling(words[end - 1])) --end;
@@ -125,8 +125,9 @@ Shapes shapes_of(std::span<const std::string_view> texts, bool speaks) {
   return out;
 }
 
-// The sentence of most texts, together with those that differ only in the name of a sender. One
-// that tells of something else is taken only if nearly all do: "heartbeat, interval 1.002 s".
+// The most frequent sentence, merged with those that differ only in the sender's name. A sentence
+// that reports no received heartbeat wins only if nearly all texts have it: "heartbeat, interval
+// 1.002 s".
 Shape usual_shape(const Shapes& shapes) {
   const auto weight = [](const auto& one) {
     return one.second.count * (one.second.is_other ? 1 : kRather);
@@ -172,7 +173,8 @@ void split_words(std::string_view text, std::vector<Word>& out) {
     text.remove_prefix(end);
     if (mark != std::string_view::npos && mark + 1 == word.size() &&
         equal == std::string_view::npos && !text.empty()) {
-      // "seq: 8123", but not "heartbeat: from ..." whose next word is a plain one.
+      // "seq: 8123" is a key and a value, but "heartbeat: from ..." is not, because a plain word
+      // follows.
       const std::string_view rest = trimmed(text);
       end = std::min(rest.find_first_of(" \t"), rest.size());
       const std::string_view next = bare(rest.substr(0, end));

@@ -1,6 +1,6 @@
 #pragma once
-// The sentence in which a log tells of a heartbeat: its fixed words, and where sender and number
-// stand in it.
+// The sentence in which a log reports a heartbeat: its fixed words, and the positions of the sender
+// and the number.
 
 #include <cstdint>
 #include <optional>
@@ -16,32 +16,33 @@ namespace flatline::trace {
 struct Word {
   std::string_view key, text;
 };
-/// Splits a text into words, without the marks around them.
+/// Splits a text into words, without the punctuation around them.
 void split_words(std::string_view text, std::vector<Word>& out);
 
-/// Whether a text speaks of a heartbeat that came, not of one that is missed or sent.
+/// Whether a text reports a received heartbeat, not a missed or a sent one.
 bool tells_of_heartbeat(std::string_view text);
-/// Whether it tells of anything that did not come or work.
+/// Whether a text reports any failure.
 bool tells_of_failure(std::string_view text);
-/// Whether it says that something works, as the line of a loop does.
+/// Whether a text says that something works, as the line of a shell loop does.
 bool tells_of_life(std::string_view text);
-/// Whether it speaks of heartbeats at all.
+/// Whether a text mentions heartbeats at all.
 bool speaks_of_heartbeats(std::string_view text);
 
 class Phrase {
  public:
-  /// The sentence that most texts about heartbeats have in common; if next to none speaks of
-  /// heartbeats, the one of most texts. Nothing if no sentence makes up a good part of them.
+  /// The most frequent sentence among the texts about heartbeats. If hardly any text mentions
+  /// heartbeats, the most frequent one of all texts, or nothing if it covers less than half of
+  /// them.
   static std::optional<Phrase> learn(std::span<const std::string_view> texts);
 
-  /// What the texts fill in, by the key or by the word before it: "seq", "from".
+  /// The names of the variable parts, from the key or the preceding word: "seq", "from".
   [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
   /// Whether the sentence speaks of heartbeats.
   [[nodiscard]] bool speaks() const { return speaks_; }
-  /// How many of the texts that learn() was given have it.
+  /// How many of the texts given to learn() have the sentence.
   [[nodiscard]] std::size_t count() const { return count_; }
-  /// Adds what stands there in `text` to `fields`, empty where it has none; false, and nothing
-  /// added, if it is another sentence.
+  /// Appends the variable parts of `text` to `fields`; a missing one is empty. Returns false and
+  /// appends nothing if `text` is another sentence.
   bool match(std::string_view text, std::vector<std::string_view>& fields);
   /// The sentence for people: "heartbeat from * seq=*".
   [[nodiscard]] std::string text() const;

@@ -49,7 +49,7 @@ struct Pair {
   std::string_view key, value, unit;
 };
 
-// The last one with a number that is no hop limit or the like: the time in any language.
+// The round trip, in any language: the last pair with a number that is no hop limit or the like.
 std::optional<Pair> time_pair(std::string_view text) {
   for (std::size_t at = text.rfind('='); at != std::string_view::npos && at > 0;
        at = text.rfind('=', at - 1)) {
@@ -107,7 +107,7 @@ PingLine read_start(std::string_view text, PingLine line) {
   text = trimmed(text.substr(5));
   line.address = address_in(text);
   line.target = shown(text.substr(0, text.find_first_of(" (")));
-  // Linux names the size of the data and, in brackets, that of the packet.
+  // Linux's ping counts from 1. Others count from 0, and their title has a colon before the size.
   const std::size_t colon = text.find(": ");
   const bool named = text.find('(') == std::string_view::npos || text.find("): ") == colon - 1;
   line.from_zero = colon != std::string_view::npos && named;
@@ -116,7 +116,7 @@ PingLine read_start(std::string_view text, PingLine line) {
 }
 
 bool is_start_of_ping(std::string_view text) {
-  // "PING 192.0.2.7 OK" is the line of a loop. ping names an address or a size in brackets.
+  // "PING 192.0.2.7 OK" comes from a shell loop. ping's own title has an address or a size.
   const bool has_size = text.find('(') != std::string_view::npos ||
                         text.find(" data bytes") != std::string_view::npos;
   return (text.starts_with("PING ") || text.starts_with("PING6(")) && has_size &&
@@ -164,7 +164,7 @@ PingLine read_ping_line(std::string_view text) {
                       (icmp && rest.find(" ttl=") != std::string_view::npos) ||
                       rest.find(" hlim=") != std::string_view::npos ||
                       (icmp && time && !time->unit.empty());
-  if (!answer && !icmp) return line;  // other programs count as well
+  if (!answer && !icmp) return line;  // other programs also write "seq="
   if (!number || (answer && *number >= kPingNumbers))
     return wrong("icmp_seq", "the reply has no number", "icmp_seq=0 to 65535");
   line.number = *number % kPingNumbers;
@@ -176,7 +176,7 @@ PingLine read_ping_line(std::string_view text) {
 }
 
 std::optional<PingTotals> read_ping_totals(std::string_view line) {
-  // Whatever stands before the numbers is of another program.
+  // Any text before the numbers comes from another program.
   if (const std::size_t sent = line.find(" packets transmitted");
       sent != std::string_view::npos && sent > 0)
     line.remove_prefix(line.find_last_not_of("0123456789", sent - 1) + 1);
@@ -195,7 +195,7 @@ std::optional<PingTotals> read_ping_totals(std::string_view line) {
     const bool share = percent != std::string_view::npos && (end == percent || i == percent + 1);
     std::string_view whole = number;
     const auto value = take_whole(whole);
-    // What ends the line with a unit is the time that all of it took.
+    // The last number of the line, with its unit, is the total time.
     const bool last = trimmed(rest).find(' ') == std::string_view::npos;
     if (past_percent && value && whole.empty() && last && *value <= kLongestTime.ns / 1'000'000)
       out.took = milliseconds(*value);

@@ -15,26 +15,26 @@ inline constexpr std::int64_t kPingNumbers = 65536;
 
 struct PingLine {
   enum class Kind : std::uint8_t {
-    foreign,     ///< Of another program.
-    own,         ///< Of ping, but it tells nothing of a single answer.
+    foreign,     ///< From another program.
+    own,         ///< From ping, but not about a single reply.
     start,       ///< "PING db.example (192.0.2.7) 56(84) bytes of data."
-    answer,      ///<
-    damaged,     ///< An answer that ping itself does not trust.
+    answer,      ///< A valid reply.
+    damaged,     ///< A reply that is truncated or corrupt.
     unanswered,  ///< "no answer yet for icmp_seq=8", or an error with that number.
     end_title,   ///< "--- db.example ping statistics ---"; the next line has the numbers.
-    bad,         ///< An answer that can't be read: `wrong` says why.
+    bad,         ///< A reply that can't be read: `wrong` says why.
   };
   struct Wrong {
     std::string column, message, expected;
   };
 
   Kind kind = Kind::foreign;
-  std::int64_t number = 0;     ///< icmp_seq, below 65536.
-  std::int64_t time_ns = 0;    ///< Round trip.
-  std::string_view address;    ///< Of a start or an answer.
-  bool is_copy = false;        ///< "(DUP!)"
-  std::string target;          ///< Of a start or an end.
-  bool from_zero = false;      ///< It starts a ping that numbers from 0.
+  std::int64_t number = 0;   ///< icmp_seq, below 65536.
+  std::int64_t time_ns = 0;  ///< Round trip.
+  std::string_view address;  ///< Of a start or an answer.
+  bool is_copy = false;      ///< "(DUP!)"
+  std::string target;        ///< Of a start or an end.
+  bool from_zero = false;    ///< For a start: this ping counts from 0.
   Wrong wrong;
 };
 
@@ -46,7 +46,7 @@ struct PingTotals {
   std::int64_t sent = 0, received = 0;
   std::optional<Duration> took;
 };
-/// The numbers of the line below an end_title; nothing if it has others.
+/// The numbers in the line below an end_title; nothing if the line has no totals.
 std::optional<PingTotals> read_ping_totals(std::string_view line);
 
 }  // namespace flatline::trace

@@ -10,8 +10,8 @@
 //   ------        -----------     -----------      -----------      -----    --------
 //   OPS-1         db.example      192.0.2.7                         32       12
 //
-// Both send a ping a second after the answer to the last one, so that silences can't be told. 5.1
-// tells of lost pings by errors alone, which a file may lack.
+// Both wait for a reply and then a second more before the next ping, so the length of a silence is
+// not measured. 5.1 reports lost pings only as errors, which a file may lack.
 
 #include <algorithm>
 #include <vector>

@@ -1,4 +1,4 @@
-// What programs like ping print of many pings together: no heartbeats can be told from it.
+// Recognises the summaries that programs like ping print. They hold no single arrivals.
 
 #include <algorithm>
 
@@ -8,7 +8,7 @@ namespace flatline::trace {
 
 bool is_ping_summary(std::string_view line) {
   const auto has = [&](std::string_view text) { return line.find(text) != std::string_view::npos; };
-  // Only the host stands before it; a log has a time and more words there.
+  // In fping's output only the host precedes the verdict. A log has a time and more words there.
   const std::string_view verdict = trimmed(line.substr(std::min(line.find(' '), line.size())));
   // fping -q and without -l or -c; mtr --report, --csv, --json and --xml.
   return has(" : xmt/rcv/%loss = ") || verdict == "is alive" || verdict == "is unreachable" ||

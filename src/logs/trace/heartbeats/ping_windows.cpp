@@ -7,9 +7,9 @@
 //   Ping statistics for 192.0.2.7:
 //       Packets: Sent = 600, Received = 590, Lost = 10 (1% loss),
 //
-// No word counts, only where numbers and blanks stand: any line below the title that is no answer
-// is a lost ping, up to the statistics, whose numbers are indented. Windows sends a ping a second
-// after the answer to the last one, or after giving it up, so that silences can't be told.
+// So the parser ignores the words, and goes by numbers and blanks. Each line below the title that
+// is no reply is a lost ping, up to the statistics, whose numbers are indented. Windows sends a
+// ping one second after the last reply or timeout, so the length of a silence is not measured.
 
 #include <algorithm>
 #include <array>
@@ -30,7 +30,7 @@ bool has_address_of_6(std::string_view text) {
     std::string_view word = text.substr(0, text.find(' '));
     text = trimmed(text.substr(word.size()));
     if (word.ends_with(':')) word.remove_suffix(1);
-    // A clock has colons too.
+    // A time of day has colons too.
     if ((word.find("::") != std::string_view::npos ||
          std::count(word.begin(), word.end(), ':') == 7) &&
         word.find_first_not_of("0123456789abcdefABCDEF:.") == std::string_view::npos)
@@ -39,7 +39,8 @@ bool has_address_of_6(std::string_view text) {
   return false;
 }
 
-// The round trip behind the last "=" or "<" before the hop limit, which answers over IPv6 lack.
+// The round trip: the number behind the last "=" or "<" before "TTL=". Replies over IPv6 have no
+// "TTL=".
 std::optional<std::int64_t> time_of_answer(std::string_view text) {
   const std::size_t hops = text.find("TTL=");
   const std::string_view head = text.substr(0, hops);
@@ -55,7 +56,7 @@ std::optional<std::int64_t> time_of_answer(std::string_view text) {
   return time.ns;
 }
 
-// "db.example" of a title, "192.0.2.7" without a name.
+// The target in a title: "db.example", or "192.0.2.7" if there is no name.
 std::string target_of(std::string_view title) {
   std::string_view before, address;
   for (std::string_view rest = title; !rest.empty();) {
@@ -85,7 +86,7 @@ std::optional<std::int64_t> sent_of(std::string_view line) {
     if (value.status != DecimalStatus::good) return std::nullopt;
     found.at(count++) = value.ns;
   }
-  // Unsigned: they may be any.
+  // Unsigned, so that huge numbers do not overflow.
   const auto sum = static_cast<std::uint64_t>(found[1]) + static_cast<std::uint64_t>(found[2]);
   if (count < 3 || static_cast<std::uint64_t>(found[0]) != sum) return std::nullopt;
   return found[0];
@@ -105,7 +106,7 @@ class WindowsPing : public EchoParser {
 
   std::int64_t next_ = 0;  // number of the next ping
   Duration now_{};         // when it is sent
-  bool counts_ = false;    // other lines are lost pings
+  bool counts_ = false;    // a line that is no reply counts as a lost ping
 };
 
 std::optional<Problem> WindowsPing::start(std::string_view title) {
@@ -144,7 +145,7 @@ std::optional<Problem> WindowsPing::take(std::string_view line,
   }
   if (text.ends_with(':') || text.ends_with("\xef\xbc\x9a")) {  // the wide colon of Chinese
     counts_ = false;
-    // The title of a ping has the size of its data, that of statistics only the target.
+    // The title of a run has one number, the size of the data. That of the statistics has none.
     std::size_t numbers = 0;
     for (std::string_view rest = text; !rest.empty();) {
       const std::size_t length = std::min(rest.find(' '), rest.size());

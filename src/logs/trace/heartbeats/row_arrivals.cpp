@@ -23,7 +23,7 @@ struct RawRow {
   std::optional<std::int64_t> at_ns, sent_ns, number;
   std::size_t sender = 0;
   std::int64_t line = 0;
-  bool has_end = true;                           // of its line
+  bool has_end = true;                           // its line has a line end
   bool is_local = false, sent_is_local = false;  // stamps without a zone
 };
 
@@ -53,14 +53,15 @@ class RowArrivals : public Source {
  private:
   using Row = std::span<const std::string_view>;
 
-  /// What the rows of one sender have told so far.
+  /// The state of one sender.
   struct Sender {
     explicit Sender(bool numbers_may_leap) : numbers(numbers_may_leap) {}
 
     Numbering numbers;
     std::optional<std::int64_t> first_ns;
     std::int64_t last_ns = 0, before_last_ns = 0, arrivals = 0;
-    std::int64_t shift_ns = 0, former_shift_ns = 0;  // since and before summer time began or ended
+    // After and before the last change of summer time.
+    std::int64_t shift_ns = 0, former_shift_ns = 0;
   };
 
   void add_state() { states_.emplace_back(layout_.seq && layout_.seq->by_option); }
@@ -95,15 +96,15 @@ class RowArrivals : public Source {
   std::vector<Sender> states_;
   StampClock clock_, sent_clock_;
   RowDoubts doubts_;
-  std::optional<RawRow> ahead_;  // read to judge the row before it
+  std::optional<RawRow> ahead_;  // read ahead to judge the previous row
   std::int64_t step_ns_ = 0;
   std::vector<RawRow> newest_first_;
-  bool is_local_ = false;  // the last time that was read
+  bool is_local_ = false;  // the last time read had no zone
   bool doubts_hour_ = false;
   bool all_read_ = false, ended_ = false;
   std::int64_t rows_read_ = 0, row_ = 0, line_ = 0;
-  std::int64_t highest_ = -1;  // number, of lost ones too
-  bool counts_rows_ = true;    // the numbers are those of the rows
+  std::int64_t highest_ = -1;  // the highest number, lost heartbeats included
+  bool counts_rows_ = true;    // the sequence numbers only count the rows
   std::size_t shortest_time_ = std::string::npos, last_number_length_ = 0;
 };
 
@@ -198,7 +199,7 @@ Result<std::optional<RawRow>> RowArrivals::read_row() {
     const bool may_be_cut = rows_read_ > 0 && !rows_->lines().ended() && !rows_->lines().failed();
     if (!row && !may_be_cut) return row.problems();
     if (row && !looks_cut(row.value())) {
-      // With send times it keeps its place as a lost heartbeat.
+      // If the table has send times, a failed row stays as a lost heartbeat.
       const bool failed = note_failure(row.value());
       if (failed && !layout_.sent) continue;
       const std::optional<std::size_t> sender = names_.sender_of(row.value());
@@ -217,7 +218,7 @@ Result<std::optional<RawRow>> RowArrivals::read_row() {
   }
 }
 
-// All rows of a file whose newest stand first.
+// Reads all rows of a file that has the newest first.
 std::optional<Problem> RowArrivals::read_all() {
   constexpr std::size_t kMostRows = 5'000'000;
   all_read_ = true;
@@ -246,7 +247,8 @@ Result<std::optional<RawRow>> RowArrivals::next_row() {
   return std::optional<RawRow>(row);
 }
 
-// A host without a clock dates its first lines 1970. One damaged stamp may lie anywhere.
+// Skips rows with outlying times. A host without a clock dates its first lines 1970, and a damaged
+// timestamp may have any value.
 Result<std::optional<RawRow>> RowArrivals::next_without_strays() {
   constexpr std::int64_t kMonth = hours(31 * 24).ns, kMostStrays = 50;
   for (std::int64_t strays = 0;; ++strays) {
@@ -269,7 +271,7 @@ Result<std::optional<RawRow>> RowArrivals::next_without_strays() {
   }
 }
 
-// Summer time moves local stamps by an hour at a full hour, while the numbers run on.
+// Summer time moves local timestamps by an hour, at a full hour, while the numbers continue.
 void RowArrivals::follow_summer_time(const RawRow& raw, Sender& sender) {
   if (!raw.is_local || !sender.first_ns) return;
   const std::int64_t ns = *raw.at_ns + sender.shift_ns;
@@ -292,7 +294,7 @@ void RowArrivals::follow_summer_time(const RawRow& raw, Sender& sender) {
   }
 }
 
-// Puts a time behind the sender's last one, or says why it cannot stand there.
+// Corrects a time so that it does not precede the sender's last one, or says why that fails.
 std::optional<Problem> RowArrivals::settle_time(std::int64_t& ns, Sender& sender) {
   const std::size_t column = layout_.at.column.index;
   ns += sender.shift_ns;
@@ -313,7 +315,8 @@ std::optional<Problem> RowArrivals::settle_time(std::int64_t& ns, Sender& sender
     }
   }
   if (ns < sender.last_ns) {
-    // A reader that goes on must not lose all further rows to one that was dated far ahead.
+    // A caller may continue after this error. One row dated far ahead must not make it lose all
+    // later rows.
     if (ns >= sender.before_last_ns && sender.last_ns - kHour > ns) sender.last_ns = ns;
     if (const std::int64_t header = rows_->header_above(); header > 0) {
       return rows_->problem(column,
@@ -338,7 +341,7 @@ std::optional<Problem> RowArrivals::settle_time(std::int64_t& ns, Sender& sender
   return std::nullopt;
 }
 
-// Of a sender whose first rows lack their numbers: the first one given tells them.
+// The first number of a sender whose first rows have none, counted back from the first one given.
 std::int64_t RowArrivals::first_number(std::size_t sender) const {
   std::int64_t before = 0;
   for (const std::vector<std::string>& row : rows_->sample()) {
@@ -422,7 +425,7 @@ Result<std::optional<Arrival>> RowArrivals::next() {
       }
     }
     if (raw.sent_is_local) {
-      // It may have left before the clocks were set.
+      // The heartbeat may have been sent before the clocks changed.
       const std::int64_t now = *raw.sent_ns + sender.shift_ns;
       const std::int64_t former = *raw.sent_ns + sender.former_shift_ns;
       arrival.sent = LocalInstant{std::abs(ns - former) < std::abs(ns - now) ? former : now};

@@ -1,5 +1,5 @@
 #pragma once
-// Holds the heartbeats of a whole table or log against common sense.
+// Plausibility checks on the heartbeats of a whole table or log.
 
 #include <array>
 #include <cstdint>
@@ -14,18 +14,18 @@ class RowDoubts {
   /// Lines so far that gave no heartbeat.
   struct Passed {
     std::int64_t all = 0;
-    std::int64_t failures = 0;     ///< Of these, the ones that tell of a failure.
-    std::int64_t other_words = 0;  ///< The ones that tell of a heartbeat in other words.
+    std::int64_t failures = 0;     ///< Those of them that report a failure.
+    std::int64_t other_words = 0;  ///< Those that report a heartbeat in other words.
   };
 
-  /// A heartbeat that follows one of its sender. `missing`: the numbers between them.
+  /// Notes the gap between two heartbeats of one sender. `missing`: the numbers between them.
   void add_gap(std::int64_t ns, std::int64_t missing, const Passed& passed);
-  /// Any heartbeat, after add_gap().
+  /// Call it for every heartbeat, after add_gap().
   void add_arrival(std::int64_t line, const Passed& passed);
   /// A row whose stamp lies far from the others.
   void add_stray(std::int64_t line);
 
-  /// `step_ns`: how fine the stamps are.
+  /// `step_ns`: the resolution of the timestamps.
   [[nodiscard]] std::vector<Doubt> finish(const Passed& passed, std::int64_t step_ns) const;
 
  private:
@@ -37,7 +37,7 @@ class RowDoubts {
   /// The mean length of the gaps around the median, without those of 0.
   [[nodiscard]] double usual_ns() const;
 
-  std::array<Gaps, 256> gaps_{};  // four for each power of two
+  std::array<Gaps, 256> gaps_{};  // a histogram with four bins for each power of two
   std::int64_t arrivals_ = 0, last_line_ = 0;
   double missing_ = 0;
   Passed before_last_;

@@ -14,12 +14,13 @@ class RowSenders {
              std::vector<std::string>& senders)
       : rows_(rows), layout_(layout), target_(target), senders_(senders) {}
 
-  /// Of a set of labels, the one that tells senders apart, unless another set has the same.
+  /// The sender's short name: an address without its port, or the one label that tells senders
+  /// apart. A set of labels keeps its full text if another set has the same short name.
   [[nodiscard]] std::string_view called(std::string_view name) const;
   [[nodiscard]] bool knows(std::string_view name) const { return places_.contains(name); }
-  /// The place of the row's sender; nothing if it is not the target.
+  /// The index of the row's sender; nothing if it is not the target.
   std::optional<std::size_t> sender_of(std::span<const std::string_view> row);
-  /// A problem if containers take turns in telling of this sender, so that it would count twice.
+  /// Fails if several containers report this sender in turns, so that it would count twice.
   std::optional<Problem> heard_by_others(std::size_t sender);
   [[nodiscard]] Problem no_target() const;
 
@@ -30,7 +31,7 @@ class RowSenders {
   std::vector<std::string>& senders_;
   std::map<std::string, std::size_t, std::less<>> places_;
   mutable std::map<std::string, std::string, std::less<>>
-      sets_;                                        // of labels, by the one that counts
+      sets_;                                        // full sets of labels, by short name
   std::vector<std::vector<std::string>> heard_by_;  // containers, by sender
 };
 

@@ -5,7 +5,7 @@
 namespace flatline::trace {
 namespace {
 
-// What an arrival has besides its time.
+// Flags for the fields that an arrival has besides its time.
 constexpr std::int64_t kHasSeq = 1, kFollows = 2, kHasSent = 4, kHasWaited = 8, kSkips = 16;
 
 std::int64_t difference(std::int64_t a, std::int64_t b) {
@@ -18,7 +18,7 @@ std::int64_t sum(std::int64_t a, std::int64_t b) {
 
 }  // namespace
 
-// Seven bits a byte, the sign in the lowest.
+// A zigzag varint: seven bits a byte, with the sign in the lowest bit.
 void PackedArrivals::put(std::int64_t value) {
   std::uint64_t rest =
       static_cast<std::uint64_t>(value) << 1 ^ static_cast<std::uint64_t>(value >> 63);

@@ -35,7 +35,7 @@ void set_endpoint(Endpoint& out, std::string_view text, bool has_port) {
   if (!has_port || point == std::string_view::npos) return out.set(text, -1);
   std::int32_t port = 0;
   for (const char c : text.substr(point + 1)) {
-    // A name stands for a number: any will do that is the same for the same name.
+    // A port given by name is hashed: any number will do if it is the same for the same name.
     port = is_digit(c) ? port * 10 + (c - '0') : port * 31 + c;
     port %= 1'000'000;
   }
@@ -101,7 +101,7 @@ std::int32_t port_in(std::string_view word) {
   return port;
 }
 
-// A packet as tshark prints it. `stamp`: if it has a date.
+// Reads a packet as tshark prints it. Sets `stamp` if the line has a timestamp instead of seconds.
 bool read_tshark(std::string_view line, Packet& out, std::optional<Stamp>& stamp) {
   const auto is_arrow = [](std::string_view word) {
     return word == "\xe2\x86\x92" || word == "->";
@@ -151,12 +151,12 @@ class Tcpdump : public PacketReader {
 
   LineReader lines_;
   StampClock clock_;
-  bool differences_ = false;  // each time counts from the packet before: tcpdump -ttt
+  bool differences_ = false;  // each time counts from the previous packet: tcpdump -ttt
   std::int64_t now_ns_ = 0;
-  bool waits_ = false;  // for the second line of tcpdump -v
+  bool waits_ = false;  // the second line of tcpdump -v is still to come
 };
 
-// Times of day go on; distances to the packet before go up and down.
+// Detects tcpdump -ttt. Times of day only rise, but intervals go up and down.
 bool Tcpdump::has_differences() {
   std::size_t up = 0, down = 0;
   std::int64_t last = -1;
@@ -200,7 +200,7 @@ Result<std::optional<Packet>> Tcpdump::next() {
     waits_ = false;
     if ((stamp || continues) && read_endpoints(text, packet)) {
       if (lines_.ended()) return std::optional<Packet>(packet);
-      // Of the last line the end may be missing, but not the time.
+      // A last line without a line end counts if it is complete up to the length.
       if (text.find("length") != std::string_view::npos) return std::optional<Packet>(packet);
       cut_at_ = lines_.line();
       continue;

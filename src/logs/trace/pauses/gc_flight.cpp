@@ -7,8 +7,8 @@
 //     longestPause = 58.309 ms
 //   }
 //
-// A collection that runs beside the program lasts longer than it pauses: there its longest pause
-// counts, unless the phases stand in the file as well.
+// A concurrent collection lasts longer than it pauses the program, so its longest pause counts. If
+// the file also has GCPhasePause events, only those count.
 
 #include "trace/heartbeats/source.hpp"
 #include "trace/pauses/pause_source.hpp"

@@ -3,7 +3,7 @@
 //   <exclusive-start id="2" timestamp="2026-12-01T06:02:49.769" intervalms="540190.120">
 //   <exclusive-end id="8" timestamp="2026-12-01T06:02:49.827" durationms="58.309" />
 //
-// What stands still is exclusive, not the collection within. Before Java 7 there was no such
+// The pause is the exclusive access, not the collection within it. Before Java 7 there was no such
 // element, but one for each cause of a collection:
 //
 //   <af type="nursery" id="35" timestamp="Thu Aug 11 21:47:11 2005" intervalms="10730.361">
@@ -70,7 +70,7 @@ class OpenJ9 : public PauseParser {
       }
     }
     if (cause_.empty()) return std::nullopt;
-    // The last one is that of all.
+    // The last "totalms" within the element is the total.
     if (const auto total = attribute(element, "totalms"); !total.empty()) {
       const Decimal length = read_local_decimal(total, kMilliseconds);
       total_ = length.status == DecimalStatus::good ? length.ns : -1;
@@ -86,7 +86,7 @@ class OpenJ9 : public PauseParser {
     return out_.add(begin_, total_, cause);
   }
 
-  // An element that stands at the end of a pause.
+  // Adds the pause that this element ends.
   std::optional<Problem> add(std::string_view element, std::string_view name) {
     const std::string_view text = attribute(element, name);
     const Decimal length = read_local_decimal(text, kMilliseconds);
@@ -105,7 +105,7 @@ class OpenJ9 : public PauseParser {
   const LineReader& lines_;
   PauseCollector& out_;
   StampClock clock_;
-  std::string_view cause_;  // of an old log: the element that is open
+  std::string_view cause_;  // in an old log: the name of the open element
   std::optional<std::int64_t> begin_;
   std::int64_t total_ = -1;
 };

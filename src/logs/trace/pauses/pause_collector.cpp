@@ -10,9 +10,9 @@
 namespace flatline::trace {
 namespace {
 
-/// Stamps of one log are out of order where a concurrent collection is told of at its end.
+/// A concurrent collection is logged at its end, so timestamps may be out of order by this much.
 constexpr Duration kMostOutOfOrder = seconds(60);
-/// A stamp of a stop is that far from those of the collections in it.
+/// The timestamp of a safepoint may lie this far from those of its collections.
 constexpr Duration kStampsApart = milliseconds(20);
 constexpr std::size_t kMostKinds = 40;
 
@@ -34,7 +34,7 @@ std::int64_t end_of(const Pause& pause) {
   return pause.at_ns + pause.length_ns;
 }
 
-// Threads that wait for the same are one stall.
+// Merges overlapping stalls: threads that wait together are one stall.
 std::vector<Pause> joined(std::vector<Pause> stalls) {
   sort_by_begin(stalls);
   std::vector<Pause> out;
@@ -48,7 +48,8 @@ std::vector<Pause> joined(std::vector<Pause> stalls) {
   return out;
 }
 
-// The collections that no stop covers. Both are in order. One stop may hold several collections.
+// The collections that no safepoint covers. Both lists are sorted. One safepoint may hold several
+// collections.
 std::vector<Pause> outside_of(const std::vector<Pause>& stops, const std::vector<Pause>& pauses) {
   constexpr std::int64_t kRounded = milliseconds(1).ns;
   std::vector<std::int64_t> left;
@@ -72,7 +73,7 @@ std::vector<Pause> outside_of(const std::vector<Pause>& stops, const std::vector
   return out;
 }
 
-// Puts the clocks of several files of one host into one; the files are then in order.
+// Puts the files of one host on one clock, and sorts them. Returns how often the process started.
 std::int64_t align(std::vector<ToldPauses>& files) {
   const auto first_of = [](const ToldPauses& file) {
     std::int64_t first = INT64_MAX;
@@ -102,7 +103,7 @@ std::int64_t align(std::vector<ToldPauses>& files) {
   for (ToldPauses& file : files) {
     starts += file.starts;
     const std::int64_t first = first_of(file);
-    // The clock of a process goes on from file to file unless it was started again.
+    // The clock of a process continues from file to file, unless the process was restarted.
     const bool again = !dated && last != INT64_MIN && first < last - kMostOutOfOrder.ns;
     if (again) move(file, last - first);
     if (!again && &file != &files.front()) --starts;
@@ -148,7 +149,7 @@ std::optional<Problem> PauseCollector::place(std::optional<std::int64_t> at_ns,
   }
   if (length_ns > kLongestTime.ns || *at_ns > 2 * kLongestTime.ns || *at_ns < -kLongestTime.ns)
     return lines_.problem("", "the pause lies or lasts more than 36 years", "a pause of a process");
-  // Threads that write at once tear a stamp. Its neighbours then tell when the pause was.
+  // Threads that write at the same time can garble a timestamp. Its neighbours then give the time.
   const auto is_far = [](std::int64_t a, std::int64_t b) {
     return std::abs(a - b) > kMostOutOfOrder.ns;
   };
@@ -199,7 +200,8 @@ void PauseCollector::take_back() {
 
 std::optional<Problem> PauseCollector::add_stop(std::optional<std::int64_t> at_ns,
                                                 std::int64_t length_ns) {
-  // Among stops with stamps, one without has a torn stamp. It follows the pause above it.
+  // If other safepoints have timestamps, this one's is garbled. It takes the time of the last
+  // pause.
   if (!at_ns && !written_ns_ && !told_.stops.empty()) at_ns = *last_ns_ - shift_ns_;
   if (!at_ns && !written_ns_) {
     ++told_.stops_without_stamp;
@@ -236,8 +238,8 @@ Result<ToldPauses> PauseCollector::take(std::optional<std::int64_t> since_1970) 
   return std::move(told_);
 }
 
-// Takes out what an earlier file tells as well: copies of one log, or a log and its beginning. That
-// two processes pause at the same instant of their clocks for the same time happens once at most.
+// Removes the pauses that an earlier file also has, as with copies of one log. A single pause with
+// the same time and length may be chance, and stays.
 std::int64_t drop_repeated(std::vector<ToldPauses>& files) {
   constexpr std::int64_t kByChance = 1;
   std::set<std::pair<std::int64_t, std::int64_t>> known;
@@ -300,7 +302,7 @@ PauseLog put_together(std::vector<ToldPauses> files, Duration threshold) {
   sort_by_begin(stops);
   log.collections = static_cast<std::int64_t>(pauses.size());
   std::vector<Pause> outside = outside_of(stops, pauses);
-  // A log may lack the stop of its first or last collection.
+  // A log may lack the safepoint of its first or last collection.
   const bool lacks_few =
       outside.size() * 10 <= pauses.size() || (outside.size() <= 2 && stops.size() > pauses.size());
   const bool all_stops = unstamped == 0 && !stops.empty() && lacks_few;

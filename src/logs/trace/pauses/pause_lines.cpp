@@ -1,5 +1,5 @@
-// Pauses that programs log themselves, in lines among many others. Such a line is written when the
-// program runs again. If lines of several programs stand in a log, the program with the most
+// Pauses that programs log themselves, among many other lines. A program writes such a line when
+// the pause is over. If a log has lines of several programs, only the program with the most lines
 // counts.
 
 #include <algorithm>
@@ -18,7 +18,8 @@ namespace {
 constexpr std::size_t kMostTold = 4'000'000;
 constexpr std::string_view kGoTrace = "a trace of Go's garbage collector";
 
-/// "gc 12 @3.456s 0%: 0.026+0.39+0.10 ms clock, ...": the world stops first and last.
+/// "gc 12 @3.456s 0%: 0.026+0.39+0.10 ms clock, ...": the first and the last phase stop the
+/// program.
 struct GoCycle {
   std::int64_t at = 0, first = 0, between = 0, last = 0;
 };
@@ -61,7 +62,7 @@ bool is_same_pause(const LoggedPause& earlier, const LoggedPause& later) {
          later.written - later.length < earlier.written;
 }
 
-// Of two lines on one pause the longer counts. A rough one must be more than twice as long.
+// Of two lines on one pause, the longer counts. An approximate one must be more than twice as long.
 std::int64_t weight_of(const LoggedPause& pause) {
   return pause.words->told == PauseTold::roughly ? pause.length / 2 : pause.length;
 }
@@ -104,7 +105,7 @@ class PauseLines : public PauseParser {
 
 std::optional<Problem> PauseLines::take(std::string_view line) {
   if (const auto cycle = go_cycle(line)) {
-    // A line without a stamp in front would have that of the one above.
+    // A line without its own prefix would inherit the timestamp of the line above.
     cycles_.emplace_back(*cycle, behind_prefix(line) == 0 ? std::nullopt : out_.written());
   } else if (const auto said = pause_said_in(line); said && out_.written()) {
     by_form_[said->words->form].push_back({said->words, *out_.written(), said->length_ns});
@@ -131,7 +132,8 @@ std::optional<Problem> PauseLines::add_cycles() {
 }
 
 std::optional<Problem> PauseLines::add_pauses(const std::vector<LoggedPause>& lines) {
-  const PauseWords* first = lines.front().words;  // in the table, where the usual line comes first
+  // The earliest entry of pause_lines.txt is the usual line.
+  const PauseWords* first = lines.front().words;
   for (const LoggedPause& pause : each_pause_once(lines)) {
     first = std::min(first, pause.words);
     out_.begin_line(pause.written);

@@ -14,7 +14,7 @@ struct PauseColumns {
   std::optional<std::size_t> host;
 };
 
-// One column of times and one of pauses. Numbers that count heartbeats make it a table of these.
+// Needs a column of times and one of pauses. A table with sequence numbers holds heartbeats.
 std::optional<PauseColumns> pause_columns(const Columns& all) {
   const auto length = all.only([&](std::size_t i) {
     return kPauseNames.is_within(column_words(all.name(i))) && all[i].stamps == 0;

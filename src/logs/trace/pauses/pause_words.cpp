@@ -66,7 +66,7 @@ struct PauseUnit {
   std::int64_t times = 1;
 };
 
-// A name stands before the names that it begins with. Capitals are those of ISO 8601.
+// A unit precedes any unit that is its prefix. The capitals are those of ISO 8601.
 constexpr auto kPauseUnits = std::to_array<PauseUnit>({{"milliseconds", kMilliseconds},
                                                        {"micros", Unit{3}},
                                                        {"nanos", Unit{0}},
@@ -104,7 +104,7 @@ std::optional<std::int64_t> take_pause_length(std::string_view& text, Unit bare)
 
 constexpr std::array<std::string_view, 4> kPauseHoles{"{*}", "{length}", "{plus}", "{minus}"};
 
-// The words of a pattern up to its first hole.
+// The fixed text of a pattern before its first placeholder.
 std::string_view words_before_hole(std::string_view pattern) {
   std::size_t end = pattern.size();
   for (const std::string_view hole : kPauseHoles) end = std::min(end, pattern.find(hole));

@@ -12,30 +12,29 @@ namespace flatline::trace {
 /// How the lines of one kind relate to the pauses.
 enum class PauseTold : std::uint8_t {
   once,     ///< One line for each pause.
-  again,    ///< Several lines may tell of one pause.
+  again,    ///< Several lines may report one pause.
   roughly,  ///< The length includes other things. An exact line on the same pause is better.
   stall     ///< One thread waits, and the line is repeated while it waits.
 };
 
-/// One kind of line.
+/// One entry of embedded/pause_lines.txt, whose head explains the fields.
 struct PauseWords {
-  std::string_view form;  ///< Kinds of the same form count together.
-  /// The text of the line. It begins with words. {*} stands for anything, {length} for the length,
-  /// and {plus} and {minus} for times that correct the length.
+  std::string_view form;  ///< The heading. Entries with the same heading count together.
+  /// The text to find, with placeholders.
   std::string_view pattern;
   std::string_view among;  ///< Which pauses the program logs.
   PauseTold told = PauseTold::once;
   Unit bare = kMilliseconds;  ///< The unit of a number that has none.
-  std::string_view unless{};  ///< A line with this text tells of no pause.
+  std::string_view unless{};  ///< A line with this text reports no pause.
 };
 
 struct PauseSaid {
   const PauseWords* words = nullptr;
-  std::size_t at = 0;  ///< Where the words begin in the line.
+  std::size_t at = 0;  ///< Where the match begins in the line.
   std::int64_t length_ns = 0;
 };
 
-/// The pause that a line tells of. A line that tells of none is read in one pass.
+/// The pause that a line reports, if any. A line without one costs a single pass.
 std::optional<PauseSaid> pause_said_in(std::string_view line);
 
 }  // namespace flatline::trace

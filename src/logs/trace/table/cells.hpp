@@ -12,7 +12,7 @@ namespace flatline::trace {
 
 /// Whether the cell stands for a value that is not there: "", "-", "n/a".
 bool is_blank_cell(std::string_view cell);
-/// The same, or a word for an arrival that never was.
+/// The same, or a word for a failed heartbeat, such as "timeout".
 bool is_missing(std::string_view cell);
 /// Whether it is "ok", "success" or a code of HTTP from 200 to 299.
 bool says_success(std::string_view cell);
@@ -30,8 +30,8 @@ std::optional<std::int64_t> read_whole(std::string_view cell, NumberStyle style)
 struct LengthField {
   std::size_t column = 0;
   NumberStyle style;
-  std::optional<Duration> unit;        ///< Of bare numbers.
-  std::optional<Duration> clock_unit;  ///< Of the last part of "05:42".
+  std::optional<Duration> unit;        ///< For numbers without a unit.
+  std::optional<Duration> clock_unit;  ///< For the last part of "05:42".
 };
 /// The length in ns: "342,7", "5m42s", "15 hrs, 38 mins", "1 day, 0:05:42", "PT5M". Nothing if the
 /// cell is no length from 0 to kLongestTime, or if its unit is not known.

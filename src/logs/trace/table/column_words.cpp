@@ -36,7 +36,7 @@ std::vector<std::string_view> words_of_name(std::string_view name) {
   return out;
 }
 
-// The best place that one word of the name has in the list.
+// The lowest index that any word of the name has in the list.
 std::optional<int> word_in(const WordList& list, std::string_view name) {
   std::optional<int> best;
   for (const std::string_view word : words_of_name(name)) {
@@ -85,14 +85,15 @@ bool surely_holds(std::string_view column, Meaning meaning) {
 }
 
 std::optional<int> rank_of(std::string_view column, Meaning meaning) {
-  // Of a nested key the last part names what it is.
+  // In a nested key, the last part gives the meaning.
   const std::size_t point = column.find_last_of('.');
   const bool nested =
       point != std::string_view::npos && point + 2 < column.size() && column[point + 1] != ' ';
   const std::string_view own = nested ? column.substr(point + 1) : column;
   if (meaning == Meaning::length) return rank_of_length(own);
   const std::string whole = column_words(column), last = column_words(own);
-  // One in the whole name goes before one in its last part, and both before mere words.
+  // A match of the whole name ranks before a match of its last part, and both before a match of a
+  // single word.
   constexpr int kNested = 100, kWord = 200;
   const auto plus = [](std::optional<int> place, int more) {
     return place ? std::optional(*place + more) : std::nullopt;

@@ -29,11 +29,11 @@ enum class Meaning : unsigned char {
   round_trip
 };
 
-/// How surely a column of this name holds that, 0 best; nothing if its name does not say so.
+/// How surely this name shows the meaning; 0 is surest. Nothing if the name does not show it.
 std::optional<int> rank_of(std::string_view column, Meaning meaning);
 /// From this rank on a name is a weak hint: "id" and "no" may count rows as well.
 inline constexpr int kWeakRank = 1000;
-/// Whether the name says so, and is no weak hint.
+/// Whether the name shows the meaning, and is more than a weak hint.
 bool surely_holds(std::string_view column, Meaning meaning);
 
 /// Whether the name says that it holds another time than that of an arrival: "sent_at", "uptime".

@@ -7,7 +7,7 @@
 namespace flatline::trace {
 namespace {
 
-// The stamp that fills the cell. A zone that is not known may follow: "IST", "(UTC)", "Uhr".
+// The timestamp that fills the cell. An unknown zone may follow: "IST", "(UTC)", "Uhr".
 std::optional<Stamp> stamp_of_cell(std::string_view cell) {
   constexpr std::size_t kLongestZone = 7;
   const auto stamp = take_stamp(cell);

@@ -1,5 +1,5 @@
 #pragma once
-// What the columns of a table hold, told by their names and by what stands in many rows. Tables of
+// Recognises what the columns of a table hold, by their names and by a sample of rows. Tables of
 // heartbeats, outages and pauses share this.
 
 #include <algorithm>
@@ -14,14 +14,14 @@
 
 namespace flatline::trace {
 
-/// What stands in one column of a sample.
+/// Counts of what one column of the sample holds.
 struct Contents {
   std::vector<std::string_view> cells;  ///< Those that are not missing.
-  std::size_t stamps = 0;               ///< Dates with a clock, and epochs.
-  std::size_t epochs = 0;               ///< Of these.
-  std::size_t clocks = 0;               ///< Without a date.
-  std::size_t days = 0;                 ///< Without a clock.
-  std::size_t numbers = 0;              ///< Epochs too.
+  std::size_t stamps = 0;               ///< Dates with a time of day, and epoch times.
+  std::size_t epochs = 0;               ///< The epoch times among `stamps`.
+  std::size_t clocks = 0;               ///< Times of day without a date.
+  std::size_t days = 0;                 ///< Dates without a time of day.
+  std::size_t numbers = 0;              ///< Epoch times included.
   std::size_t sheet_dates = 0;          ///< Numbers that may be days of a spreadsheet.
   std::size_t distinct = 0;
   NumberStyle style;
@@ -31,7 +31,8 @@ struct Contents {
   [[nodiscard]] bool mostly(std::size_t count) const {
     return given() > 0 && count * 10 >= given() * 9;
   }
-  /// The reader names a damaged cell here and there.
+  /// Half is enough, so that a column with damaged cells is still found, and the reader reports
+  /// them.
   [[nodiscard]] bool half(std::size_t count) const { return count > 0 && count * 2 >= given(); }
   [[nodiscard]] bool is_stamp() const { return half(stamps + clocks); }
   [[nodiscard]] bool is_time() const { return is_stamp() || half(numbers); }
@@ -41,9 +42,11 @@ struct Contents {
 struct TimeField {
   TimeColumn column;  ///< The unit is that of bare numbers.
   NumberStyle style;
-  bool is_stamp = false;           ///< Written as a date, a clock or an epoch told by its digits.
-  bool is_sheet_date = false;      ///< Days since 1900, as spreadsheets keep dates.
-  std::optional<std::size_t> day;  ///< The column of the date, if it stands beside a clock.
+  /// A date, a time of day, or an epoch time whose digits give its unit.
+  bool is_stamp = false;
+  bool is_sheet_date = false;  ///< Days since 1900, as spreadsheets keep dates.
+  /// The column of the date, if this column has only the time of day.
+  std::optional<std::size_t> day;
   Stamp::Order order = Stamp::Order::none;
 };
 
@@ -111,7 +114,7 @@ class Columns {
 /// The stamp in the row; nothing if it has none. REQUIRES: field.is_stamp.
 std::optional<Stamp> stamp_in(std::span<const std::string_view> row, const TimeField& field);
 
-/// An instant by the clock of its table, and the stamp that told it.
+/// A time on the table's clock, and the timestamp that it came from.
 struct RowInstant {
   std::int64_t ns = 0;
   Stamp stamp;

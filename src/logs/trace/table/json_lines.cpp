@@ -11,11 +11,12 @@ namespace {
 
 constexpr std::size_t kDeepest = 16;
 constexpr std::size_t kMostKeys = 500;
-// kubectl and others put a time in front of each line; it counts if the object has none.
+// The column for the timestamp that kubectl and others put before each line. It is used if the
+// object has no time of its own.
 constexpr std::string_view kTimeInFront = "line time";
 
-// The end of the object or array that `text` begins with, behind its last mark; npos if it goes on
-// in the next line.
+// The position behind the object or array that `text` begins with; npos if it continues in the next
+// line.
 std::size_t end_of_object(std::string_view text) {
   std::size_t depth = 0;
   bool quoted = false;
@@ -35,7 +36,7 @@ std::size_t end_of_object(std::string_view text) {
   return std::string_view::npos;
 }
 
-// Behind the first "[" that an object follows, if there is one.
+// The position behind the first "[" that is followed by an object, if there is one.
 std::optional<std::size_t> list_of_objects(std::string_view text) {
   bool quoted = false;
   for (std::size_t i = 0; i < text.size(); ++i) {
@@ -51,7 +52,7 @@ std::optional<std::size_t> list_of_objects(std::string_view text) {
   return std::nullopt;
 }
 
-// Goes through one object and gives each value that is no object or array, with its key.
+// Walks through one object, and reports each scalar value with its key.
 class ObjectReader {
  public:
   using Take = void (*)(void* to, std::string_view key, std::string_view value);
@@ -63,7 +64,7 @@ class ObjectReader {
     rest_ = text;
     key_.clear();
     plain_.clear();
-    // Views into it must hold: what is unescaped is never longer than the text.
+    // Views into `plain_` must stay valid. Unescaped text is never longer than the input.
     if (plain_.capacity() < text.size()) plain_.reserve(text.size());
     return object(0);
   }
@@ -101,7 +102,7 @@ std::string_view ObjectReader::unescaped(std::string_view text) {
       continue;
     }
     const char c = text[++i];
-    // Letters outside ASCII are left as they are written: names need only be the same.
+    // Unicode escapes stay as they are written, because names are only compared.
     if (c == 'u') {
       plain_ += "\\u";
     } else {
@@ -159,11 +160,11 @@ bool ObjectReader::object(std::size_t depth) {
     key_.resize(length);
     if (take('}')) return true;
     if (!take(',')) return false;
-    if (take('}')) return true;  // a comma too many
+    if (take('}')) return true;  // a trailing comma
   }
 }
 
-// What stands in lists has no name of its own.
+// Skips an array. Its elements have no key, so they become no columns.
 bool ObjectReader::array(std::size_t depth) {
   if (depth > kDeepest || !take('[')) return false;
   while (!take(']')) {
@@ -202,10 +203,10 @@ class JsonLines : public FieldRows {
   bool grows_ = true;  // new keys become columns
   std::vector<std::string_view> fields_;
   std::string key_, plain_;
-  std::string text_;           // lines that are read and not taken apart yet
-  std::size_t taken_ = 0;      // of it
-  std::string_view in_front_;  // of the object
-  bool seeks_list_ = false;    // all objects stand in a list of the first one
+  std::string text_;           // lines that are read but not parsed yet
+  std::size_t taken_ = 0;      // bytes of `text_` that are parsed
+  std::string_view in_front_;  // the text before the current object
+  bool seeks_list_ = false;    // the rows are in a list within the first object
 };
 
 // Whether the whole file is one object around a list of others: {"events":[{...},{...}]}.
@@ -220,7 +221,7 @@ bool is_around_list(std::span<const std::string_view> lines) {
   return list_of_objects(text).has_value();
 }
 
-// Goes to the first object of the list; false if it has not come yet.
+// Moves to the first object of the list; false if the list has not been read yet.
 bool JsonLines::enter_list() {
   const auto at = list_of_objects(std::string_view(text_).substr(taken_));
   taken_ = at ? taken_ + *at : taken_;
@@ -228,7 +229,7 @@ bool JsonLines::enter_list() {
   return at.has_value();
 }
 
-// The next whole object of what is read; marks around the objects are passed over.
+// The next complete object in `text_`. Skips the punctuation between objects.
 std::optional<std::string_view> JsonLines::take_object() {
   if (seeks_list_ && !enter_list()) return std::nullopt;
   const std::string_view text = std::string_view(text_).substr(taken_);
@@ -300,7 +301,7 @@ Result<std::span<const std::string_view>> JsonLines::next_row() {
     if (!line) return line.problems();
     if (!line.value()) return std::span<const std::string_view>();
     const bool goes_on = taken_ < text_.size();
-    // An object that is never closed: what follows is a line of its own.
+    // If an object is never closed, it is dropped when the next one begins.
     const bool begins = trimmed(*line.value()).starts_with("{\"");
     if (goes_on && (begins || text_.size() - taken_ > LineReader::kLongestLine)) {
       taken_ = text_.size();

@@ -56,7 +56,7 @@ class Chooser {
   RowLayout out_;
 };
 
-// The one whose name says it most surely, of those that hold times. Nothing if several do.
+// The column of times whose name most surely means arrivals. Nothing in a tie.
 std::optional<std::size_t> Chooser::arrivals_by_name() const {
   std::optional<std::size_t> best;
   std::optional<int> best_rank;
@@ -64,7 +64,7 @@ std::optional<std::size_t> Chooser::arrivals_by_name() const {
   for (std::size_t i = 0; i < rows_.columns().size(); ++i) {
     const auto rank = rank_of(name(i), Meaning::arrival);
     const Contents& found = contents_[i];
-    // An empty column may be one of which each arrival was lost; words are none.
+    // An empty column qualifies, because all arrivals may be lost. A column of words does not.
     const bool has_units = found.given() > 0 && is_like_a_number(found.cells.front());
     if (!rank || (found.given() > 0 && !found.is_time() && !has_units)) continue;
     if (best_rank && *rank > *best_rank) continue;
@@ -75,7 +75,8 @@ std::optional<std::size_t> Chooser::arrivals_by_name() const {
   return several ? std::nullopt : best;
 }
 
-// The only one with dates, else the only one with clocks; those that tell of other times come last.
+// The only column with dates, else the only one with times of day. Columns with names such as
+// "sent" are tried last.
 std::optional<std::size_t> Chooser::arrivals_by_contents() const {
   for (const bool with_date : {true, false}) {
     for (const bool others : {false, true}) {
@@ -95,8 +96,8 @@ std::optional<std::size_t> Chooser::arrivals_by_contents() const {
   return std::nullopt;
 }
 
-// Numbers that are days of our time and go on by less than a minute and a half: as seconds, less
-// than a millisecond would lie between two heartbeats.
+// Whether the numbers are spreadsheet dates: days in a plausible range, mostly up to 90 s apart.
+// Read as seconds, the heartbeats would be about a millisecond apart at most.
 bool Chooser::holds_sheet_dates(std::size_t column, NumberStyle style) const {
   constexpr std::int64_t kMostBetween = 90'000'000'000;
   std::optional<std::int64_t> last;
@@ -123,7 +124,7 @@ Result<TimeField> Chooser::time_field(std::size_t column, const std::string& uni
   const Result<std::optional<Unit>> chosen = choose_unit(rows_, column, unit);
   if (!chosen) return chosen.problems();
   out.column.unit = chosen.value().value_or(Unit{});
-  // A bare number is in the unit that is given; without one its digits tell.
+  // A bare number has the given unit. Without a unit, its number of digits decides.
   const std::size_t spelled = found.stamps - found.epochs + found.clocks;
   const bool written = spelled > 0 && spelled * 2 >= found.given();
   if (written ||
@@ -135,13 +136,13 @@ Result<TimeField> Chooser::time_field(std::size_t column, const std::string& uni
     if (other == nullptr) return no_unit(rows_, column);
     out.column.unit = out_.at.column.unit;
   }
-  // "5.000" in milliseconds: no record is over within one second.
+  // In milliseconds, "5.000" is five thousand, because no record ends within one second.
   if (!out.is_stamp && out.column.unit.power < kSeconds.power)
     out.style = style_of(contents_[column].cells, true, rows_.by_commas());
   return out;
 }
 
-// How many of the steps between a sender's numbers are 1, of those that are there.
+// The share of steps between a sender's numbers that are 1; -1 if there are no steps.
 double Chooser::share_of_ones(std::size_t column, NumberStyle style) const {
   std::map<std::string_view, std::int64_t> last;
   std::size_t steps = 0, ones = 0;
@@ -179,7 +180,7 @@ void Chooser::choose_number() {
         }));
     const bool is_weak = *rank >= kWeakRank;
     const double ones = share_of_ones(i, style);
-    // A few rows prove nothing: there the name decides.
+    // If there are no steps to judge by, a sure name decides.
     if (wholes * 10 < fields.size() * 9 ||
         (is_weak ? ones < kSurelyCounts : ones >= 0 && ones < kCounts))
       continue;
@@ -188,14 +189,13 @@ void Chooser::choose_number() {
   }
 }
 
-// Whether the rows of each value follow each other as regularly as one sender's, and those of all
-// together do not: a column without a name that says so.
+// Whether a column without a name holds senders: its values repeat, and take turns.
 bool Chooser::tells_senders_apart(std::size_t column) const {
   const Contents& found = contents_[column];
   if (found.distinct < 2 || found.distinct * 3 > found.given() || found.mostly(found.numbers))
     return false;
   std::map<std::string_view, std::size_t> last;
-  std::map<std::size_t, std::size_t> steps;  // rows from one of a value to its next
+  std::map<std::size_t, std::size_t> steps;  // by the distance in rows between two equal values
   std::size_t all = 0;
   for (std::size_t row = 0; row < rows_.sample().size(); ++row) {
     const std::string& value = rows_.sample()[row][column];
@@ -228,7 +228,7 @@ void Chooser::read_times() {
   }
 }
 
-// Whether rows come so fast that the sample may end before each sender has had its second turn.
+// Whether rows come so fast that the sample may end before each sender has appeared twice.
 bool Chooser::is_crowded() const {
   constexpr std::size_t kFewest = 200;
   constexpr double kLeastPerSecond = 10;
@@ -248,7 +248,7 @@ void Chooser::choose_sender() {
     const Contents& found = contents_[i];
     const auto rank = rank_of(name(i), Meaning::sender);
     if (!rank || found.given() == 0 || found.is_stamp()) continue;
-    // What is another one in each row counts something.
+    // A column with a new value in each row is a counter, not a sender.
     const bool repeats = found.distinct == 1 || found.distinct * 2 <= found.given();
     const bool few = found.given() < 6 && !found.mostly(found.numbers);
     if (!repeats && !few && !crowded) continue;
@@ -271,7 +271,7 @@ void Chooser::choose_sender() {
 }
 
 void Chooser::look_at_order() {
-  // Clocks go round: each step back could be a day.
+  // Times of day wrap around, so a step back may be the next day.
   if (out_.at.is_stamp && !has_dates_) return;
   std::vector<std::int64_t> all;
   std::size_t up = 0, down = 0;
@@ -288,8 +288,8 @@ void Chooser::look_at_order() {
   if (all[middle + 2] - all[middle - 2] < hours(24).ns) out_.usual_ns = all[middle];
 }
 
-// Heartbeats come regularly. Rows of something else come in bursts, or days apart. Where only a
-// guess makes them heartbeats, they have to prove more.
+// Refuses rows that come in bursts or days apart, because heartbeats are regular. The test is
+// stricter if the rows were only guessed to be heartbeats.
 std::optional<Problem> Chooser::irregular() const {
   const bool is_guess = !rows_.guess().why.empty();
   if (!out_.at.is_stamp || out_.seq || !options_.column.empty() || (!has_dates_ && !is_guess))

@@ -16,7 +16,7 @@ struct NumberField {
   std::size_t column = 0;
   NumberStyle style;
   bool by_option = false;
-  bool may_count_rows = false;  ///< Its name is no proof: "id" counts the rows of many tables.
+  bool may_count_rows = false;  ///< Its name is only a weak hint: "id" often counts rows.
 };
 
 struct RowLayout {
@@ -25,15 +25,15 @@ struct RowLayout {
   std::optional<NumberField> seq;
   std::optional<std::size_t> sender;
   bool drops_port = false;    ///< Senders are "host:port", and the port changes.
-  std::string label;          ///< Senders are sets of labels, of which this tells them apart.
+  std::string label;          ///< If senders are sets of labels: the label that tells them apart.
   bool newest_first = false;  ///< Rows go back in time.
-  /// An instant in the middle of the first rows, if they have dates and come within hours.
+  /// The median time of the first rows, if they have dates and lie close together.
   std::optional<std::int64_t> usual_ns;
 };
 
 Result<RowLayout> layout_of(const FieldRows& rows, const ArrivalOptions& options);
 
-/// Whether it is an address with a port behind it: then the address.
+/// The address without its port; nothing if the name has no port.
 std::optional<std::string_view> without_port(std::string_view name);
 
 }  // namespace flatline::trace

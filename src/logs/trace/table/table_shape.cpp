@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::array<char, 4> kDelimiters{'\t', ';', ',', '|'};
 
-// How many of each stand in a line outside quotes. Commas between digits may be decimal.
+// How often each delimiter occurs in a line, outside quotes. Commas between digits may be decimal.
 struct Counts {
   std::array<std::size_t, 4> of{};
   bool commas_in_numbers = true;
@@ -40,9 +40,8 @@ Counts counts_in(std::string_view line) {
   return out;
 }
 
-// The one that stands equally often in most lines. If several do: the one that stands more often,
-// then tab before semicolon before comma, since a decimal comma is found in files whose fields are
-// set apart by the others.
+// The delimiter that occurs equally often in the most lines. In a tie the more frequent one wins,
+// then tab before semicolon before comma: files with decimal commas use the other delimiters.
 char delimiter_of(std::span<const std::string_view> lines) {
   std::array<std::map<std::size_t, std::size_t>, 4> lines_with;
   std::size_t all = 0, commas_in_numbers = 0;
@@ -63,7 +62,7 @@ char delimiter_of(std::span<const std::string_view> lines) {
     for (const auto& [count, times] : lines_with[k]) {
       if (times >= found.lines) found = {times, count, kDelimiters[k]};
     }
-    // "8123;0,004": only a header without commas may stand against it.
+    // In "8123;0,004" the comma is decimal. At most one line, the header, may lack it.
     const bool decimal = kDelimiters[k] == ',' && best.lines + 1 >= found.lines && best.lines > 0 &&
                          best.delimiter != ' ' && commas_in_numbers == all &&
                          found.lines + 1 >= all;
@@ -71,7 +70,7 @@ char delimiter_of(std::span<const std::string_view> lines) {
     if (found.lines > best.lines || (found.lines == best.lines && found.count > best.count))
       best = found;
   }
-  // Rows may lack their last fields, or have delimiters in a text. Then a header tells.
+  // Rows may lack their last fields, or have delimiters in a text. Then the header decides.
   for (std::size_t k = 0; k < kDelimiters.size() && best.delimiter == ' '; ++k) {
     const auto has = [&](std::string_view line) { return counts_in(line).of[k] > 0; };
     const auto header = std::find_if(lines.begin(), lines.end(), has);
@@ -82,7 +81,7 @@ char delimiter_of(std::span<const std::string_view> lines) {
   return best.delimiter;
 }
 
-// `inside` stands between the quotes of a field. Gives it with one quote for every two.
+// Unescapes the text between the quotes of a field: two quotes become one.
 std::string_view with_single_quotes(std::string_view inside, FieldStore* store) {
   if (store == nullptr || inside.find("\"\"") == std::string_view::npos) return inside;
   std::string& text = store->emplace_back();
@@ -99,15 +98,15 @@ bool is_unit_field(std::string_view field) {
          field.size() <= 14 && field.find('_') == std::string_view::npos;
 }
 
-// "23:54:40" and behind the comma three digits or more.
+// Whether a comma splits a time such as "23:54:40" from a fraction of at least three digits.
 bool splits_seconds(std::string_view before, std::string_view behind) {
   return before.size() >= 8 && before[before.size() - 3] == ':' &&
          before[before.size() - 6] == ':' && is_digit(before.back()) && behind.size() >= 3 &&
          is_digit(behind[0]) && is_digit(behind[1]) && is_digit(behind[2]);
 }
 
-// Whether the comma behind seconds is one of a time, not of a table: as often as the header has one
-// name less than a row has fields; without a header, if what follows does not count up by one.
+// Whether the comma behind the seconds is decimal. With a header: if each row has one field more
+// than the header. Without one: if the number behind the comma does not count up by one.
 bool has_comma_seconds(const std::vector<std::vector<std::string_view>>& rows,
                        std::size_t header_width) {
   std::size_t checked = 0, counting = 0;
@@ -261,7 +260,7 @@ Candidates candidates_of(std::span<const std::string_view> lines) {
   return out;
 }
 
-// The lines in fields, and which of them hold data.
+// The lines split into fields, and which of them hold data.
 struct Grid {
   Grid(const std::vector<std::string_view>& texts, const TableShape& shape)
       : rows(texts.size()), is_data(texts.size()), repeats_first(texts.size()) {
@@ -278,7 +277,7 @@ struct Grid {
       is_data[top] = false;
   }
 
-  // The first of three rows in a row, or of all that there are.
+  // The first row of data: the first of three consecutive ones, or of all that are left.
   [[nodiscard]] std::size_t first_row() const {
     for (std::size_t i = 0; i < rows.size(); ++i) {
       if (!begins_at(i)) continue;
@@ -291,7 +290,7 @@ struct Grid {
       }
       return i;
     }
-    // Of few rows one may be damaged; the reader says so.
+    // In a short table one row may be damaged. The reader reports that later.
     const auto any = std::find(is_data.begin(), is_data.end(), true);
     return any == is_data.end() ? std::min<std::size_t>(1, rows.size())
                                 : static_cast<std::size_t>(any - is_data.begin());
@@ -313,7 +312,7 @@ struct Grid {
 
   std::vector<std::vector<std::string_view>> rows;
   std::vector<bool> is_data;
-  std::vector<bool> repeats_first;  // A header may stand there again.
+  std::vector<bool> repeats_first;  // The header may be repeated.
 
  private:
   [[nodiscard]] bool begins_at(std::size_t at) const {
@@ -333,7 +332,7 @@ std::vector<std::string> names_in(std::string_view line, const TableShape& shape
   return out;
 }
 
-// The names above the rows; a line of units may stand between.
+// Takes the column names from above the rows. A line of units may stand in between.
 void take_header(const Candidates& all, std::size_t first, TableShape& out) {
   std::size_t at = first - 1;
   while (at > 0 && trimmed(all.texts[at - 1]) == trimmed(all.texts[at])) --at;
@@ -357,7 +356,7 @@ void take_header(const Candidates& all, std::size_t first, TableShape& out) {
   out.width = out.columns.size();
 }
 
-// "# time seq", if it names as many columns as there are.
+// Takes a comment such as "# time seq" for the header, if it names every column.
 void take_comment(std::string_view line, std::size_t number, TableShape& out) {
   line = trimmed(line);
   line.remove_prefix(std::min(line.find_first_not_of("# "), line.size()));
@@ -386,7 +385,7 @@ TableShape shape_of(std::span<const std::string_view> lines) {
   }
   if (has_rows) {
     out.width = grid.rows[first].size();
-    // "received at" above one column of times, and words above any list.
+    // With only one column, blanks are no delimiters: the header may be "received at".
     if (out.delimiter == ' ' && out.width == 1) out.delimiter = kNoDelimiter;
   }
   if (has_header)

@@ -1,5 +1,5 @@
 #pragma once
-// Where a table begins in a file, and what sets its fields apart.
+// Finds where a table begins in a file, and its delimiter.
 
 #include <cstddef>
 #include <deque>
@@ -12,7 +12,7 @@
 
 namespace flatline::trace {
 
-/// Holds the fields whose text differs from what stands in their line.
+/// Owns the fields that had to be unescaped or joined, and so are no views into a line.
 using FieldStore = std::deque<std::string>;
 /// Many of the first rows, all of one width.
 using TableSample = std::vector<std::vector<std::string>>;
@@ -20,17 +20,17 @@ using TableSample = std::vector<std::vector<std::string>>;
 /// A field in quotes may hold line breaks, up to so many lines.
 inline constexpr std::size_t kMostLinesOfRow = 100;
 
-/// Stands for none: each line is one field. In a text file it does not occur.
+/// No delimiter: each line is one field. This character does not occur in text.
 inline constexpr char kNoDelimiter = '\0';
 
-/// Splits a line into trimmed fields without their quotes. `delimiter` ' ' means any run of blanks,
-/// but those within a time stamp. `comma_seconds`: a comma between seconds and their fraction
-/// belongs to the field. Gives false if a quote is left open: the row goes on in the next line.
-/// With a `store`, quotes that are written twice within quotes become one.
+/// Splits a line into trimmed fields without their quotes. The `delimiter` ' ' means any run of
+/// blanks outside a timestamp. With `comma_seconds`, a comma between seconds and their fraction
+/// belongs to the field. With a `store`, doubled quotes within quotes become one. Returns false if
+/// a quote is left open, so that the row continues in the next line.
 bool split_fields(std::string_view line, char delimiter, bool comma_seconds,
                   std::vector<std::string_view>& fields, FieldStore* store = nullptr);
 
-/// Whether a field is a number or a time, or means to be one ("nan").
+/// Whether a field is a number or a time, or stands for one ("nan").
 bool is_like_a_number(std::string_view field);
 
 struct TableShape {
@@ -43,11 +43,11 @@ struct TableShape {
   TableSample sample;
 };
 
-/// LineReader::ahead(most), or as far as it can look if these are few lines: a table may have
-/// thousands of columns.
+/// LineReader::ahead(most), but looks as far as possible if that gives only a few lines: a table
+/// may have thousands of columns.
 std::vector<std::string_view> rows_ahead(LineReader& lines, std::size_t most);
 
-/// By many of the first lines.
+/// The shape, judged by the first lines of a file.
 TableShape shape_of(std::span<const std::string_view> lines);
 
 /// Whether a line belongs to no row: blank, or a fence or a rule around the table.

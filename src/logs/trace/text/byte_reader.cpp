@@ -80,7 +80,7 @@ std::size_t ByteReader::read(char* to, std::size_t room) {
   if (const ReadingObserver observer = reading_observer; observer != nullptr && x_->size > 0)
     observer(x_->path, static_cast<double>(gzoffset(x_->gz)) / x_->size);
   if (count == room) return count;
-  // A cut stream ends like a whole one, but for the error that it leaves behind.
+  // Only gzerror() tells a stream that is cut off from a complete one.
   int error = Z_OK;
   const char* text = gzerror(x_->gz, &error);
   if (got >= 0 && (error == Z_OK || error == Z_STREAM_END)) return count;

@@ -26,7 +26,7 @@ class ByteReader {
   std::size_t read(char* to, std::size_t room);
   /// What went wrong, once read() gave fewer bytes than asked for; empty at an ordinary end.
   [[nodiscard]] const std::string& trouble() const;
-  /// Whether that is a gzip stream that stops before its end.
+  /// Whether the error is a gzip stream that is cut off.
   [[nodiscard]] bool cut_short() const;
 
  private:

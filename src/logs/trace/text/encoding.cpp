@@ -9,12 +9,12 @@
 namespace flatline::trace {
 namespace {
 
-constexpr std::size_t kMostOfTwo = 3;  // bytes in UTF-8 for each two of UTF-16
+constexpr std::size_t kMostOfTwo = 3;  // the most bytes of UTF-8 for two bytes of UTF-16
 
 }  // namespace
 
 std::string as_utf8(std::string_view text) {
-  std::size_t owed = 0;  // bytes of the letter that has begun
+  std::size_t owed = 0;  // continuation bytes that the current character still needs
   bool is_valid = true;
   for (const char c : text) {
     const auto code = static_cast<unsigned char>(c);
@@ -36,7 +36,7 @@ std::string as_utf8(std::string_view text) {
   return out;
 }
 
-// Without a mark, UTF-16 in Latin letters shows itself by every second byte, which is 0.
+// Without a byte order mark, UTF-16 of Latin text is recognised by a 0 in every second byte.
 TextReader::Encoding TextReader::encoding_of(const char* first, std::size_t count) {
   if (count >= 2 && std::memcmp(first, "\xff\xfe", 2) == 0) return Encoding::utf16_little;
   if (count >= 2 && std::memcmp(first, "\xfe\xff", 2) == 0) return Encoding::utf16_big;
@@ -77,8 +77,8 @@ std::size_t TextReader::read(char* to, std::size_t room) {
   return count;
 }
 
-// The whole document, of which the lines of the log are given in its place; as it is if it has
-// none.
+// Reads a whole reply of Loki, and replaces it with the log lines in it. A reply without lines
+// stays as it is.
 void TextReader::read_streams(const char* first, std::size_t count) {
   constexpr std::size_t kChunk = std::size_t{1} << 20;
   std::string document(first, count);

@@ -10,8 +10,8 @@
 
 namespace flatline::trace {
 
-/// The text as it is if it is UTF-8; else each byte is taken for a letter of Latin-1, as older
-/// spreadsheets save them.
+/// Returns valid UTF-8 unchanged. Any other text is converted from Latin-1, which older
+/// spreadsheets write.
 std::string as_utf8(std::string_view text);
 
 class TextReader {
@@ -40,8 +40,8 @@ class TextReader {
   bool lone_returns_ = false;  // lines end with "\r" alone, as on an old Mac
   Encoding encoding_ = Encoding::bytes;
   std::vector<char> raw_;  // in UTF-16, not converted yet
-  std::string lines_;      // of an answer that holds those of a log
-  std::size_t given_ = 0;  // of them
+  std::string lines_;      // the log lines from a reply of Loki
+  std::size_t given_ = 0;  // bytes of `lines_` that read() has returned
 };
 
 }  // namespace flatline::trace

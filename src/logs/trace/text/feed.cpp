@@ -23,14 +23,14 @@ bool is_capture(std::string_view beginning) {
 }
 
 std::string_view to_append(std::string_view beginning) {
-  // A file of pcapng may have several headers, and one of pcap only the first.
+  // A pcapng file may have several headers, but a pcap file has only one.
   constexpr std::size_t kHeaderOfPcap = 24;
   if (capture_format(beginning) != Format::pcap) return beginning;
   return beginning.substr(std::min(beginning.size(), kHeaderOfPcap));
 }
 
 std::size_t bytes_to_learn(Format format) {
-  // The first 128 KiB of rows decide, and the first 20,000 packets.
+  // The first 128 KiB of rows, or the first 20,000 packets, decide how a file is read.
   constexpr std::size_t kOfRows = std::size_t{1} << 18, kOfPackets = std::size_t{1} << 22;
   const bool has_packets =
       format == Format::tcpdump || format == Format::pcap || format == Format::pcapng;
@@ -38,7 +38,7 @@ std::size_t bytes_to_learn(Format format) {
 }
 
 bool can_be_followed(std::string_view beginning, const TraceFacts& facts) {
-  // The end of the output of ping may tell how to read its beginning.
+  // The output of ping cannot be followed, because its end may decide how to read its beginning.
   return is_capture(beginning) ||
          (is_plain_text(beginning) && !facts.round_trip && !is_answer_of_loki(beginning) &&
           facts.format != Format::leases && !facts.newest_first);

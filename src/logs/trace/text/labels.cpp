@@ -8,7 +8,8 @@
 namespace flatline::trace {
 namespace {
 
-// Takes "..." or ""..."" off the front, without the quotes; up to a mark if there are none.
+// Takes "..." or ""..."" off the front, and returns it without the quotes. Text without quotes ends
+// at one of `marks`.
 std::string_view take_quoted(std::string_view& text, std::string_view marks) {
   text = trimmed(text);
   const std::size_t quotes = text.starts_with("\"\"") && !text.starts_with("\"\",") ? 2

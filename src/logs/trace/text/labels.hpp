@@ -11,14 +11,14 @@ namespace flatline::trace {
 struct Label {
   std::string_view name, value;
 };
-/// The labels of a set, with "=" or ":" behind their names, and with quotes as they are or written
-/// twice, as in a table; empty if the text is no set of labels.
+/// Parses a set of labels; empty if the text is none. "=" or ":" may follow a name, and quotes may
+/// be doubled, as in CSV.
 std::vector<Label> labels_in(std::string_view text);
 /// The value of one of them; empty if it is not there.
 std::string_view label_in(std::string_view text, std::string_view name);
 
-/// The name of the label that tells these different sets apart with the shortest values; empty if
-/// no single one does.
+/// The label that tells these distinct sets apart; of several, the one with the shortest values.
+/// Empty if no single label does.
 std::string telling_label(std::span<const std::string_view> sets);
 
 }  // namespace flatline::trace

@@ -18,7 +18,7 @@ std::size_t digits_behind(std::string_view name) {
   return count;
 }
 
-// Drops a date or a second of the epoch off the end: "-20261104", ".2026-11-04", "-1762276117".
+// Drops a date or an epoch time off the end: "-20261104", ".2026-11-04", "-1762276117".
 bool drop_date(std::string_view& name) {
   std::string_view rest = name;
   const std::size_t digits = digits_behind(rest);
@@ -41,7 +41,7 @@ bool drop_date(std::string_view& name) {
   return true;
 }
 
-// The same of the number of a part: "system.log.2". Not the end of an address.
+// Drops the number of a rotation off the end, as in "system.log.2", but not that of an IP address.
 bool drop_number(std::string_view& name) {
   const std::size_t digits = digits_behind(name);
   if (digits == 0 || digits > 3 || name.size() < digits + 2) return false;

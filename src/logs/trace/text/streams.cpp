@@ -19,7 +19,7 @@ struct StreamLine {
   std::string_view text;
 };
 
-// "2026-12-01T23:54:40.004352000Z": in_utc() ends at milliseconds.
+// "2026-12-01T23:54:40.004352000Z". in_utc() alone has only milliseconds.
 std::string exact_utc(std::int64_t ns) {
   std::string out = in_utc(ns);
   std::string finer = std::to_string(ns % 1'000'000);
@@ -38,7 +38,7 @@ std::string text_of(const json& labels) {
   return out + "}";
 }
 
-// What stands before the bar in a log of docker compose.
+// Makes a name valid as a container's name, which stands before the "|" in a log of docker compose.
 std::string as_container(std::string_view name) {
   std::string out(name);
   for (char& c : out) {

@@ -23,7 +23,8 @@ TextFinder::TextFinder(const std::vector<std::string_view>& texts) : ends_(1) {
     }
     ends_[row / width_].push_back(which);
   }
-  // Where a text breaks off, go on from the longest end of it that begins another text.
+  // Failure links: after a mismatch, continue from the longest suffix that is a prefix of some
+  // text.
   std::vector<std::uint32_t> queue{0};
   std::vector<std::uint32_t> back(ends_.size(), 0);
   for (std::size_t q = 0; q < queue.size(); ++q) {

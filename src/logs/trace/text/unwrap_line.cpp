@@ -1,4 +1,4 @@
-// Takes colours, and the JSON of programs that collect logs, off a line.
+// Removes colour codes, and the JSON of log collectors, from a line.
 
 #include <algorithm>
 #include <charconv>
@@ -28,7 +28,7 @@ class Envelope {
       if (colon == kNoPlace || line[colon] != ':') continue;
       const std::size_t begin = line.find_first_not_of(' ', colon + 1);
       if (begin == kNoPlace) break;
-      // Only a text, and the bytes of journald, may be long.
+      // Only a string, or journald's list of bytes, may be long.
       const std::string_view rest =
           line.substr(begin, key == "\"MESSAGE\"" && depth == 1 && entries_.size() < kMostEntries
                                  ? kNoPlace
@@ -203,7 +203,7 @@ bool has_colours(std::string_view text) {
 
 bool unwrap_line(std::string_view line, std::string& out) {
   out.clear();
-  // A log that was emptied under its writer begins with zeros.
+  // A log that was truncated while its writer had it open begins with zero bytes.
   const std::size_t zeros = std::min(line.find_first_not_of('\0'), line.size());
   line.remove_prefix(zeros);
   const bool is_wrapped = unwrap_record(line, out);

@@ -25,7 +25,7 @@ namespace {
 
 using KeyRoom = std::array<char, 40>;
 
-// The text in small letters and without marks; empty if it is longer than any entry.
+// The text in lower case and without separators; empty if it is longer than any entry.
 std::string_view key_of_word(std::string_view text, KeyRoom& room) {
   std::size_t length = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {

@@ -18,11 +18,11 @@ class WordList {
   constexpr WordList(const char* name)  // NOLINT(google-explicit-constructor)
       : name_(name) {}
 
-  /// The place of the entry that equals `text`, from 0. Case does not count, nor do blanks, "_",
-  /// "-" and "." behind the first character.
+  /// The index of the entry that equals `text`. Case is ignored, and so are blanks, "_", "-" and
+  /// "." after the first character.
   [[nodiscard]] std::optional<int> place_of(std::string_view text) const;
   [[nodiscard]] bool has(std::string_view text) const { return place_of(text).has_value(); }
-  /// Whether an entry stands within `text`. Its "_" stands for the edge of a word.
+  /// Whether `text` contains an entry. A "_" in an entry matches a word boundary.
   [[nodiscard]] bool is_within(std::string_view text) const;
   /// All entries, in the order of the file. A quoted entry keeps its case and its blanks.
   [[nodiscard]] std::vector<std::string> texts() const;

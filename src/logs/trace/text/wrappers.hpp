@@ -1,5 +1,5 @@
 #pragma once
-// What other programs put around a program's own lines. This is the only place that takes it off.
+// What other programs put around a program's own lines, and the only code that removes it.
 
 #include <cstddef>
 #include <string>
@@ -11,7 +11,7 @@ namespace flatline::trace {
 /// The time and the writer that the JSON knew become a prefix. False if the line has neither.
 bool unwrap_line(std::string_view line, std::string& out);
 
-/// The line with ordinary blanks in place of those that do not break, in `buffer` if it has any.
+/// The line with ordinary blanks in place of non-breaking ones. Uses `buffer` if there are any.
 std::string_view with_plain_blanks(std::string_view line, std::string& buffer);
 
 /// What stands in front of a program's own text:
@@ -23,7 +23,7 @@ std::string_view with_plain_blanks(std::string_view line, std::string& buffer);
 ///   Dec 01 06:00:00 node-1 java[812]: ...                            journald, syslog
 ///   node-1/system.log:...                                            grep of several files
 ///
-/// A stamp that a colon follows is the program's own.
+/// A timestamp that is followed by a colon is the program's own.
 struct Wrapping {
   std::string_view container;  ///< "db-1", "pod/db-1/db"
   std::string_view writer;     ///< The container, else the file, the labels, or host and program.

@@ -11,11 +11,11 @@ namespace flatline::trace {
 namespace {
 
 constexpr std::int64_t kOneDay = hours(24).ns;
-// No log goes on after a longer gap: a clock was wrong, or these are two logs.
+// A longer gap means that a clock was wrong, or that these are two logs.
 constexpr std::int64_t kLongestGap = 366 * kOneDay;
-// A few lines that lie farther from many others are strays.
+// A group of lines is an outlier if it lies this far from a group with 50 times as many.
 constexpr std::int64_t kFarOff = 100 * kOneDay, kManyForOne = 50;
-// Threads put lines out of order by less. A date in a message may be in another time zone.
+// Threads reorder lines by less than this. A date in a message may be in another time zone.
 constexpr std::int64_t kOutOfOrder = minutes(20).ns;
 
 }  // namespace
@@ -56,7 +56,7 @@ void Coverage::add_in_order(std::int64_t ns) {
 }
 
 void Coverage::end_order() {
-  // The first and the last line have one neighbour. They are strays if they go against the order.
+  // The first and the last line have only one neighbour. Each is an outlier if it breaks the order.
   const std::int64_t way = steps_back_ > steps_on_ ? -1 : 1;
   const bool has_order = std::max(steps_on_, steps_back_) > 1;
   if (top_) settle(*top_, has_order && way * (*top_ - *second_) > kOutOfOrder);
@@ -91,7 +91,8 @@ Coverage::Span Coverage::span() const {
   Span out;
   out.strays = strays_;
   if (runs.empty()) return out;
-  // Of runs as full, the one with alarms, then the later one: a clock that is not set lies early.
+  // The main run is one with alarms, then the one with the most lines. In a tie the later one wins,
+  // because a clock that is not set shows an early date.
   const Stretch main = *std::max_element(runs.rbegin(), runs.rend(), [](auto& a, auto& b) {
     return std::pair(a.is_sure, a.lines) < std::pair(b.is_sure, b.lines);
   });

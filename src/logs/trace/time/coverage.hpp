@@ -1,5 +1,5 @@
 #pragma once
-// The time that the lines of logs cover. A stray stamp does not change it.
+// The time that the lines of logs cover. Outlying timestamps do not change it.
 
 #include <cstdint>
 #include <functional>
@@ -12,7 +12,7 @@ class Coverage {
  public:
   /// The instant of the next line. It is left out if it lies far from both of its neighbours.
   void add_in_order(std::int64_t ns);
-  /// Takes the last line of add_in_order().
+  /// Call it after the last add_in_order(), to judge the first and the last line.
   void end_order();
   /// An instant that counts wherever it lies, because an alarm has it.
   void add_sure(std::int64_t ns);
@@ -26,8 +26,8 @@ class Coverage {
     std::int64_t first = 0, last = 0;
     std::int64_t length = 0;       ///< Without gaps of more than a year.
     std::int64_t strays = 0;       ///< Lines whose stamps were left out.
-    std::int64_t empty = 0;        ///< Of `length`: in gaps far longer than the log has otherwise.
-    std::int64_t longest_gap = 0;  ///< Between lines that count.
+    std::int64_t empty = 0;        ///< The part of `length` in gaps of more than five weeks.
+    std::int64_t longest_gap = 0;  ///< Between lines that are no outliers.
   };
   [[nodiscard]] Span span() const;
 

@@ -43,7 +43,7 @@ class DeadlineReader {
       } else {
         out_.names.emplace_back(column.name);
       }
-      // The unit in a name such as "timeout 500 ms" is that of the setting.
+      // In a name such as "timeout 500 ms", the unit belongs to the setting, not to the column.
       const bool is_of_setting = !name.empty() && is_digit(name.back());
       columns_.push_back({i, is_of_setting ? unit : column.unit.value_or(unit)});
     }

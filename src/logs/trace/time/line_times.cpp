@@ -22,7 +22,7 @@ bool is_in_range(std::int64_t ns) {
   return ns >= -kCommonYear && ns <= 140 * kCommonYear;
 }
 
-// Where a line of JSON says when it was written.
+// The timestamp field of a line of JSON.
 std::optional<StampAt> stamp_of_object(std::string_view line) {
   for (const std::string_view key : {"ts\":", "time\":", "timestamp\":", "$date\":", "datetime\":",
                                      "t\":", "asctime\":", "date\":"}) {
@@ -52,7 +52,7 @@ std::optional<StampAt> own_stamp(std::string_view text, std::size_t reach) {
   }
   const auto found = find_log_stamp(text);
   if (found && found->begin < reach) return found;
-  // A prefix that is not known may stand before an object.
+  // An unknown prefix may precede a JSON object.
   const std::size_t object = text.substr(0, kLongestPrefix).find(" {\"");
   return object == std::string_view::npos ? std::nullopt : stamp_of_object(text.substr(object + 1));
 }
@@ -71,14 +71,14 @@ std::int64_t to_quarter_hours(std::int64_t ns) {
   return (ns + (ns < 0 ? -1 : 1) * kQuarterHour / 2) / kQuarterHour * kQuarterHour;
 }
 
-// Whether two stamps show the same instant in some time zones.
+// Whether two timestamps can be the same instant in different time zones.
 bool agree(const Stamp& a, const Stamp& b) {
   const std::int64_t apart = a.ns % kWholeDay - b.ns % kWholeDay;
   return std::abs(apart - to_quarter_hours(apart)) <= kWrapperLag;
 }
 
 std::int64_t new_year(std::int64_t year) {
-  // A yearless instant of up to 140 years is added, and nanoseconds end in 2262.
+  // The year is clamped, because up to 140 years are added and nanoseconds overflow in 2262.
   return days_from_1970(std::clamp<std::int64_t>(year, 1900, 2110), 1, 1) * kWholeDay;
 }
 
@@ -108,7 +108,7 @@ std::optional<Moment> LineTimes::at(std::string_view line, const Wrapping& wrapp
 std::optional<Moment> LineTimes::of_wrapped(const Stamp& outer, std::optional<Stamp> own) {
   if (!is_in_range(outer.ns)) return own ? moment_of(*own) : std::nullopt;
   if (own && !own->has_year && outer.has_year) {
-    // The wrapper knows the year. A yearless stamp counts as in a leap year.
+    // Take the year from the wrapper. A timestamp without a year is counted as in a leap year.
     const std::int64_t year = year_near(own->ns, outer.ns);
     const bool is_leap = new_year(year + 1) - new_year(year) > kCommonYear;
     own->ns += new_year(year) - (own->ns >= kLeapDay + kWholeDay && !is_leap ? kWholeDay : 0);

@@ -13,10 +13,10 @@
 
 namespace flatline::trace {
 
-/// How much a stamp tells.
+/// How much of the date a timestamp has.
 enum class Dating : std::uint8_t {
-  clock,     ///< No date: the instant counts from a zero of the log's own.
-  yearless,  ///< It counts from the beginning of an unknown year.
+  clock,     ///< No date: the time counts from the log's own zero.
+  yearless,  ///< The time counts from the beginning of an unknown year.
   dated
 };
 
@@ -25,24 +25,25 @@ struct Moment {
   Dating dating = Dating::clock;
 };
 
-/// A line may carry two stamps: one of a wrapper, and the program's own. The program's own counts,
-/// so that a wrapper changes no time.
+/// A line may carry two timestamps: that of a wrapper such as docker, and the program's own. The
+/// program's own is used, so that wrapping a log does not change its times.
 class LineTimes {
  public:
-  /// The moment of a line; nothing if the line has no stamp. `said_at`: where its words begin, so
-  /// that no date behind them is taken; 0 if that is not known.
+  /// The time of a line; nothing if the line has no timestamp. `said_at`: where the message begins,
+  /// so that a date within the message is not taken; 0 if unknown.
   std::optional<Moment> at(std::string_view line, const Wrapping& wrapping,
                            std::size_t said_at = 0);
 
-  /// Lines above the program's first own stamp had the wrapper's time. Once that stamp has come,
-  /// this gives its line by both clocks, and only once.
+  /// Lines above the program's first own timestamp got the wrapper's time. take_correction()
+  /// returns that first line's time on both clocks, once, so that the caller can shift the earlier
+  /// lines.
   struct Correction {
     Moment of_wrapper, own;
   };
   std::optional<Correction> take_correction() { return std::exchange(correction_, std::nullopt); }
 
-  /// What to add to dated moments to count them from 1970. Nothing while day and month could be
-  /// either way.
+  /// What to add to dated moments to count them from 1970. Nothing while the order of day and month
+  /// is ambiguous.
   [[nodiscard]] std::optional<std::int64_t> since_1970() const;
   /// A yearless instant in a given year, counted from 1970.
   [[nodiscard]] std::int64_t in_year(std::int64_t yearless_ns, std::int64_t year) const;

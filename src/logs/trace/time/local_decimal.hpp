@@ -1,5 +1,5 @@
 #pragma once
-// Numbers of programs that follow the user's locale: "4.35" here is "4,35" there.
+// Numbers that follow the user's locale: "4.35" or "4,35".
 
 #include <string_view>
 
@@ -7,14 +7,14 @@
 
 namespace flatline::trace {
 
-/// Takes the digits, with a point or a comma and more digits or without, off the front of `text`;
-/// empty if there are none.
+/// Takes a number such as "4", "4.35" or "4,35" off the front of `text`; empty if there is none.
 std::string_view take_local_decimal(std::string_view& text);
 
 /// As read_decimal, with a point or a comma before the fraction.
 Decimal read_local_decimal(std::string_view text, Unit unit);
 
-/// "ms", "мс", "毫秒": a unit of ping's times in any language, which writes no others.
+/// Whether this is ping's unit in any language: "ms", "мс", "毫秒". ping writes only milliseconds,
+/// so any word outside ASCII counts.
 inline bool is_milliseconds(std::string_view unit) {
   return unit == "ms" || (!unit.empty() && static_cast<unsigned char>(unit.front()) >= 0x80);
 }

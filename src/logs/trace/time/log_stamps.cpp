@@ -20,7 +20,7 @@ std::int64_t number_of(std::string_view digits) {
   return out;
 }
 
-// A clock behind a letter with a date: "I1104 ".
+// Adds the date that glog writes before the time of day, behind the level's letter: "I1104 ".
 void add_date_of_glog(std::string_view line, StampAt& found) {
   const std::size_t begin = line.substr(0, found.begin).find_last_of("IWEFD");
   if (begin == std::string_view::npos || line[found.begin - 1] != ' ') return;
@@ -54,7 +54,7 @@ std::optional<StampAt> day_of_year(std::string_view line, std::size_t from) {
                      minutes = number_of(clock.substr(2, 2)), seconds = number_of(clock.substr(4));
   if (days > 365 || hours > 23 || minutes > 59 || seconds > 60) return std::nullopt;
   StampAt out{{}, slash - 3, slash + 7};
-  // As in a leap year, of which the clock takes a day off again.
+  // Dates without a year count as in a leap year. StampClock removes the extra day again.
   const std::int64_t of_leap_year = days + (days >= kEndOfFebruary ? 1 : 0);
   out.stamp.ns =
       (of_leap_year * kDaySeconds + hours * 3600 + minutes * 60 + seconds) * kStampSecond;

@@ -1,5 +1,5 @@
 #pragma once
-// Time stamps that only some programs write, beside all usual ones.
+// Timestamps that only a few programs write, in addition to the usual ones.
 
 #include <cstddef>
 #include <optional>

@@ -1,4 +1,4 @@
-// How people and spreadsheets write numbers, and units into the names of columns.
+// Parses numbers in the styles of different locales, and the units in column names.
 
 #include <algorithm>
 #include <utility>
@@ -10,7 +10,8 @@
 namespace flatline::trace {
 namespace {
 
-// A unit that the times of heartbeats may have. "min" at the end of a name is mostly a minimum.
+// A unit of up to a second, as the times of heartbeats have. "min" at the end of a name usually
+// means minimum.
 std::optional<Unit> short_unit(std::string_view word) {
   const std::optional<Duration> unit = unit_word(word);
   if (!unit || *unit > seconds(1)) return std::nullopt;
@@ -28,7 +29,7 @@ std::string_view without_end(std::string_view text) {
   return text;
 }
 
-// A mark between digits, and how many characters it takes.
+// The length in bytes of the decimal or thousands separator at the front; 0 if there is none.
 std::size_t length_of_mark(std::string_view rest) {
   if (rest.empty()) return 0;
   const char c = rest.front();
@@ -45,10 +46,10 @@ bool is_group(std::string_view text) {
          (text.size() == 3 || !is_digit(text[3]));
 }
 
-// What the marks of many numbers tell.
+// How one separator is used in a column's numbers.
 struct Marks {
-  bool decimal = false;  // one that can only stand before a fraction
-  bool group = false;    // one that can only stand between thousands
+  bool decimal = false;  // some number has it before a fraction
+  bool group = false;    // some number has it between thousands
   bool either = false;   // "1.234"
 };
 
@@ -56,7 +57,7 @@ struct Numbers {
   Marks points, commas;
   bool other = false;      // other marks between thousands
   bool has_small = false;  // 1 to 3 digits without a mark
-  bool has_large = false;  // more
+  bool has_large = false;  // more digits without a mark
 };
 
 void look_at(std::string_view field, Numbers& out) {
@@ -162,8 +163,8 @@ NumberStyle style_of(std::span<const std::string_view> fields, bool whole, bool 
     return {',', points.group || points.either || found.other};
   if (points.decimal || commas.group) return {'.', commas.group || commas.either || found.other};
   if (!points.either && !commas.either) return {'.', found.other};
-  // Always three digits behind the one mark. A fraction of three digits is written in full in each
-  // field; thousands have none in smaller numbers.
+  // Ambiguous: the separator is always followed by three digits. A fraction would appear in every
+  // field, but a thousands separator is missing in small numbers.
   const bool thousands = whole || (found.has_small && !found.has_large);
   if (points.either && !commas.either) return thousands ? NumberStyle{',', true} : NumberStyle{};
   return thousands || by_commas ? NumberStyle{'.', true} : NumberStyle{',', false};

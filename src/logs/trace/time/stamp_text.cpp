@@ -34,7 +34,7 @@ struct Clock {
   std::int64_t ns = 0, step_ns = 0, cycle_ns = 24 * kHourNs;
 };
 
-// Goes through a text from its front.
+// A cursor that parses a timestamp from the front of a text.
 class StampReader {
  public:
   explicit StampReader(std::string_view text) : text_(text) {}
@@ -90,7 +90,7 @@ std::string_view StampReader::take_word() {
   return word;
 }
 
-// REQUIRES: at least so many are ahead.
+// REQUIRES: at least `count` digits follow.
 std::int64_t StampReader::take_digits(std::size_t count) {
   std::int64_t value = 0;
   for (std::size_t i = 0; i < count; ++i) value = value * 10 + (text_[i] - '0');
@@ -98,8 +98,8 @@ std::int64_t StampReader::take_digits(std::size_t count) {
   return value;
 }
 
-// What stands behind the point of a number of `unit_ns`; 0 if nothing does. What is finer than a
-// nanosecond is cut.
+// The fraction of a number whose unit is `unit_ns`, in ns; 0 if there is none. Digits finer than a
+// nanosecond are dropped.
 std::optional<std::int64_t> StampReader::take_fraction(std::int64_t unit_ns,
                                                        std::int64_t& step_ns) {
   step_ns = unit_ns;
@@ -149,8 +149,8 @@ bool is_day(const Day& day) {
          (day.year == 0 || (day.year >= kFirstYear && day.year <= kLastYear));
 }
 
-// Of three numbers in a row, which one is what. With two digits for the year the later year is
-// meant: logs are of late.
+// Decides which of three numbers is the day, the month and the year. If a year of two digits could
+// be at either end, the later year wins, because logs are recent.
 std::optional<Day> day_of(std::int64_t a, std::int64_t b, std::int64_t c, bool short_year,
                           bool by_points) {
   if (short_year) {
@@ -262,7 +262,7 @@ std::optional<Day> StampReader::read_day(bool& named) {
 // "11:54:40 PM"
 bool StampReader::take_afternoon(Clock& clock) {
   const StampReader before = *this;
-  // Some write a narrow blank there.
+  // Some programs write a narrow no-break space there.
   if (text_.starts_with("\xe2\x80\xaf")) skip(3);
   take_blanks();
   const char half = static_cast<char>(front() | 0x20);
@@ -332,7 +332,7 @@ std::optional<Clock> StampReader::read_clock(bool behind_day) {
       return clock;
     }
     *this = before;
-    return std::nullopt;  // an address of six parts
+    return std::nullopt;  // a MAC address
   }
   clock.ns += take_fraction(kSecondNs, clock.step_ns).value_or(0);
   take_afternoon(clock);
@@ -457,7 +457,7 @@ std::optional<StampAt> find_stamp(std::string_view line, std::size_t from, std::
     if (!is_digit(c) && !is_wordly(c) && c != '[' && c != '(') continue;
     std::string_view rest = line.substr(at);
     const auto stamp = take_stamp(rest);
-    // Any number of ten digits may stand within a line.
+    // Within a line, a number of ten digits may be anything, so it is no epoch time.
     if (!stamp || (is_digit(c) && at > 0 && stamp->has_zone &&
                    line.substr(at, 10).find_first_not_of("0123456789") == std::string_view::npos))
       continue;
