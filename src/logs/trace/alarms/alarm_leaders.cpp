@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "trace/alarms/alarm_story.hpp"
+#include "trace/alarms/alarm_merging.hpp"
 
 namespace flatline::trace {
 namespace {

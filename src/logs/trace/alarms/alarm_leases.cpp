@@ -6,7 +6,7 @@
 #include <map>
 #include <tuple>
 
-#include "trace/alarms/alarm_story.hpp"
+#include "trace/alarms/alarm_merging.hpp"
 
 namespace flatline::trace {
 namespace {

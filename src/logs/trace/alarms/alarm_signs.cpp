@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "trace/alarms/alarm_story.hpp"
+#include "trace/alarms/alarm_merging.hpp"
 
 namespace flatline::trace {
 

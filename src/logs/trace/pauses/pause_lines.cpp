@@ -8,7 +8,7 @@
 
 #include "trace/heartbeats/source.hpp"
 #include "trace/pauses/pause_source.hpp"
-#include "trace/pauses/pause_words.hpp"
+#include "trace/pauses/pause_patterns.hpp"
 #include "trace/text/wrappers.hpp"
 #include "trace/time/stamps.hpp"
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <cstring>
 
-#include "trace/text/streams.hpp"
+#include "trace/text/loki_reply.hpp"
 
 namespace flatline::trace {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "trace/heartbeats/packets.hpp"
-#include "trace/text/streams.hpp"
+#include "trace/text/loki_reply.hpp"
 #include "trace/time/stamps.hpp"
 
 namespace flatline::trace {

@@ -1,4 +1,4 @@
-#include "trace/text/streams.hpp"
+#include "trace/text/loki_reply.hpp"
 
 #include <algorithm>
 #include <cstdint>

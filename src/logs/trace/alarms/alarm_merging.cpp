@@ -1,6 +1,6 @@
 // Merges the observers' views of each alarm, and decides what became of its node.
 
-#include "trace/alarms/alarm_story.hpp"
+#include "trace/alarms/alarm_merging.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "trace/pauses/pause_words.hpp"
+#include "trace/pauses/pause_patterns.hpp"
 
 #include <algorithm>
 #include <array>

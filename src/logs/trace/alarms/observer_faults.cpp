@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "trace/alarms/alarm_story.hpp"
+#include "trace/alarms/alarm_merging.hpp"
 
 namespace flatline::trace {
 namespace {

@@ -5,8 +5,8 @@
 //   alarm_leaders.cpp  a change of the leader is an alarm on the former leader
 //   alarm_leases.cpp   so is the end of a term, where each candidate tells only of itself
 //   alarm_views.cpp    the alarms that each observer saw
-//   alarm_excuses.cpp  alarms that say more about their observer than about their node
-//   alarm_story.cpp    each alarm once, and what became of its node
+//   observer_faults.cpp  alarms that say more about their observer than about their node
+//   alarm_merging.cpp  each alarm once, and what became of its node
 //   alarm_doubts.cpp   common sense
 
 #include <cstdint>
