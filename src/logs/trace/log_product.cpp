@@ -18,23 +18,24 @@ bool is_of_library(const LogWords& product) {
 // The product that the user named comes first, then any other product, then guessed patterns.
 // Verdicts weigh more than marks. A library that the user did not name is chosen only if no product
 // matches.
-std::optional<Author> likeliest(const std::vector<Author>& authors, const FilesRead& read,
-                                const AlarmWords& words) {
+std::optional<ProductMatch> likeliest(const std::vector<ProductMatch>& matches,
+                                      const FilesRead& read, const AlarmWords& words) {
   const std::size_t asked = words.products.size(), known = asked + words.others.size();
-  const auto first = [&](std::size_t from, std::size_t to, std::int64_t Author::*evidence,
+  const auto first = [&](std::size_t from, std::size_t to, std::int64_t ProductMatch::*evidence,
                          bool of_libraries = false) {
-    return std::find_if(authors.begin(), authors.end(), [&](const Author& one) {
+    return std::find_if(matches.begin(), matches.end(), [&](const ProductMatch& one) {
       if (one.product < from || one.product >= to || one.*evidence == 0) return false;
       const bool is_wanted = names_product(words) && one.product < asked;
       return (!is_wanted && is_of_library(read.products[one.product])) == of_libraries;
     });
   };
   for (const auto found :
-       {first(0, asked, &Author::verdicts), first(0, asked, &Author::marks),
-        first(asked, known, &Author::verdicts), first(asked, known, &Author::marks),
-        first(0, asked, &Author::verdicts, true), first(known, known + 1, &Author::verdicts),
-        first(0, asked, &Author::marks, true)}) {
-    if (found != authors.end()) return *found;
+       {first(0, asked, &ProductMatch::verdicts), first(0, asked, &ProductMatch::marks),
+        first(asked, known, &ProductMatch::verdicts), first(asked, known, &ProductMatch::marks),
+        first(0, asked, &ProductMatch::verdicts, true),
+        first(known, known + 1, &ProductMatch::verdicts),
+        first(0, asked, &ProductMatch::marks, true)}) {
+    if (found != matches.end()) return *found;
   }
   return std::nullopt;
 }
@@ -55,11 +56,11 @@ std::optional<Problem> verdict_without_time(const std::vector<ScannedLog>& logs)
 
 // Whether the files may be an alarm-free log of the product that the user named, although no line
 // identifies the product.
-bool may_be_quiet_log(const FilesRead& read, const std::vector<Author>& authors,
+bool may_be_quiet_log(const FilesRead& read, const std::vector<ProductMatch>& matches,
                       const ObserveOptions& options) {
   const AlarmWords& words = options.words;
   if (!names_product(words) || words.products.empty()) return false;
-  const bool has_line = std::any_of(authors.begin(), authors.end(), [&](const Author& one) {
+  const bool has_line = std::any_of(matches.begin(), matches.end(), [&](const ProductMatch& one) {
     return one.product < words.products.size();
   });
   if (!words.may_be_quiet) return has_line && !words.are_given;
@@ -129,16 +130,16 @@ void point_to(const Guest& guest, bool may_be_meant, AlarmLog& log) {
 }
 
 // The guessed patterns come after all products.
-bool is_guessed(const FilesRead& read, const Author& author) {
-  return read.has_guess && author.product + 1 == read.products.size();
+bool is_guessed(const FilesRead& read, const ProductMatch& match) {
+  return read.has_guess && match.product + 1 == read.products.size();
 }
 
-void describe(const FilesRead& read, const std::vector<Author>& authors, const Author& author,
-              const ObserveOptions& options, AlarmLog& log) {
-  const LogWords& product = read.products[author.product];
+void describe(const FilesRead& read, const std::vector<ProductMatch>& matches,
+              const ProductMatch& match, const ObserveOptions& options, AlarmLog& log) {
+  const LogWords& product = read.products[match.product];
   log.product = product.name;
   log.form = options.words.are_given ? "a log, by your patterns" : "a log of " + product.name;
-  if (is_guessed(read, author)) {
+  if (is_guessed(read, match)) {
     const Telling& telling = product.tellings.front();
     log.form = "a log of an unknown program";
     log.repairs.push_back({"taken for alarms: lines with \"" + telling.front().text +
@@ -149,8 +150,8 @@ void describe(const FilesRead& read, const std::vector<Author>& authors, const A
   if (std::all_of(read.files.begin(), read.files.end(),
                   [](const FileRead& file) { return file.is_empty; }))
     log.form = "an empty log";
-  for (const Author& other : authors) {
-    if (other.product == author.product || other.marks == 0 || other.verdicts == 0 ||
+  for (const ProductMatch& other : matches) {
+    if (other.product == match.product || other.marks == 0 || other.verdicts == 0 ||
         other.product >= options.words.products.size())
       continue;
     if (is_of_library(product) && is_of_library(read.products[other.product]))
@@ -164,33 +165,34 @@ void describe(const FilesRead& read, const std::vector<Author>& authors, const A
 }  // namespace
 
 Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOptions& options) {
-  const std::vector<Author> authors = authors_of(read.logs);
-  std::optional<Author> author = likeliest(authors, read, options.words);
-  if (!author || author->verdicts == 0) {
+  const std::vector<ProductMatch> matches = product_matches(read.logs);
+  std::optional<ProductMatch> match = likeliest(matches, read, options.words);
+  if (!match || match->verdicts == 0) {
     const bool has_heartbeats =
         std::any_of(read.files.begin(), read.files.end(),
                     [](const FileRead& file) { return file.has_heartbeats(); });
     if (auto problem = verdict_without_time(read.logs); problem && !has_heartbeats)
       return *std::move(problem);
   }
-  if (!author && may_be_quiet_log(read, authors, options)) author = Author{};
+  if (!match && may_be_quiet_log(read, matches, options)) match = ProductMatch{};
   const std::vector<Guest> guests =
-      author ? guests_of(read.products[author->product].name, read.logs, options.words.guests)
-             : std::vector<Guest>();
+      match ? guests_of(read.products[match->product].name, read.logs, options.words.guests)
+            : std::vector<Guest>();
   std::int64_t of_guests = 0;
   for (const Guest& guest : guests) of_guests += guest.lines;
-  read.unread = doubt_on_unread(read.logs, author ? author->verdicts : 0, of_guests);
-  if (!author) return std::optional<SignsRead>();
-  const LogWords& product = read.products[author->product];
+  read.unread = doubt_on_unread(read.logs, match ? match->verdicts : 0, of_guests);
+  if (!match) return std::optional<SignsRead>();
+  const LogWords& product = read.products[match->product];
   const Telling none;
-  SignsRead out = signs_of(std::move(read.logs), *author,
-                           product.tellings.empty() ? none : product.tellings[author->telling],
+  SignsRead out = signs_of(std::move(read.logs), *match,
+                           product.tellings.empty() ? none : product.tellings[match->telling],
                            std::move(read.names));
-  if (is_guessed(read, *author) || options.words.are_given) out.signs.habits().may_repeat = true;
+  if (is_guessed(read, *match) || options.words.are_given)
+    out.signs.capabilities().may_repeat = true;
   for (const auto& [node, zone] : read.zones) out.signs.in_zone(node, zone);
-  describe(read, authors, *author, options, out.log);
+  describe(read, matches, *match, options, out.log);
   for (const Guest& guest : guests)
-    point_to(guest, author->verdicts == 0 && !names_product(options.words), out.log);
+    point_to(guest, match->verdicts == 0 && !names_product(options.words), out.log);
   return std::optional(std::move(out));
 }
 

@@ -42,9 +42,10 @@ bool is_only_heartbeats(Format format) {
          format == Format::pcapng;
 }
 
-class Pass {
+class ReadingPass {
  public:
-  Pass(const ObserveOptions& options, const std::optional<LogWords>& guess) : options_(options) {
+  ReadingPass(const ObserveOptions& options, const std::optional<LogWords>& guess)
+      : options_(options) {
     out_.products = options.words.products;
     out_.products.insert(out_.products.end(), options.words.others.begin(),
                          options.words.others.end());
@@ -76,7 +77,7 @@ class Pass {
 };
 
 // The user's options beat a format's signature, and a product's lines beat a guess.
-Format Pass::format_for(Opened& opened, bool is_known) const {
+Format ReadingPass::format_for(Opened& opened, bool is_known) const {
   const Format format = opened.format;
   if (options_.words.are_given)
     return is_pause_log(format) && format != Format::pause_table && format != Format::histogram_log
@@ -94,7 +95,7 @@ Format Pass::format_for(Opened& opened, bool is_known) const {
              : format;
 }
 
-std::optional<Problem> Pass::read(const std::string& path) {
+std::optional<Problem> ReadingPass::read(const std::string& path) {
   Result<Opened> result = open_trace(path, !names_columns(options_.columns));
   if (!result) return result.problems().front();
   Opened opened = std::move(result).value();
@@ -138,7 +139,7 @@ std::optional<Problem> Pass::read(const std::string& path) {
   return std::nullopt;
 }
 
-std::optional<Problem> Pass::read_form(Opened opened, FileRead& file) {
+std::optional<Problem> ReadingPass::read_form(Opened opened, FileRead& file) {
   file.is_of_alarms = true;
   if (!form_) {
     form_ = reader_of(file.format, options_.words);
@@ -153,7 +154,7 @@ std::optional<Problem> Pass::read_form(Opened opened, FileRead& file) {
   return form_->read(std::move(opened.lines), file.format);
 }
 
-void Pass::guess_from(LineReader& lines) {
+void ReadingPass::guess_from(LineReader& lines) {
   constexpr std::size_t kShort = 2000;
   std::vector<std::string_view> texts(short_logs_.begin(), short_logs_.end());
   const std::vector<std::string_view> ahead = lines.ahead(kGuessedFrom);
@@ -170,7 +171,7 @@ void Pass::guess_from(LineReader& lines) {
   }
 }
 
-std::optional<Problem> Pass::read_text(Opened opened, bool is_known, FileRead& file) {
+std::optional<Problem> ReadingPass::read_text(Opened opened, bool is_known, FileRead& file) {
   const bool is_any = is_any_text(file.format);
   if (is_any && !is_known && !has_verdicts_ && !out_.has_guess) guess_from(opened.lines);
   if (late_guess_) return std::nullopt;
@@ -215,7 +216,7 @@ std::optional<Problem> Pass::read_text(Opened opened, bool is_known, FileRead& f
   return std::nullopt;
 }
 
-Result<FilesRead> Pass::finish() {
+Result<FilesRead> ReadingPass::finish() {
   out_.zones = scanner_->zones();
   scanner_.reset();
   if (!form_) return std::move(out_);
@@ -236,7 +237,7 @@ Result<FilesRead> read_with(const std::vector<std::string>& paths, const Observe
   std::iota(order.begin(), order.end(), 0);
   std::stable_sort(order.begin(), order.end(),
                    [&](std::size_t a, std::size_t b) { return paths[a] < paths[b]; });
-  Pass pass(options, guess);
+  ReadingPass pass(options, guess);
   for (const std::size_t place : order) {
     if (auto problem = pass.read(paths[place])) return *std::move(problem);
     if (pass.late_guess()) return read_with(paths, options, pass.late_guess());

@@ -17,7 +17,7 @@ std::string alarms_text(std::int64_t count) {
 
 void doubt_shared_addresses(const std::vector<SeenAlarm>& alarms, const Signs& signs,
                             AlarmLog& log) {
-  if (!signs.habits.names_addresses || !log.tells_ends || alarms.empty()) return;
+  if (!signs.capabilities.names_addresses || !log.tells_ends || alarms.empty()) return;
   std::map<std::uint32_t, double> others;  // by node: connections that ended no alarm
   for (const NodeSign& sign : signs.all) others[sign.node] += sign.sign == Sign::up ? 1 : 0;
   for (const SeenAlarm& alarm : alarms) others[alarm.node] -= alarm.is_back ? 1 : 0;
@@ -40,7 +40,7 @@ void doubt_shared_addresses(const std::vector<SeenAlarm>& alarms, const Signs& s
          true, true});
 }
 
-void doubt_alarms(const Habits& habits, std::int64_t repeated, AlarmLog& log) {
+void doubt_alarms(const LogCapabilities& capabilities, std::int64_t repeated, AlarmLog& log) {
   constexpr std::int64_t kSeveral = 3, kLargeShare = 4;
   const auto all = static_cast<std::int64_t>(log.alarms.size());
   if (all >= kSeveral && log.alarms.back().at_ns - log.alarms.front().at_ns < seconds(1).ns)
@@ -66,21 +66,21 @@ void doubt_alarms(const Habits& habits, std::int64_t repeated, AlarmLog& log) {
     silent += alarm.by_absence ? 1 : 0;
     absent += alarm.by_absence && !alarm.is_back ? 1 : 0;
   }
-  if (habits.names_addresses && silent > 0)
+  if (capabilities.names_addresses && silent > 0)
     log.doubts.push_back({"In " + alarms_text(silent) +
                               ", the client counts as crashed only because no new connection came "
                               "from its address soon. It may have had no need for one.",
                           true, false});
-  if (!habits.names_addresses && false_alarms == 0 && absent > 1)
+  if (!capabilities.names_addresses && false_alarms == 0 && absent > 1)
     log.doubts.push_back({"No node was a false alarm, and " + std::to_string(absent) +
                               " count as crashed only because no line tells of their return. They "
                               "may have come back under other names.",
                           true, false});
-  if (log.is_of_leader && !habits.shows_stops && log.count(Fate::crashed) > 0)
+  if (log.is_of_leader && !capabilities.shows_stops && log.count(Fate::crashed) > 0)
     log.doubts.push_back(
         {"This log does not tell of clean stops. A leader that was stopped on purpose counts as "
          "crashed."});
-  if (habits.shows_restarts) return;
+  if (capabilities.shows_restarts) return;
   std::set<std::string_view> with_log;
   for (const OwnLog& own : log.own_logs) with_log.insert(own.node);
   const std::int64_t unseen =

@@ -13,8 +13,8 @@ namespace flatline::trace {
 
 /// What the files say about their nodes, before it is turned into alarms.
 struct SignsRead {
-  SignBook signs;
-  AlarmLog log;  ///< Lacks the fields that SignBook::tell() fills in.
+  SignCollector signs;
+  AlarmLog log;  ///< Lacks the fields that SignCollector::tell() fills in.
 };
 
 /// Reads all files of one form, in the order of their names.

@@ -143,12 +143,12 @@ std::vector<Sentences::const_iterator> frequent(const Sentences& all) {
 // How well a down pattern and an up pattern alternate. `kept`: downs that an up of the same node
 // followed before the next down. `names`: nodes that both patterns name. `apart`: the distances in
 // tokens between the name and the state, added up.
-struct Turns {
+struct Alternation {
   std::size_t kept = 0, names = 0, apart = 0;
 };
 
-std::optional<Turns> turns_of(const Sentence& down, const Sentence& up) {
-  Turns out{0, 0, down.apart + up.apart};
+std::optional<Alternation> alternation_of(const Sentence& down, const Sentence& up) {
+  Alternation out{0, 0, down.apart + up.apart};
   std::size_t broken = 0;
   bool has_name = false;
   for (const auto& [node, downs] : down.lines) {
@@ -216,13 +216,13 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
     add_sentences(line, i, tokens, *state, state->sign == Sign::down ? downs : ups);
   }
   if (told < 4 || heartbeats > told) return std::nullopt;
-  std::optional<Turns> best;
+  std::optional<Alternation> best;
   LogWords out;
   const auto all_ups = frequent(ups);
   for (const auto down : frequent(downs)) {
     for (const auto up : all_ups) {
-      const auto turns = turns_of(down->second, up->second);
-      const auto worth = [](const Turns& one) {
+      const auto turns = alternation_of(down->second, up->second);
+      const auto worth = [](const Alternation& one) {
         return std::tuple(one.kept, one.names, -static_cast<std::int64_t>(one.apart));
       };
       if (!turns || (best && worth(*turns) <= worth(*best))) continue;

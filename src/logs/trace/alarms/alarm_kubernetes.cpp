@@ -54,35 +54,35 @@ std::optional<std::int64_t> instant(const json& object, FieldPaths places) {
 }
 
 // What an event says of its node, by its reason.
-constexpr auto kReasons = std::to_array<std::pair<std::string_view, NodeNews>>({
+constexpr auto kReasons = std::to_array<std::pair<std::string_view, NodeEvent>>({
     // Kubernetes: the node lifecycle controller, and the kubelet
-    {"NodeNotReady", NodeNews::given_up},
-    {"RemovingNode", NodeNews::removed},
-    {"DeletingNode", NodeNews::removed},
-    {"NodeReady", NodeNews::ready},
-    {"NodeHasSufficientMemory", NodeNews::alive},
-    {"NodeHasNoDiskPressure", NodeNews::alive},
-    {"NodeHasSufficientPID", NodeNews::alive},
-    {"Starting", NodeNews::restarted},
-    {"Rebooted", NodeNews::restarted},
-    {"NodeNotSchedulable", NodeNews::cordoned},
-    {"NodeSchedulable", NodeNews::stays},
-    {"Shutdown", NodeNews::leaves},
-    {"NodeShutdown", NodeNews::leaves},
+    {"NodeNotReady", NodeEvent::given_up},
+    {"RemovingNode", NodeEvent::removed},
+    {"DeletingNode", NodeEvent::removed},
+    {"NodeReady", NodeEvent::ready},
+    {"NodeHasSufficientMemory", NodeEvent::alive},
+    {"NodeHasNoDiskPressure", NodeEvent::alive},
+    {"NodeHasSufficientPID", NodeEvent::alive},
+    {"Starting", NodeEvent::restarted},
+    {"Rebooted", NodeEvent::restarted},
+    {"NodeNotSchedulable", NodeEvent::cordoned},
+    {"NodeSchedulable", NodeEvent::stays},
+    {"Shutdown", NodeEvent::leaves},
+    {"NodeShutdown", NodeEvent::leaves},
     // Cluster Autoscaler
-    {"ScaleDown", NodeNews::leaves},
-    {"ScaleDownFailed", NodeNews::stays},
+    {"ScaleDown", NodeEvent::leaves},
+    {"ScaleDownFailed", NodeEvent::stays},
     // Karpenter
-    {"DisruptionTerminating", NodeNews::leaves},
-    {"InstanceTerminating", NodeNews::leaves},
-    {"InstanceStopping", NodeNews::leaves},
-    {"SpotInterrupted", NodeNews::leaves},
-    {"TerminatingOnInterruption", NodeNews::leaves},
+    {"DisruptionTerminating", NodeEvent::leaves},
+    {"InstanceTerminating", NodeEvent::leaves},
+    {"InstanceStopping", NodeEvent::leaves},
+    {"SpotInterrupted", NodeEvent::leaves},
+    {"TerminatingOnInterruption", NodeEvent::leaves},
     // AWS Node Termination Handler
-    {"SpotInterruption", NodeNews::leaves},
-    {"Cordon", NodeNews::cordoned},
-    {"CordonAndDrain", NodeNews::cordoned},
-    {"Uncordon", NodeNews::stays},
+    {"SpotInterruption", NodeEvent::leaves},
+    {"Cordon", NodeEvent::cordoned},
+    {"CordonAndDrain", NodeEvent::cordoned},
+    {"Uncordon", NodeEvent::stays},
 });
 
 // Whether the node is cordoned or being removed.
@@ -189,12 +189,12 @@ void KubernetesReader::take_event(std::string_view reason, std::string_view node
   }
   NodeReport report{first_ns, first_ns, 1, found->second,
                     static_cast<std::uint8_t>(found - kReasons.begin())};
-  if (report.news == NodeNews::given_up && component == "kubelet")
-    report.news = NodeNews::not_ready;
-  if (reason == "Shutdown" && mentions(message, "cancellation")) report.news = NodeNews::stays;
+  if (report.news == NodeEvent::given_up && component == "kubelet")
+    report.news = NodeEvent::not_ready;
+  if (reason == "Shutdown" && mentions(message, "cancellation")) report.news = NodeEvent::stays;
   // Only the first time of an alarm extends the record. A kubelet keeps counting its other events
   // for as long as it runs.
-  report.is_old = report.news != NodeNews::given_up && first_ns < last_ns;
+  report.is_old = report.news != NodeEvent::given_up && first_ns < last_ns;
   if (!report.is_old) counted_from_ns_ = std::min(counted_from_ns_, first_ns);
   add(node, report);
   if (first_ns >= last_ns) return;
@@ -218,14 +218,14 @@ void KubernetesReader::take_node(const json& node) {
       continue;
     const std::string_view status = text_in(condition, "status");
     NodeReport report{*since, *since, 1,
-                      status == "Unknown" ? NodeNews::given_up
-                      : status == "False" ? NodeNews::not_ready
-                                          : NodeNews::ready};
+                      status == "Unknown" ? NodeEvent::given_up
+                      : status == "False" ? NodeEvent::not_ready
+                                          : NodeEvent::ready};
     report.is_old = is_first;
     report.is_planned = is_leaving(node);
     report.boot_id = words(node, {{"status", "nodeInfo", "bootID"}});
     add(name, report);
-    report.news = NodeNews::leaves;
+    report.news = NodeEvent::leaves;
     if (mentions(text_in(condition, "message"), "node is shutting down")) add(name, report);
   }
   if (is_full() || !reports_.contains(name)) return;
@@ -255,13 +255,13 @@ void KubernetesReader::doubt_record() {
         true);
 }
 
-SignBook KubernetesReader::finish() {
+SignCollector KubernetesReader::finish() {
   log_.form = events_ > 0 ? "events of Kubernetes" : "nodes of Kubernetes";
   log_.product = "kubernetes";
   doubt_record();
-  ReportsTold told;
+  ReportFindings told;
   for (auto& [node, reports] : reports_)
-    tell_reports(node, std::move(reports), files_, signs_, told);
+    add_report_signs(node, std::move(reports), files_, signs_, told);
   reports_.clear();
   const std::int64_t alarms = signs_.count(Sign::down) + signs_.count(Sign::flapped);
   if (alarms > 1 && events_ == not_ready_events_ && node_objects_ == 0) {

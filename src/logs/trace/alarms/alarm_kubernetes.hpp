@@ -14,7 +14,7 @@
 namespace flatline::trace {
 
 /// What Kubernetes reports about a node. Reports within the same second are sorted in this order.
-enum class NodeNews : std::uint8_t {
+enum class NodeEvent : std::uint8_t {
   cordoned,   ///< Lasts until the node is uncordoned.
   leaves,     ///< The node shuts down, or an autoscaler removes it.
   not_ready,  ///< The node says so itself, so it is alive.
@@ -32,7 +32,7 @@ struct NodeReport {
   /// Kubernetes counts repeated events, and keeps only the first and the last time. `first_ns` is
   /// the first time, and `number` is the count at this report.
   std::int64_t first_ns = 0, number = 1;
-  NodeNews news = NodeNews::ready;
+  NodeEvent news = NodeEvent::ready;
   std::uint8_t reason = 0;  ///< Each reason is counted by itself.
   bool is_old = false;      ///< The state dates from before the record.
   bool is_planned = false;  ///< The node was cordoned or being deleted then.
@@ -53,7 +53,7 @@ class KubernetesReader {
                   std::string_view component, std::int64_t first_ns, std::int64_t last_ns,
                   std::int64_t count);
   /// All signs, once everything was taken.
-  SignBook finish();
+  SignCollector finish();
 
   /// The other results of finish(): form, remarks and doubts.
   [[nodiscard]] const AlarmLog& log() const { return log_; }
@@ -69,7 +69,7 @@ class KubernetesReader {
   void add(std::string_view node, NodeReport report);
   void doubt_record();
 
-  SignBook signs_;
+  SignCollector signs_;
   AlarmLog log_;
   std::map<std::string, std::vector<NodeReport>, std::less<>> reports_;  // by node
   std::vector<std::string> files_;
@@ -82,7 +82,7 @@ class KubernetesReader {
 };
 
 /// What tell_reports() noticed.
-struct ReportsTold {
+struct ReportFindings {
   std::int64_t without_length = 0;  ///< Alarms.
   std::int64_t own_words = 0;       ///< Times that a node itself said that it is not ready.
   std::int64_t early_returns = 0;   ///< Returns that are stamped before their alarm.
@@ -90,7 +90,8 @@ struct ReportsTold {
 };
 
 /// Adds the signs of one node to `out` (alarm_node_reports.cpp).
-void tell_reports(const std::string& node, std::vector<NodeReport> reports,
-                  const std::vector<std::string>& files, SignBook& out, ReportsTold& told);
+void add_report_signs(const std::string& node, std::vector<NodeReport> reports,
+                      const std::vector<std::string>& files, SignCollector& out,
+                      ReportFindings& told);
 
 }  // namespace flatline::trace

@@ -11,9 +11,9 @@ namespace {
 // An election this soon after a start is the first election, and no change of the leader.
 constexpr std::int64_t kFirstElectionNs = minutes(2).ns;
 
-class Succession {
+class LeaderTracker {
  public:
-  Succession(Signs& signs, const std::vector<bool>& is_named)
+  LeaderTracker(Signs& signs, const std::vector<bool>& is_named)
       : is_named_(is_named), unnamed_(signs.names.place_of("the leader")) {}
 
   void take(const NodeSign& sign) {
@@ -157,9 +157,9 @@ void follow_leader(Signs& signs, const std::vector<bool>& is_named, AlarmLog& lo
   log.is_of_leader = std::any_of(all.begin(), all.end(),
                                  [](const NodeSign& sign) { return is_of_leader(sign.sign); });
   if (!log.is_of_leader) return;
-  Succession succession(signs, is_named);
-  for (const NodeSign& sign : all) succession.take(sign);
-  const std::vector<NodeSign> implied = succession.finish(log);
+  LeaderTracker tracker(signs, is_named);
+  for (const NodeSign& sign : all) tracker.take(sign);
+  const std::vector<NodeSign> implied = tracker.finish(log);
   all.insert(all.end(), implied.begin(), implied.end());
   std::stable_sort(all.begin(), all.end(),
                    [](const NodeSign& a, const NodeSign& b) { return a.at_ns < b.at_ns; });

@@ -137,7 +137,7 @@ void join(SeenAlarm& one, const SeenAlarm& other) {
 
 // Merges views that all overlap into one alarm. Two views of one observer are never merged, so
 // another observer cannot lower the count.
-void count_once(std::vector<SeenAlarm>& alarms) {
+void merge_views(std::vector<SeenAlarm>& alarms) {
   std::stable_sort(alarms.begin(), alarms.end(),
                    [](const SeenAlarm& a, const SeenAlarm& b) { return a.node < b.node; });
   std::size_t kept = 0;
@@ -175,7 +175,8 @@ bool tells_ends(const Signs& signs, const std::vector<SeenAlarm>& alarms) {
   }
   if (changes > 0) return 2 * explained_changes >= changes;
   if (alarms.empty() || 2 * explained >= alarms.size()) return true;
-  if (!signs.habits.shows_returns || (signs.habits.names_sessions && explained == 0)) return false;
+  if (!signs.capabilities.shows_returns || (signs.capabilities.names_sessions && explained == 0))
+    return false;
   // A log without any return may have been filtered for the down lines.
   return alarms.size() == 1 ||
          std::any_of(signs.all.begin(), signs.all.end(), [](const NodeSign& sign) {
@@ -185,7 +186,7 @@ bool tells_ends(const Signs& signs, const std::vector<SeenAlarm>& alarms) {
 
 // Whether restarts are visible even if no log is known to be the node's own.
 bool shows_restarts(const Signs& signs, const std::vector<bool>& is_named) {
-  if (signs.habits.shows_restarts || signs.habits.names_sessions) return true;
+  if (signs.capabilities.shows_restarts || signs.capabilities.names_sessions) return true;
   std::set<std::uint32_t> only_starting, judging;
   for (const NodeSign& sign : signs.all) {
     // An id is new after a restart, but an address mostly stays.
@@ -262,24 +263,24 @@ void list_alarms(const Signs& signs, std::vector<SeenAlarm> alarms, AlarmLog& lo
 
 }  // namespace
 
-void tell_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
+void build_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
   name_from_above(signs, log);
   std::stable_sort(signs.all.begin(), signs.all.end(),
                    [](const NodeSign& a, const NodeSign& b) { return a.at_ns < b.at_ns; });
   drop_ignored(signs);
   const std::vector<bool> is_named = name_nodes(signs, log);
-  log.names_sessions = signs.habits.names_sessions;
+  log.names_sessions = signs.capabilities.names_sessions;
   log.nodes = log.names_sessions ? 0 : std::max(log.nodes, nodes_named(signs));
   follow_leader(signs, is_named, log);
   std::vector<SeenAlarm> alarms = alarms_as_seen(signs, last_ns);
   explain_by_own_logs(signs, is_named, alarms);
   blame_cut_off(signs, alarms);
   std::vector<SeenAlarm> without_act = take_those_without_act(signs, alarms);
-  count_once(without_act);
+  merge_views(without_act);
   log.without_act =
       std::count_if(without_act.begin(), without_act.end(),
                     [](const SeenAlarm& alarm) { return fate_of(alarm, true) == Fate::alive; });
-  count_once(alarms);
+  merge_views(alarms);
   log.tells_ends = log.tells_ends && tells_ends(signs, alarms);
   const std::int64_t repeated =
       std::count_if(alarms.begin(), alarms.end(), [](const SeenAlarm& alarm) {
@@ -289,7 +290,7 @@ void tell_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
   if (log.leader_changed_at_ns.empty() && !alarms.empty()) log.is_of_leader = false;
   if (log.is_of_leader && !log.tells_ends)
     log.leader_changes = static_cast<std::int64_t>(log.leader_changed_at_ns.size());
-  signs.habits.shows_restarts = shows_restarts(signs, is_named);
+  signs.capabilities.shows_restarts = shows_restarts(signs, is_named);
   doubt_shared_addresses(alarms, signs, log);
   const std::vector<SeenAlarm> of_leases = alarms_of_leases(signs, log);
   log.is_of_lease = alarms.empty() && !of_leases.empty();
@@ -298,7 +299,7 @@ void tell_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
   signs.all.shrink_to_fit();
   list_alarms(signs, std::move(alarms), log);
   note_symptoms(signs, log);
-  doubt_alarms(signs.habits, repeated, log);
+  doubt_alarms(signs.capabilities, repeated, log);
 }
 
 std::int64_t AlarmLog::count(Fate fate) const {

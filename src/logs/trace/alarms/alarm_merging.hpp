@@ -1,13 +1,13 @@
 #pragma once
-// From signs of nodes to alarms, in steps that each have a file:
+// The steps that turn signs of nodes into alarms. Each step has a file:
 //
-//   alarm_names.cpp    which node a sign is about
-//   alarm_leaders.cpp  a change of the leader is an alarm on the former leader
-//   alarm_leases.cpp   so is the end of a term, where each candidate tells only of itself
-//   alarm_views.cpp    the alarms that each observer saw
-//   observer_faults.cpp  alarms that say more about their observer than about their node
-//   alarm_merging.cpp  each alarm once, and what became of its node
-//   alarm_doubts.cpp   common sense
+//   alarm_names.cpp      which node a sign is about
+//   alarm_leaders.cpp    a change of the leader is an alarm on the former leader
+//   alarm_leases.cpp     the end of a lease's term is an alarm on its holder
+//   alarm_views.cpp      the alarms that each observer saw
+//   observer_faults.cpp  alarms that come from a fault of their observer
+//   alarm_merging.cpp    merges the observers' views, and decides what became of each node
+//   alarm_doubts.cpp     plausibility checks
 
 #include <cstdint>
 #include <vector>
@@ -62,11 +62,11 @@ void drop_ignored(Signs& signs);
 void blame_cut_off(const Signs& signs, std::vector<SeenAlarm>& alarms);
 
 /// All steps. `last_ns`: the end of the record.
-void tell_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log);
+void build_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log);
 
 /// Adds the doubts that the alarms themselves raise. `repeated`: alarms that were followed by
 /// another one before their node was back.
-void doubt_alarms(const Habits& habits, std::int64_t repeated, AlarmLog& log);
+void doubt_alarms(const LogCapabilities& capabilities, std::int64_t repeated, AlarmLog& log);
 
 /// Adds a doubt if other clients at the same addresses may have ended many of the alarms.
 void doubt_shared_addresses(const std::vector<SeenAlarm>& alarms, const Signs& signs,

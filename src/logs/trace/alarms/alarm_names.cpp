@@ -55,7 +55,7 @@ void join_ports(Signs& signs) {
 }  // namespace
 
 void name_from_above(Signs& signs, AlarmLog& log) {
-  if (!signs.habits.refers_above) return;
+  if (!signs.capabilities.refers_above) return;
   std::map<std::uint32_t, const NodeSign*> above;  // by observer
   std::int64_t all = 0, nameless = 0;
   for (NodeSign& sign : signs.all) {
@@ -71,7 +71,7 @@ void name_from_above(Signs& signs, AlarmLog& log) {
   }
   if (nameless == 0) return;
   // A made-up name is used only once, like that of a session.
-  signs.habits.names_sessions = signs.habits.names_sessions || 2 * nameless > all;
+  signs.capabilities.names_sessions = signs.capabilities.names_sessions || 2 * nameless > all;
   log.doubts.push_back({"The line that names the node is missing above " +
                             std::to_string(nameless) +
                             " of the lines on alarms, so their ends are not known. If you filter "
@@ -91,7 +91,8 @@ std::vector<bool> name_nodes(Signs& signs, AlarmLog& log) {
   std::set<std::pair<std::uint32_t, std::uint32_t>> own;
   for (const NodeSign& sign : signs.all) {
     if (sign.sign != Sign::self) continue;
-    if (!is_named[sign.observer] && !signs.habits.names_sessions) names[sign.observer] = sign.node;
+    if (!is_named[sign.observer] && !signs.capabilities.names_sessions)
+      names[sign.observer] = sign.node;
     is_named[sign.observer] = true;
     if (own.emplace(sign.node, sign.observer).second)
       log.own_logs.push_back({signs.names[sign.node], signs.observers[sign.observer].path});

@@ -16,9 +16,9 @@ namespace {
 // Every grace period is longer, so a node that reported within this time cannot have timed out.
 constexpr std::int64_t kJustHeardNs = 10 * std::int64_t{1'000'000'000};
 
-bool is_return(NodeNews news) {
-  return news == NodeNews::ready || news == NodeNews::alive || news == NodeNews::not_ready ||
-         news == NodeNews::restarted;
+bool is_return(NodeEvent news) {
+  return news == NodeEvent::ready || news == NodeEvent::alive || news == NodeEvent::not_ready ||
+         news == NodeEvent::restarted;
 }
 
 // A report, and the number of its repetitions without a timestamp up to the next known one.
@@ -51,10 +51,10 @@ std::vector<CountedReport> counted_once(std::vector<NodeReport> reports) {
   return out;
 }
 
-class NodeTeller {
+class NodeSignBuilder {
  public:
-  NodeTeller(const std::string& node, std::vector<CountedReport> reports,
-             const std::vector<std::string>& files, SignBook& out, ReportsTold& told)
+  NodeSignBuilder(const std::string& node, std::vector<CountedReport> reports,
+                  const std::vector<std::string>& files, SignCollector& out, ReportFindings& told)
       : node_(node), reports_(std::move(reports)), files_(files), out_(out), told_(told) {}
 
   void tell() {
@@ -63,15 +63,15 @@ class NodeTeller {
     for (std::size_t i = 0; i < reports_.size(); ++i) {
       const CountedReport& report = reports_[i];
       if (!report.is_old) out_.saw(report.at_ns);
-      if (report.news == NodeNews::given_up) {
+      if (report.news == NodeEvent::given_up) {
         give_up(i);
         continue;
       }
       if (is_return(report.news) && report.unseen > 0)
         unseen_returns_until_ns_ = std::max(unseen_returns_until_ns_, report.unseen_until_ns);
-      has_unseen_causes = has_unseen_causes ||
-                          (report.unseen > 0 &&
-                           (report.news <= NodeNews::leaves || report.news == NodeNews::restarted));
+      has_unseen_causes =
+          has_unseen_causes || (report.unseen > 0 && (report.news <= NodeEvent::leaves ||
+                                                      report.news == NodeEvent::restarted));
       take_other(report);
     }
     told_.hides_restarts =
@@ -90,32 +90,32 @@ class NodeTeller {
 
   void take_other(const CountedReport& report) {
     switch (report.news) {
-      case NodeNews::cordoned:
-      case NodeNews::leaves:
-        (report.news == NodeNews::cordoned ? is_cordoned_ : is_leaving_) = true;
+      case NodeEvent::cordoned:
+      case NodeEvent::leaves:
+        (report.news == NodeEvent::cordoned ? is_cordoned_ : is_leaving_) = true;
         return say(report, Sign::leaves);
-      case NodeNews::stays:
+      case NodeEvent::stays:
         is_cordoned_ = is_leaving_ = false;
         return say(report, Sign::stays);
-      case NodeNews::removed:
+      case NodeEvent::removed:
         say(report, Sign::leaves);
         if (std::exchange(is_down_, false)) say(report, Sign::gone);
         is_cordoned_ = false;
         return;
-      case NodeNews::restarted:
+      case NodeEvent::restarted:
         is_leaving_ = false;
         return say(report, Sign::restarted);
-      case NodeNews::alive:
+      case NodeEvent::alive:
         if (std::exchange(is_down_, false)) say(report, Sign::up);
         return;
-      case NodeNews::not_ready:
-      case NodeNews::ready:
-        if (report.news == NodeNews::not_ready) told_.own_words += 1 + report.unseen;
-        if (report.news == NodeNews::ready) is_leaving_ = false;
+      case NodeEvent::not_ready:
+      case NodeEvent::ready:
+        if (report.news == NodeEvent::not_ready) told_.own_words += 1 + report.unseen;
+        if (report.news == NodeEvent::ready) is_leaving_ = false;
         heard_ = is_down_ ? nullptr : &report;
         is_down_ = false;
         return say(report, Sign::up);
-      case NodeNews::given_up:
+      case NodeEvent::given_up:
         return;
     }
   }
@@ -125,7 +125,7 @@ class NodeTeller {
     const bool is_just_heard = heard_ != nullptr && report.at_ns - heard_->at_ns <= kJustHeardNs;
     const auto next = std::find_if(reports_.begin() + static_cast<std::ptrdiff_t>(i) + 1,
                                    reports_.end(), [](const NodeReport& one) {
-                                     return one.news == NodeNews::given_up || is_return(one.news);
+                                     return one.news == NodeEvent::given_up || is_return(one.news);
                                    });
     const bool is_followed = next != reports_.end();
     const bool is_back = is_followed && is_return(next->news);
@@ -133,7 +133,7 @@ class NodeTeller {
     const bool has_end =
         is_back && (report.unseen == 0 || unseen_returns_until_ns_ <= report.at_ns);
     // The controller only repeats that the node reported itself as not ready.
-    const bool is_echo = is_just_heard && heard_->news == NodeNews::not_ready;
+    const bool is_echo = is_just_heard && heard_->news == NodeEvent::not_ready;
     const bool is_early = is_just_heard && !is_echo && !is_back;
     heard_ = nullptr;
     if (is_early) ++told_.early_returns;
@@ -152,8 +152,8 @@ class NodeTeller {
   const std::string& node_;
   std::vector<CountedReport> reports_;
   const std::vector<std::string>& files_;
-  SignBook& out_;
-  ReportsTold& told_;
+  SignCollector& out_;
+  ReportFindings& told_;
   bool is_down_ = false, is_cordoned_ = false, is_leaving_ = false;
   const NodeReport* heard_ = nullptr;  // the last report of readiness, unless it ended an alarm
   std::int64_t unseen_returns_until_ns_ = INT64_MIN;
@@ -161,9 +161,10 @@ class NodeTeller {
 
 }  // namespace
 
-void tell_reports(const std::string& node, std::vector<NodeReport> reports,
-                  const std::vector<std::string>& files, SignBook& out, ReportsTold& told) {
-  NodeTeller(node, counted_once(std::move(reports)), files, out, told).tell();
+void add_report_signs(const std::string& node, std::vector<NodeReport> reports,
+                      const std::vector<std::string>& files, SignCollector& out,
+                      ReportFindings& told) {
+  NodeSignBuilder(node, counted_once(std::move(reports)), files, out, told).tell();
 }
 
 }  // namespace flatline::trace

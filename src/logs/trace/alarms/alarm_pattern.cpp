@@ -84,13 +84,13 @@ void SignMatcher::take_ends(std::string_view& text, Parsed& out) {
 }
 
 SignMatcher::Parsed SignMatcher::parse(std::string_view text) {
-  static constexpr std::array<std::pair<std::string_view, Hole>, 6> kHoles{
-      {{"{node}", Hole::node},
-       {"{session}", Hole::node},
-       {"{address}", Hole::node},
-       {"{nodes}", Hole::nodes},
-       {"{id}", Hole::id},
-       {"{zone}", Hole::zone}}};
+  static constexpr std::array<std::pair<std::string_view, Placeholder>, 6> kPlaceholders{
+      {{"{node}", Placeholder::node},
+       {"{session}", Placeholder::node},
+       {"{address}", Placeholder::node},
+       {"{nodes}", Placeholder::nodes},
+       {"{id}", Placeholder::id},
+       {"{zone}", Placeholder::zone}}};
   Parsed out;
   take_ends(text, out);
   std::vector<Run>* runs = &out.once;
@@ -99,15 +99,16 @@ SignMatcher::Parsed SignMatcher::parse(std::string_view text) {
     if (runs->back().size() > 1 || !runs->back().back().text.empty()) runs->emplace_back(1);
   };
   while (!text.empty()) {
-    const auto hole = std::find_if(kHoles.begin(), kHoles.end(),
-                                   [&](const auto& one) { return text.starts_with(one.first); });
-    if (hole != kHoles.end()) {
+    const auto placeholder =
+        std::find_if(kPlaceholders.begin(), kPlaceholders.end(),
+                     [&](const auto& one) { return text.starts_with(one.first); });
+    if (placeholder != kPlaceholders.end()) {
       Run& run = runs->back();
-      if (run.size() > 1 && run.back().text.empty() && run.back().hole == Hole::none)
+      if (run.size() > 1 && run.back().text.empty() && run.back().placeholder == Placeholder::none)
         out.problem = "two names touch each other";
-      run.back().hole = hole->second;
+      run.back().placeholder = placeholder->second;
       run.emplace_back();
-      text.remove_prefix(hole->first.size());
+      text.remove_prefix(placeholder->first.size());
     } else if (text.starts_with("{*}")) {
       begin_run();
       text.remove_prefix(3);
@@ -136,7 +137,8 @@ SignMatcher::Parsed SignMatcher::parse(std::string_view text) {
       if (run.size() > 1 && run.back().text.empty()) run.pop_back();
     }
     std::erase_if(*all, [](const Run& run) {
-      return run.size() == 1 && run.front().text.empty() && run.front().hole == Hole::none;
+      return run.size() == 1 && run.front().text.empty() &&
+             run.front().placeholder == Placeholder::none;
     });
   }
   return out;
@@ -160,8 +162,9 @@ std::optional<Problem> problem_of_pattern(const SignPattern& pattern) {
     for (const SignMatcher::Run& run : *runs) {
       for (std::size_t i = 0; i < run.size(); ++i) {
         longest = std::max(longest, run[i].text.size());
-        const auto hole = run[i].hole;
-        has_node = has_node || hole == SignMatcher::Hole::node || hole == SignMatcher::Hole::nodes;
+        const auto placeholder = run[i].placeholder;
+        has_node = has_node || placeholder == SignMatcher::Placeholder::node ||
+                   placeholder == SignMatcher::Placeholder::nodes;
         is_open = is_open || (run.size() == 1 && run[i].text.empty());
       }
     }
@@ -203,27 +206,28 @@ std::string_view SignMatcher::anchor() const {
   return longest;
 }
 
-void SignMatcher::keep(Hole hole, std::string_view text, Caught& caught) {
-  if (hole == Hole::node) {
-    if (!caught.node.empty()) caught.node += ':';
-    caught.node += without_uuid(without_marks(text));
-  } else if (hole == Hole::id) {
-    caught.id = text;
-  } else if (hole == Hole::zone) {
-    caught.zone = text;
+void SignMatcher::keep(Placeholder placeholder, std::string_view text, Captures& captures) {
+  if (placeholder == Placeholder::node) {
+    if (!captures.node.empty()) captures.node += ':';
+    captures.node += without_uuid(without_marks(text));
+  } else if (placeholder == Placeholder::id) {
+    captures.id = text;
+  } else if (placeholder == Placeholder::zone) {
+    captures.zone = text;
   }
 }
 
 // `at` is the position of the first piece's text. On success it moves behind the last piece.
-bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& at, Caught& caught) {
+bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& at,
+                           Captures& captures) {
   std::size_t here = at;
   for (std::size_t i = 0; i < run.size(); ++i) {
     const Piece& piece = run[i];
     here += piece.text.size();
-    if (piece.hole == Hole::none) continue;
+    if (piece.placeholder == Placeholder::none) continue;
     const bool is_last = i + 1 == run.size();
     const std::size_t begin = here;
-    if (piece.hole == Hole::nodes) {
+    if (piece.placeholder == Placeholder::nodes) {
       const std::size_t end =
           is_last ? line.size() : std::min(line.find(run[i + 1].text, begin), line.size());
       if (!is_last && end == line.size()) return false;
@@ -234,10 +238,10 @@ bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& a
         // A word that ends with a colon begins something other than a list of names.
         if (to > from && line[to - 1] == ':') return false;
         const std::string_view name = without_marks(line.substr(from, to - from));
-        if (!name.empty()) caught.nodes.push_back(name);
+        if (!name.empty()) captures.nodes.push_back(name);
         from = to + 1;
       }
-      if (caught.nodes.empty()) return false;
+      if (captures.nodes.empty()) return false;
       here = end;
       continue;
     }
@@ -247,37 +251,37 @@ bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& a
       std::string_view name = line.substr(begin, here - begin);
       while (!name.empty() && (name.back() == '.' || name.back() == ':')) name.remove_suffix(1);
       if (name.empty()) return false;
-      keep(piece.hole, name, caught);
+      keep(piece.placeholder, name, captures);
       continue;
     }
     const std::string& next = run[i + 1].text;
     while (here < reach && !line.substr(here).starts_with(next) && !is_gap(line[here])) ++here;
     if (here == begin || !line.substr(here).starts_with(next)) return false;
-    keep(piece.hole, line.substr(begin, here - begin), caught);
+    keep(piece.placeholder, line.substr(begin, here - begin), captures);
   }
   at = here;
   return true;
 }
 
 bool SignMatcher::match_run(const Run& run, std::string_view line, std::size_t& begin,
-                            std::size_t& at, Caught& caught) {
+                            std::size_t& at, Captures& captures) {
   // A run that begins with a name is found by the text behind the name.
   const bool name_first = run.front().text.empty();
   const std::string& text = run[name_first ? 1 : 0].text;
   for (std::size_t found = line.find(text, at); found != std::string_view::npos;
        found = line.find(text, found + 1)) {
-    Caught now = caught;
+    Captures now = captures;
     std::size_t here = found;
     std::size_t front = found;
     if (name_first) {
       while (front > at && found - front < kLongestName && begins_name(line[front - 1])) --front;
       if (front == found) continue;
-      keep(run.front().hole, line.substr(front, found - front), now);
+      keep(run.front().placeholder, line.substr(front, found - front), now);
       if (!match_at(Run(run.begin() + 1, run.end()), line, here, now)) continue;
     } else if (!match_at(run, line, here, now)) {
       continue;
     }
-    caught = std::move(now);
+    captures = std::move(now);
     begin = front;
     at = here;
     return true;
@@ -285,22 +289,22 @@ bool SignMatcher::match_run(const Run& run, std::string_view line, std::size_t& 
   return false;
 }
 
-void SignMatcher::add(const Caught& caught, std::vector<SignSeen>& seen) const {
+void SignMatcher::add(const Captures& captures, std::vector<SignSeen>& seen) const {
   const auto add_one = [&](std::string_view node) {
-    seen.push_back({sign_, std::string(node), caught.id, caught.zone, is_self_ && node.empty(),
+    seen.push_back({sign_, std::string(node), captures.id, captures.zone, is_self_ && node.empty(),
                     ago_ns_, anchor()});
   };
-  if (caught.nodes.empty()) add_one(caught.node);
-  for (const std::string_view node : caught.nodes) add_one(node);
+  if (captures.nodes.empty()) add_one(captures.node);
+  for (const std::string_view node : captures.nodes) add_one(node);
 }
 
 bool SignMatcher::match(std::string_view line, std::size_t& begin,
                         std::vector<SignSeen>& seen) const {
-  Caught common;
+  Captures common;
   std::size_t at = 0, next = 0;
   begin = line.size();
-  const auto fits = [&](const Run& run, Caught& caught) {
-    if (!match_run(run, line, next, at, caught)) return false;
+  const auto fits = [&](const Run& run, Captures& captures) {
+    if (!match_run(run, line, next, at, captures)) return false;
     begin = std::min(begin, next);
     return true;
   };
@@ -312,7 +316,7 @@ bool SignMatcher::match(std::string_view line, std::size_t& begin,
   if (each_.empty() || names_one) add(common, seen);
   if (each_.empty()) return true;
   while (true) {
-    Caught one;
+    Captures one;
     for (const Run& run : each_) {
       if (!fits(run, one)) return !seen.empty();
     }

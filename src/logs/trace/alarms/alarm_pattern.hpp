@@ -22,26 +22,26 @@ class SignMatcher {
   bool match(std::string_view line, std::size_t& begin, std::vector<SignSeen>& seen) const;
 
  private:
-  enum class Hole : std::uint8_t { none, node, nodes, id, zone };
+  enum class Placeholder : std::uint8_t { none, node, nodes, id, zone };
   /// Fixed text, and the placeholder that follows it, if any.
   struct Piece {
     std::string text;
-    Hole hole = Hole::none;
+    Placeholder placeholder = Placeholder::none;
   };
   /// Adjacent pieces. Any text may precede a run.
   using Run = std::vector<Piece>;
-  struct Caught {
+  struct Captures {
     std::string node;
     std::vector<std::string_view> nodes;
     std::string_view id, zone;
   };
 
-  static bool match_at(const Run& run, std::string_view line, std::size_t& at, Caught& caught);
+  static bool match_at(const Run& run, std::string_view line, std::size_t& at, Captures& captures);
   /// Searches from `at` on. On success the run lies from `begin` to `at`.
   static bool match_run(const Run& run, std::string_view line, std::size_t& begin, std::size_t& at,
-                        Caught& caught);
-  static void keep(Hole hole, std::string_view text, Caught& caught);
-  void add(const Caught& caught, std::vector<SignSeen>& seen) const;
+                        Captures& captures);
+  static void keep(Placeholder placeholder, std::string_view text, Captures& captures);
+  void add(const Captures& captures, std::vector<SignSeen>& seen) const;
 
   friend std::optional<Problem> problem_of_pattern(const SignPattern& pattern);
   struct Parsed {

@@ -14,8 +14,8 @@ std::optional<Sign> sign_of_state(std::string_view cell);
 /// What a cell means, given the name of its series.
 SampleMeaning meaning_of_cell(std::string_view series, std::string_view cell);
 /// Adds the signs of a table's samples to `out`. Call it after the last row.
-std::optional<Problem> tell_table_samples(SampleReader& samples, const FieldRows& rows,
-                                          SignsRead& out);
+std::optional<Problem> add_table_samples(SampleReader& samples, const FieldRows& rows,
+                                         SignsRead& out);
 
 /// The columns of a table with a row for each outage or change.
 struct AlarmColumns {

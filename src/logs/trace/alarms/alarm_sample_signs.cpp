@@ -33,9 +33,9 @@ std::int64_t length_of(const SampleRuns& runs) {
   return runs.back().last_ms - runs.front().first_ms;
 }
 
-class SampleTeller {
+class SampleSignBuilder {
  public:
-  SampleTeller(const Samples& samples, SignBook& out, AlarmLog& log)
+  SampleSignBuilder(const Samples& samples, SignCollector& out, AlarmLog& log)
       : all_(samples), out_(out), log_(log) {
     for (const auto& [key, runs] : all_.series) {
       is_marked_ = is_marked_ || (key.meaning == SampleMeaning::marker && !key.metric.empty());
@@ -262,7 +262,7 @@ class SampleTeller {
                  "that it is not ready. No timeout changes that. Ask for status=\"unknown\"."
                : "The series for the healthy state is also 0 during maintenance. Ask for all "
                  "states of the metric."});
-    out_.habits().shows_restarts = has_starts_ || !may_hide_reboots_ || log_.product.empty();
+    out_.capabilities().shows_restarts = has_starts_ || !may_hide_reboots_ || log_.product.empty();
     if (has_flaps_ && queries_.empty()) {
       log_.tells_ends = false;
       log_.doubts.push_back(
@@ -273,7 +273,7 @@ class SampleTeller {
   }
 
   const Samples& all_;
-  SignBook& out_;
+  SignCollector& out_;
   AlarmLog& log_;
   std::map<std::string, Query> queries_;
   bool has_marker_ = false;
@@ -292,8 +292,8 @@ class SampleTeller {
 
 }  // namespace
 
-bool tell_samples(const Samples& samples, SignBook& out, AlarmLog& log) {
-  return SampleTeller(samples, out, log).tell();
+bool add_sample_signs(const Samples& samples, SignCollector& out, AlarmLog& log) {
+  return SampleSignBuilder(samples, out, log).tell();
 }
 
 }  // namespace flatline::trace

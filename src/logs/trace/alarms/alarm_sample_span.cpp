@@ -122,7 +122,7 @@ bool shows_quiet_times(const SeriesKey& key, const SampleRuns& runs, const Sampl
   return until - runs.front().first_ms > 10 * kSpanMinuteMs;
 }
 
-SampleSpan tell_span(const Samples& samples, SignBook& out, AlarmLog& log) {
+SampleSpan add_sample_span(const Samples& samples, SignCollector& out, AlarmLog& log) {
   bool is_continuous = false, is_proven = false, has_marker = false, has_nodes = false;
   std::int64_t first_of_node = samples.last_ms;
   for (const auto& [key, runs] : samples.series) {

@@ -182,11 +182,11 @@ void SampleReader::settle_meanings() {
   }
 }
 
-SignBook SampleReader::finish() {
+SignCollector SampleReader::finish() {
   std::erase_if(all_.series, [](const auto& one) { return one.second.empty(); });
   alerts_.remark(log_.repairs);
   leave_out_other_numbers();
-  SignBook out;
+  SignCollector out;
   if (all_.series.empty()) return out;
   all_.first_ms = std::numeric_limits<std::int64_t>::max();
   all_.last_ms = std::numeric_limits<std::int64_t>::min();
@@ -198,8 +198,8 @@ SignBook SampleReader::finish() {
   all_.step_ms = usual_gap(all_.series);
   log_.step = milliseconds(all_.step_ms);
   settle_meanings();
-  span_ = tell_span(all_, out, log_);
-  if (!tell_samples(all_, out, log_)) bytes_ = kMostDocumentBytes + 1;
+  span_ = add_sample_span(all_, out, log_);
+  if (!add_sample_signs(all_, out, log_)) bytes_ = kMostDocumentBytes + 1;
   if (clusters_.size() > 1)
     log_.doubts.push_back({"The series are of several clusters (" + some_of(clusters_) +
                                "), and their alarms are added up. Ask for one cluster at a time.",

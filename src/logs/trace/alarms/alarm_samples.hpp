@@ -72,7 +72,7 @@ class SampleReader {
   [[nodiscard]] bool is_full() const;
 
   /// The signs of all nodes. Call it once.
-  SignBook finish();
+  SignCollector finish();
   /// The other results of finish(): product, step, nodes, remarks and doubts.
   [[nodiscard]] const AlarmLog& log() const { return log_; }
   [[nodiscard]] bool is_evidence() const { return span_.is_evidence; }
@@ -104,11 +104,11 @@ class SampleReader {
 };
 
 /// Adds the signs of all series to `out` (alarm_sample_signs.cpp). False if there are too many.
-bool tell_samples(const Samples& samples, SignBook& out, AlarmLog& log);
+bool add_sample_signs(const Samples& samples, SignCollector& out, AlarmLog& log);
 /// Whether the query shows healthy nodes too, and not only the time around an alarm.
 bool shows_quiet_times(const SeriesKey& key, const SampleRuns& runs, const Samples& samples);
 /// Finds the time that the samples cover, and adds doubts if it is implausible
 /// (alarm_sample_span.cpp).
-SampleSpan tell_span(const Samples& samples, SignBook& out, AlarmLog& log);
+SampleSpan add_sample_span(const Samples& samples, SignCollector& out, AlarmLog& log);
 
 }  // namespace flatline::trace

@@ -22,7 +22,7 @@ std::uint32_t Names::place_of(std::string_view name) {
   return place;
 }
 
-void SignBook::saw(std::int64_t at_ns) {
+void SignCollector::saw(std::int64_t at_ns) {
   is_far_off_ = is_far_off_ || at_ns < kEarliestSignNs || at_ns > kLatestSignNs;
   at_ns = std::clamp(at_ns, kEarliestSignNs, kLatestSignNs);
   first_ns_ = any_ ? std::min(first_ns_, at_ns) : at_ns;
@@ -30,17 +30,18 @@ void SignBook::saw(std::int64_t at_ns) {
   any_ = true;
 }
 
-void SignBook::add(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id,
-                   std::uint32_t observer) {
+void SignCollector::add(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id,
+                        std::uint32_t observer) {
   saw(at_ns);
   note({at_ns, 0, 0, observer, file_, line_, sign}, node, id);
 }
 
-void SignBook::knew(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id) {
+void SignCollector::knew(std::int64_t at_ns, Sign sign, std::string_view node,
+                         std::string_view id) {
   note({at_ns, 0, 0, 0, file_, line_, sign}, node, id);
 }
 
-void SignBook::note(NodeSign sign, std::string_view node, std::string_view id) {
+void SignCollector::note(NodeSign sign, std::string_view node, std::string_view id) {
   is_full_ = is_full_ || signs_.all.size() >= kMostSigns || signs_.names.size() >= kMostNames;
   if (is_full_) return;
   sign.at_ns = std::clamp(sign.at_ns, kEarliestSignNs, kLatestSignNs);
@@ -50,18 +51,19 @@ void SignBook::note(NodeSign sign, std::string_view node, std::string_view id) {
   signs_.all.push_back(sign);
 }
 
-std::optional<Problem> SignBook::overflow() const {
+std::optional<Problem> SignCollector::overflow() const {
   if (is_far_off_)
     return file_problem(signs_.names[file_], "a time lies before 1938 or after 2109",
                         "times of this century");
   return is_full_ ? std::optional(too_many_signs(signs_.names[file_])) : std::nullopt;
 }
 
-void SignBook::in_zone(std::string_view node, std::string_view zone) {
+void SignCollector::in_zone(std::string_view node, std::string_view zone) {
   if (!zone.empty() && zones_.size() < kMostNames) zones_[std::string(node)] = zone;
 }
 
-void SignBook::take(const SignBook& other, std::uint32_t observer, std::int64_t shift_ns) {
+void SignCollector::take(const SignCollector& other, std::uint32_t observer,
+                         std::int64_t shift_ns) {
   const Names& names = other.signs_.names;
   for (NodeSign sign : other.signs_.all) {
     const auto next = static_cast<std::uint32_t>(taken_observers_.size());
@@ -78,13 +80,13 @@ void SignBook::take(const SignBook& other, std::uint32_t observer, std::int64_t 
   saw(other.last_ns_ + shift_ns);
 }
 
-void SignBook::tell(AlarmLog& log) {
+void SignCollector::tell(AlarmLog& log) {
   // A reader that excludes gaps from the span has set the span already.
   if (log.span_ns == 0) {
     log.from_ns = first_ns_;
     log.span_ns = last_ns_ - first_ns_ - missed_ns_;
   }
-  tell_alarms(std::move(signs_), last_ns_, log);
+  build_alarms(std::move(signs_), last_ns_, log);
   for (Alarm& alarm : log.alarms) {
     if (const auto zone = zones_.find(alarm.node); zone != zones_.end()) alarm.zone = zone->second;
   }

@@ -61,7 +61,7 @@ struct Observer {
 };
 
 /// What the patterns of a log can show. Metrics and tables have the defaults.
-struct Habits {
+struct LogCapabilities {
   bool is_log = false;      ///< A line is an event, so a second `down` may be a second alarm.
   bool may_repeat = false;  ///< The patterns are guessed or given: a `down` may be repeated.
   bool shows_returns = true;
@@ -77,13 +77,14 @@ struct Signs {
   std::vector<NodeSign> all;
   Names names;
   std::vector<Observer> observers;  ///< Of logs only.
-  Habits habits;
+  LogCapabilities capabilities;
 };
 
-class SignBook {
+/// Collects the signs of a record and the time that it covers.
+class SignCollector {
  public:
-  SignBook() = default;
-  explicit SignBook(Signs signs) : signs_(std::move(signs)) {}
+  SignCollector() = default;
+  explicit SignCollector(Signs signs) : signs_(std::move(signs)) {}
 
   /// `observer` tells the observers within one file apart.
   void add(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id = {},
@@ -109,10 +110,10 @@ class SignBook {
     return counts_.at(static_cast<std::size_t>(sign));
   }
   [[nodiscard]] const Signs& signs() const { return signs_; }
-  Habits& habits() { return signs_.habits; }
+  LogCapabilities& capabilities() { return signs_.capabilities; }
   /// Copies the signs of one file, keeps its observers apart from those of other files, and shifts
   /// its times by `shift_ns`.
-  void take(const SignBook& other, std::uint32_t observer, std::int64_t shift_ns = 0);
+  void take(const SignCollector& other, std::uint32_t observer, std::int64_t shift_ns = 0);
 
   /// Fills in the alarms of all observers, and the doubts about them. Consumes the signs.
   void tell(AlarmLog& log);

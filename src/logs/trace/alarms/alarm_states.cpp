@@ -55,8 +55,8 @@ SampleMeaning meaning_of_cell(std::string_view series, std::string_view cell) {
   return is_number && !says_up ? SampleMeaning::either : SampleMeaning::up;
 }
 
-std::optional<Problem> tell_table_samples(SampleReader& samples, const FieldRows& rows,
-                                          SignsRead& out) {
+std::optional<Problem> add_table_samples(SampleReader& samples, const FieldRows& rows,
+                                         SignsRead& out) {
   out.signs.take(samples.finish(), 0);
   if (samples.is_full()) return too_large(rows.lines().path());
   const AlarmLog& told = samples.log();
@@ -132,7 +132,7 @@ std::optional<Problem> read_state_columns(FieldRows& rows, const Columns& all, S
     }
     if (samples.is_full()) return too_large(rows.lines().path());
   }
-  auto problem = tell_table_samples(samples, rows, out);
+  auto problem = add_table_samples(samples, rows, out);
   alerts.remark(out.log.repairs);
   return problem;
 }

@@ -30,7 +30,7 @@ class AlarmRows {
  private:
   using Row = std::span<const std::string_view>;
   // A row that declares a node down and gives no end.
-  struct Endless {
+  struct OpenOutage {
     std::int64_t at_ns = 0, line = 0;
     const std::pair<const std::string, std::int64_t>* node = nullptr;  // in latest_
   };
@@ -40,7 +40,7 @@ class AlarmRows {
   std::optional<Problem> take_outage(Row row, std::string_view node);
   std::optional<Problem> take_change(Row row, std::string_view node);
   std::optional<Problem> note_down(std::string_view node, std::int64_t at_ns, bool has_end);
-  void tell_endless();
+  void add_open_outages();
 
   FieldRows& rows_;
   AlarmColumns columns_;
@@ -51,7 +51,7 @@ class AlarmRows {
   // The name to use if no column names a node.
   std::string only_node_;
   std::map<std::string, std::int64_t, std::less<>> latest_;  // the last time each node went down
-  std::vector<Endless> endless_;
+  std::vector<OpenOutage> open_outages_;
   bool has_returns_ = false, assumes_seconds_ = false;
   std::int64_t changes_ = 0, unknown_ = 0;
   Problem first_unknown_;
@@ -98,12 +98,12 @@ Result<std::optional<std::int64_t>> AlarmRows::end_of(Row row, std::int64_t begi
 
 std::optional<Problem> AlarmRows::note_down(std::string_view node, std::int64_t at_ns,
                                             bool has_end) {
-  constexpr std::size_t kMostEndless = 2'000'000;
+  constexpr std::size_t kMostOpen = 2'000'000;
   auto known = latest_.find(node);
   if (known == latest_.end()) known = latest_.emplace(node, at_ns).first;
   known->second = std::max(known->second, at_ns);
-  if (!has_end) endless_.push_back({at_ns, rows_.line(), &*known});
-  if (endless_.size() <= kMostEndless && latest_.size() <= kMostEndless / 2) return std::nullopt;
+  if (!has_end) open_outages_.push_back({at_ns, rows_.line(), &*known});
+  if (open_outages_.size() <= kMostOpen && latest_.size() <= kMostOpen / 2) return std::nullopt;
   return rows_.problem(
       std::nullopt, "the table has more than 2 million outages without an end, or 1 million nodes",
       "a shorter part of it");
@@ -152,7 +152,7 @@ std::optional<Problem> AlarmRows::take_change(Row row, std::string_view node) {
   if (sign == Sign::down && !has_returns_) return note_down(node, ns, false);
   if (!has_returns_ && (sign == Sign::up || sign == Sign::restarted)) {
     has_returns_ = true;
-    tell_endless();
+    add_open_outages();
     out_.signs.at_line(rows_.line());
   }
   out_.signs.add(ns, *sign, node);
@@ -160,15 +160,15 @@ std::optional<Problem> AlarmRows::take_change(Row row, std::string_view node) {
 }
 
 // Adds the rows without an end. A node that goes down again must have come back in between.
-void AlarmRows::tell_endless() {
+void AlarmRows::add_open_outages() {
   OtherWords returned;
-  for (const Endless& one : endless_) {
+  for (const OpenOutage& one : open_outages_) {
     const bool came_back = !has_returns_ && one.at_ns < one.node->second;
     out_.signs.at_line(one.line);
     out_.signs.add(one.at_ns, came_back ? Sign::flapped : Sign::down, one.node->first);
     if (came_back && returned.count++ == 0) returned.first_line = one.line;
   }
-  if (!columns_.has_outages() && !has_returns_ && !endless_.empty()) {
+  if (!columns_.has_outages() && !has_returns_ && !open_outages_.empty()) {
     out_.log.tells_ends = false;
   } else if (returned.count > 0) {
     out_.log.doubts.push_back(
@@ -178,7 +178,7 @@ void AlarmRows::tell_endless() {
              "). They may have been crashes.",
          false, true});
   }
-  endless_ = {};
+  open_outages_ = {};
 }
 
 std::optional<Problem> AlarmRows::run() {
@@ -210,13 +210,13 @@ std::optional<Problem> AlarmRows::run() {
   }
   // Some tools also log other things than states, so a few unknown words are allowed.
   if (unknown_ * 4 > changes_) return first_unknown_;
-  tell_endless();
+  add_open_outages();
   if (assumes_seconds_)
     out_.log.repairs.push_back({"The column " + rows_.name_of(columns_.length->column) +
                                     " names no unit. Its numbers are taken for seconds.",
                                 0, 0});
   alerts_.remark(out_.log.repairs);
-  return samples_.has_samples() ? tell_table_samples(samples_, rows_, out_) : std::nullopt;
+  return samples_.has_samples() ? add_table_samples(samples_, rows_, out_) : std::nullopt;
 }
 
 }  // namespace

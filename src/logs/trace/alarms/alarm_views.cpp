@@ -74,7 +74,7 @@ class Views {
         return restarted(sign, life);
       case Sign::restarted:
         // In a log, a restart ends a planned absence.
-        if (signs_.habits.is_log) life.is_leaving = false;
+        if (signs_.capabilities.is_log) life.is_leaving = false;
         return restarted(sign, life);
       case Sign::stops:
         life.stop_ns = sign.at_ns;
@@ -134,7 +134,7 @@ class Views {
     if (sign.sign == Sign::flapped && !sign.is_change) return false;
     if (sign.is_change)
       return !last(view).is_change && sign.at_ns - last(view).begin <= kOneEventNs;
-    if (!signs_.habits.is_log || (sign.sign == Sign::left && !view.has_left)) return true;
+    if (!signs_.capabilities.is_log || (sign.sign == Sign::left && !view.has_left)) return true;
     const ObserverState& observer = observers_[sign.observer];
     const std::int64_t since = sign.at_ns - view.said_ns;
     if (!observer.logs_returns)
@@ -142,15 +142,16 @@ class Views {
     // An observer that restarts reports the node as down again.
     if (sign.sign == Sign::still_down || observer.started_ns > view.said_ns)
       return !view.others_end || since <= kRepeatedNs;
-    return since <= (signs_.habits.may_repeat ? kLongestAbsence.ns : kRepeatedNs);
+    return since <= (signs_.capabilities.may_repeat ? kLongestAbsence.ns : kRepeatedNs);
   }
 
   void down(const NodeSign& sign, NodeLife& life) {
     NodeView& view = life.views[sign.observer];
     if (sign.id != 0) view.id = sign.id;
     // A log may report one expiry in a line, and again in an exception.
-    const bool is_echo = sign.sign == Sign::flapped && !sign.is_change && signs_.habits.is_log &&
-                         view.alarm >= 0 && sign.at_ns - view.said_ns <= kTogetherNs;
+    const bool is_echo = sign.sign == Sign::flapped && !sign.is_change &&
+                         signs_.capabilities.is_log && view.alarm >= 0 &&
+                         sign.at_ns - view.said_ns <= kTogetherNs;
     const bool goes_on = is_echo || (view.is_down && is_same_alarm(sign, view, life));
     view.said_ns = sign.at_ns;
     view.has_left = (goes_on && view.has_left) || sign.sign == Sign::left;
@@ -174,7 +175,8 @@ class Views {
     alarm.planned = is_planned;
     alarm.beyond_timeout = sign.at_ns - life.beyond_timeout_ns <= kTogetherNs;
     // A session does not outlive its process.
-    const std::int64_t near_start = signs_.habits.names_sessions ? kAfterStopNs : kNearStartNs;
+    const std::int64_t near_start =
+        signs_.capabilities.names_sessions ? kAfterStopNs : kNearStartNs;
     alarm.restarted =
         sign.at_ns - life.restart_ns <= near_start || sign.at_ns - life.gone_ns <= kOneEventNs;
     alarm.is_change = sign.is_change;

@@ -33,7 +33,7 @@ class DocumentForm : public AlarmForm {
     return std::nullopt;
   }
 
-  [[nodiscard]] Result<SignsRead> result_of(SignBook signs, AlarmLog log) const {
+  [[nodiscard]] Result<SignsRead> result_of(SignCollector signs, AlarmLog log) const {
     if (auto problem = signs.overflow()) return *std::move(problem);
     log.is_dated = true;
     log.left_out += read_.left_out;
@@ -58,7 +58,7 @@ class SamplesForm : public DocumentForm {
   }
 
   Result<SignsRead> finish() override {
-    SignBook signs = samples_.finish();
+    SignCollector signs = samples_.finish();
     if (samples_.is_full()) return too_large(first());
     if (!samples_.is_evidence()) return no_evidence();
     AlarmLog log = samples_.log();
@@ -110,7 +110,7 @@ class KubernetesForm : public DocumentForm {
   }
 
   Result<SignsRead> finish() override {
-    SignBook signs = reader_.finish();
+    SignCollector signs = reader_.finish();
     if (signs.is_empty() && reader_.has_pods_not_ready())
       return file_problem(first(),
                           "events of pods say that a node was not ready, but not which one or for "

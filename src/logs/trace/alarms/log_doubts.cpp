@@ -22,11 +22,11 @@ std::string family_of(const std::string& path) {
   return name;
 }
 
-bool has_only_returns(const std::vector<ScannedLog>& logs, const Author& author) {
+bool has_only_returns(const std::vector<ScannedLog>& logs, const ProductMatch& match) {
   std::int64_t lines = 0, returns = 0;
   for (const ScannedLog& log : logs) {
     lines += log.lines;
-    const auto told = log.told.find({author.product, author.telling});
+    const auto told = log.told.find({match.product, match.telling});
     if (told == log.told.end()) continue;
     for (const NodeSign& sign : told->second.signs)
       returns += sign.sign == Sign::up || sign.sign == Sign::alive ? 1 : 0;
@@ -36,14 +36,14 @@ bool has_only_returns(const std::vector<ScannedLog>& logs, const Author& author)
 
 }  // namespace
 
-void doubt_lines(const std::vector<ScannedLog>& logs, const Author& author, AlarmLog& log) {
+void doubt_lines(const std::vector<ScannedLog>& logs, const ProductMatch& match, AlarmLog& log) {
   std::int64_t in_other_words = 0;
   const ScannedLog* other = nullptr;
   for (const ScannedLog& one : logs) {
-    const auto told = one.told.find({author.product, author.telling});
+    const auto told = one.told.find({match.product, match.telling});
     const bool is_told = told != one.told.end();
     for (const auto& [which, by_other] : one.told) {
-      if (which.first != author.product || by_other.verdicts == 0 ||
+      if (which.first != match.product || by_other.verdicts == 0 ||
           (is_told && told->second.lines > 0))
         continue;
       in_other_words += by_other.verdicts;
@@ -55,18 +55,18 @@ void doubt_lines(const std::vector<ScannedLog>& logs, const Author& author, Alar
         " alarms without a time, from line " + std::to_string(told->second.first_without_time) +
         " on. They are left out.";
     // A program may write its lines to stderr too, where they have no stamps.
-    if (told->second.signs.empty() && told->second.without_time <= author.verdicts) {
+    if (told->second.signs.empty() && told->second.without_time <= match.verdicts) {
       log.repairs.push_back({text, 0, 0});
     } else {
       log.doubts.push_back({text, true, false});
     }
   }
-  if (author.verdicts == 0 && has_only_returns(logs, author))
+  if (match.verdicts == 0 && has_only_returns(logs, match))
     log.doubts.push_back(
         {"Every line tells of a node that is back, and none of a node that was given up. Those "
          "lines may have been filtered away.",
          true, false});
-  if (other != nullptr && in_other_words > author.verdicts)
+  if (other != nullptr && in_other_words > match.verdicts)
     log.doubts.push_back({"The file " + other->path +
                               " tells of alarms in other words than the rest, and they are left "
                               "out. Read it by itself.",
@@ -91,12 +91,12 @@ void doubt_span(const Coverage::Span& span, AlarmLog& log) {
   }
 }
 
-void doubt_other_files(const std::vector<ScannedLog>& logs, const Author& author,
+void doubt_other_files(const std::vector<ScannedLog>& logs, const ProductMatch& match,
                        const std::map<std::string, Coverage>& covered, AlarmLog& log) {
   std::set<std::string> families;
   for (const ScannedLog& one : logs) {
-    const auto told = one.told.lower_bound({author.product, 0});
-    if (told != one.told.end() && told->first.first == author.product)
+    const auto told = one.told.lower_bound({match.product, 0});
+    if (told != one.told.end() && told->first.first == match.product)
       families.insert(family_of(one.path));
   }
   Coverage own;

@@ -154,7 +154,7 @@ void LogScanner::note_time(const Moment& moment) {
 
 void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std::int64_t number,
                       bool has_stamp) {
-  ScannedLog::Told& told = log_.told[{found.product, found.telling}];
+  ScannedLog::Matches& told = log_.told[{found.product, found.telling}];
   told.lines += found.seen.front().sign == Sign::mark ? 0 : 1;
   for (const SignSeen& seen : found.seen) {
     if (seen.sign == Sign::mark) {
@@ -199,34 +199,35 @@ Result<ScannedLog> LogScanner::end() {
   return std::move(log_);
 }
 
-std::vector<Author> authors_of(const std::vector<ScannedLog>& logs) {
-  std::map<std::pair<std::size_t, std::size_t>, Author> tellings;
+std::vector<ProductMatch> product_matches(const std::vector<ScannedLog>& logs) {
+  std::map<std::pair<std::size_t, std::size_t>, ProductMatch> tellings;
   for (const ScannedLog& log : logs) {
     for (const auto& [which, told] : log.told) {
-      Author& author = tellings.try_emplace(which, Author{which.first, which.second}).first->second;
-      author.verdicts += told.verdicts;
-      author.marks += told.marks;
-      author.lines += told.lines;
-      author.gives_nodes_up =
-          author.gives_nodes_up ||
+      ProductMatch& match =
+          tellings.try_emplace(which, ProductMatch{which.first, which.second}).first->second;
+      match.verdicts += told.verdicts;
+      match.marks += told.marks;
+      match.lines += told.lines;
+      match.gives_nodes_up =
+          match.gives_nodes_up ||
           std::any_of(told.signs.begin(), told.signs.end(), [](const NodeSign& sign) {
             return is_verdict(sign.sign) && !is_of_leader(sign.sign);
           });
     }
   }
   // For each product, the first telling with a verdict is used.
-  std::vector<Author> out;
-  for (const auto& [which, author] : tellings) {
-    if (out.empty() || out.back().product != author.product) {
-      out.push_back(author);
+  std::vector<ProductMatch> out;
+  for (const auto& [which, match] : tellings) {
+    if (out.empty() || out.back().product != match.product) {
+      out.push_back(match);
       continue;
     }
-    const std::int64_t marks = out.back().marks + author.marks;
-    if (out.back().verdicts == 0 && author.verdicts > 0) out.back() = author;
+    const std::int64_t marks = out.back().marks + match.marks;
+    if (out.back().verdicts == 0 && match.verdicts > 0) out.back() = match;
     out.back().marks = marks;
   }
-  std::stable_sort(out.begin(), out.end(), [](const Author& a, const Author& b) {
-    const auto worth = [](const Author& one) {
+  std::stable_sort(out.begin(), out.end(), [](const ProductMatch& a, const ProductMatch& b) {
+    const auto worth = [](const ProductMatch& one) {
       return std::tuple(one.gives_nodes_up, one.verdicts, one.marks > 0, one.lines, one.marks);
     };
     return worth(a) > worth(b);

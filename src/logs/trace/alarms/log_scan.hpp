@@ -24,7 +24,7 @@ constexpr bool is_verdict(Sign sign) {
 /// The result for one file. Its times are still on the file's own clock.
 struct ScannedLog {
   /// The lines that match one telling.
-  struct Told {
+  struct Matches {
     std::vector<NodeSign> signs;  ///< `observer` is an index into `writers`.
     std::vector<Dating> datings;  ///< One for each sign.
     std::int64_t lines = 0, verdicts = 0, marks = 0;
@@ -34,7 +34,7 @@ struct ScannedLog {
   };
 
   std::string path;
-  std::map<std::pair<std::size_t, std::size_t>, Told> told;  ///< By product and telling.
+  std::map<std::pair<std::size_t, std::size_t>, Matches> told;  ///< By product and telling.
   /// By guest: the lines that match a verdict of the guest and no pattern of another product.
   std::map<std::size_t, std::int64_t> of_guests;
   Names writers;
@@ -89,29 +89,29 @@ class LogScanner {
   // The time and number of the last three lines with a timestamp, the oldest first.
   std::vector<std::pair<std::int64_t, std::int64_t>> recent_;
   // Signs that take the time of the next timestamp, as indices into `log_.told`.
-  std::vector<std::pair<ScannedLog::Told*, std::size_t>> waiting_;
+  std::vector<std::pair<ScannedLog::Matches*, std::size_t>> waiting_;
 };
 
 /// A product that may have written the files: its index, that of its telling, and the evidence.
-struct Author {
+struct ProductMatch {
   std::size_t product = 0, telling = 0;
   std::int64_t verdicts = 0, marks = 0, lines = 0;
   bool gives_nodes_up = false;  ///< It has verdicts on nodes, not only on leaders.
 };
 /// The products that match at least one line, the likeliest first.
-std::vector<Author> authors_of(const std::vector<ScannedLog>& logs);
+std::vector<ProductMatch> product_matches(const std::vector<ScannedLog>& logs);
 
 /// Adds doubts on lines of the product that are not counted.
-void doubt_lines(const std::vector<ScannedLog>& logs, const Author& author, AlarmLog& log);
+void doubt_lines(const std::vector<ScannedLog>& logs, const ProductMatch& match, AlarmLog& log);
 /// Adds doubts if the span has long gaps or outlying timestamps.
 void doubt_span(const Coverage::Span& span, AlarmLog& log);
 /// Adds a doubt if files of other programs may have made the span longer. `covered`: by the path of
 /// each log without its rotation.
-void doubt_other_files(const std::vector<ScannedLog>& logs, const Author& author,
+void doubt_other_files(const std::vector<ScannedLog>& logs, const ProductMatch& match,
                        const std::map<std::string, Coverage>& covered, AlarmLog& log);
 
 /// Collects the signs of one product from all files, on one clock.
-SignsRead signs_of(std::vector<ScannedLog> logs, const Author& author, const Telling& telling,
+SignsRead signs_of(std::vector<ScannedLog> logs, const ProductMatch& match, const Telling& telling,
                    Names names);
 
 }  // namespace flatline::trace

@@ -24,7 +24,7 @@ Dating dating_of(const ScannedLog& log) {
 }
 
 // Converts times from the clock of one file to that of the whole record.
-struct Placing {
+struct ClockMapping {
   const ScannedLog* log = nullptr;
   std::int64_t year = 0;  // of its yearless stamps
 
@@ -52,12 +52,12 @@ std::optional<std::int64_t> dated_end(const std::vector<ScannedLog>& logs) {
 }
 
 // A log without years gets the year that puts it nearest to the other logs.
-std::vector<Placing> placings_of(const std::vector<ScannedLog>& logs, AlarmLog& out) {
+std::vector<ClockMapping> clock_mappings_of(const std::vector<ScannedLog>& logs, AlarmLog& out) {
   std::optional<std::int64_t> near = dated_end(logs);
   out.is_dated = near.has_value();
-  std::vector<Placing> placings;
+  std::vector<ClockMapping> mappings;
   for (const ScannedLog& log : logs) {
-    Placing& placing = placings.emplace_back(Placing{&log, 1970});
+    ClockMapping& mapping = mappings.emplace_back(ClockMapping{&log, 1970});
     const Coverage& yearless = coverage_of(log, Dating::yearless);
     const Dating dating = dating_of(log);
     if (coverage_of(log, dating).lines() > 0 && !log.told.empty())
@@ -65,14 +65,14 @@ std::vector<Placing> placings_of(const std::vector<ScannedLog>& logs, AlarmLog& 
                      (dating == Dating::yearless || log.times.since_1970());
     if (yearless.lines() == 0) continue;
     const std::int64_t last = yearless.span().last;
-    if (!near) near = log.times.in_year(last, placing.year);
-    placing.year = LineTimes::year_near(last, log.journal_ends.value_or(*near));
+    if (!near) near = log.times.in_year(last, mapping.year);
+    mapping.year = LineTimes::year_near(last, log.journal_ends.value_or(*near));
   }
-  return placings;
+  return mappings;
 }
 
-Habits habits_of(const Telling& telling) {
-  Habits out;
+LogCapabilities capabilities_of(const Telling& telling) {
+  LogCapabilities out;
   out.is_log = true;
   out.shows_returns = out.shows_restarts = out.shows_stops = false;
   for (const SignPattern& pattern : telling) {
@@ -92,20 +92,21 @@ Habits habits_of(const Telling& telling) {
 }
 
 // Adds the signs of one file, and gives the time that it covers.
-Coverage take_file(ScannedLog::Told* told, const Placing& placing, std::vector<NodeSign>& out) {
-  const ScannedLog& log = *placing.log;
+Coverage take_file(ScannedLog::Matches* told, const ClockMapping& mapping,
+                   std::vector<NodeSign>& out) {
+  const ScannedLog& log = *mapping.log;
   const Dating usual = dating_of(log);
   Coverage covered;
   for (const Dating dating : {Dating::clock, Dating::yearless, Dating::dated}) {
     // A few stamps of another kind are parts of messages.
     const bool is_rare = coverage_of(log, dating).lines() * 10 < coverage_of(log, usual).lines();
     if (dating == usual || (!is_rare && dating != Dating::clock && usual != Dating::clock))
-      covered.take(coverage_of(log, dating), [&](std::int64_t ns) { return placing(ns, dating); });
+      covered.take(coverage_of(log, dating), [&](std::int64_t ns) { return mapping(ns, dating); });
   }
   if (told == nullptr) return covered;
   for (std::size_t i = 0; i < told->signs.size(); ++i) {
     NodeSign& sign = told->signs[i];
-    sign.at_ns = placing(sign.at_ns, told->datings[i]);
+    sign.at_ns = mapping(sign.at_ns, told->datings[i]);
     if (is_verdict(sign.sign)) covered.add_sure(sign.at_ns);
   }
   if (coverage_of(log, usual).is_newest_first())
@@ -135,13 +136,13 @@ std::vector<ScannedLog> in_order_of_writing(std::vector<ScannedLog> logs) {
 
 }  // namespace
 
-SignsRead signs_of(std::vector<ScannedLog> logs, const Author& author, const Telling& telling,
+SignsRead signs_of(std::vector<ScannedLog> logs, const ProductMatch& match, const Telling& telling,
                    Names names) {
   logs = in_order_of_writing(std::move(logs));
   AlarmLog out;
-  doubt_lines(logs, author, out);
-  const std::vector<Placing> placings = placings_of(logs, out);
-  Signs signs{{}, std::move(names), {}, habits_of(telling)};
+  doubt_lines(logs, match, out);
+  const std::vector<ClockMapping> mappings = clock_mappings_of(logs, out);
+  Signs signs{{}, std::move(names), {}, capabilities_of(telling)};
   // By path, then by the writer's name and the part of the file. The names are views into `logs`.
   std::map<std::string, std::map<std::pair<std::string_view, std::ptrdiff_t>, std::uint32_t>>
       observers;
@@ -149,12 +150,12 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const Author& author, const Tel
   for (std::size_t i = 0; i < logs.size(); ++i) {
     ScannedLog& log = logs[i];
     const std::string path = without_rotation(log.path);
-    const auto found = log.told.find({author.product, author.telling});
-    ScannedLog::Told* const told = found == log.told.end() ? nullptr : &found->second;
+    const auto found = log.told.find({match.product, match.telling});
+    ScannedLog::Matches* const told = found == log.told.end() ? nullptr : &found->second;
     const std::size_t begin = signs.all.size();
-    const Coverage covered = take_file(told, placings[i], signs.all);
+    const Coverage covered = take_file(told, mappings[i], signs.all);
     // A log with only times of day cannot add to the days that the other logs cover.
-    if (told != nullptr || dating_of(log) != Dating::clock || author.lines == 0)
+    if (told != nullptr || dating_of(log) != Dating::clock || match.lines == 0)
       of_logs[path].take(covered, [](std::int64_t ns) { return ns; });
     out.left_out += log.lines - (told == nullptr ? 0 : told->lines);
     if (told != nullptr) {
@@ -183,8 +184,8 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const Author& author, const Tel
   out.from_ns = span.first;
   out.span_ns = span.length;
   doubt_span(span, out);
-  doubt_other_files(logs, author, of_logs, out);
-  SignBook book(std::move(signs));
+  doubt_other_files(logs, match, of_logs, out);
+  SignCollector book(std::move(signs));
   book.saw(span.first);
   return {std::move(book), std::move(out)};
 }

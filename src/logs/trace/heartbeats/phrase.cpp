@@ -12,7 +12,7 @@ namespace flatline::trace {
 namespace {
 
 // A sentence that reports a received heartbeat weighs this many times more than any other.
-constexpr std::size_t kRather = 20;
+constexpr std::size_t kHeartbeatWeight = 20;
 const WordList kLevels("log level"), kTelling("log telling");
 const WordList kSpeaks("heartbeat within"), kSpeakingWords("heartbeat word");
 const WordList kFailed("heartbeat failed within"), kOwnHeartbeats("heartbeat other within");
@@ -130,7 +130,7 @@ Shapes shapes_of(std::span<const std::string_view> texts, bool speaks) {
 // 1.002 s".
 Shape usual_shape(const Shapes& shapes) {
   const auto weight = [](const auto& one) {
-    return one.second.count * (one.second.is_other ? 1 : kRather);
+    return one.second.count * (one.second.is_other ? 1 : kHeartbeatWeight);
   };
   const auto most =
       std::max_element(shapes.begin(), shapes.end(),

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "trace/heartbeats/source.hpp"
-#include "trace/pauses/pause_source.hpp"
 #include "trace/pauses/pause_patterns.hpp"
+#include "trace/pauses/pause_source.hpp"
 #include "trace/text/wrappers.hpp"
 #include "trace/time/stamps.hpp"
 
@@ -51,20 +51,20 @@ std::optional<GoCycle> go_cycle(std::string_view line) {
 }
 
 struct LoggedPause {
-  const PauseWords* words = nullptr;
+  const PausePattern* entry = nullptr;
   std::int64_t written = 0, length = 0;
 };
 
 bool is_same_pause(const LoggedPause& earlier, const LoggedPause& later) {
-  const bool may_be =
-      earlier.words->told != PauseTold::once || later.words->told != PauseTold::once;
-  return may_be && later.words->told != PauseTold::stall && later.written >= earlier.written &&
-         later.written - later.length < earlier.written;
+  const bool may_be = earlier.entry->reporting != PauseReporting::once ||
+                      later.entry->reporting != PauseReporting::once;
+  return may_be && later.entry->reporting != PauseReporting::stall &&
+         later.written >= earlier.written && later.written - later.length < earlier.written;
 }
 
 // Of two lines on one pause, the longer counts. An approximate one must be more than twice as long.
 std::int64_t weight_of(const LoggedPause& pause) {
-  return pause.words->told == PauseTold::roughly ? pause.length / 2 : pause.length;
+  return pause.entry->reporting == PauseReporting::approximate ? pause.length / 2 : pause.length;
 }
 
 std::vector<LoggedPause> each_pause_once(const std::vector<LoggedPause>& lines) {
@@ -84,8 +84,8 @@ class PauseLines : public PauseParser {
   PauseLines(const LineReader& lines, PauseCollector& out) : lines_(lines), out_(out) {}
 
   [[nodiscard]] std::size_t said_at(std::string_view line) const override {
-    const auto said = pause_said_in(line);
-    return said ? said->at : 0;
+    const auto match = match_pause_line(line);
+    return match ? match->at : 0;
   }
   std::optional<Problem> take(std::string_view line) override;
   Result<std::string> finish() override;
@@ -107,10 +107,10 @@ std::optional<Problem> PauseLines::take(std::string_view line) {
   if (const auto cycle = go_cycle(line)) {
     // A line without its own prefix would inherit the timestamp of the line above.
     cycles_.emplace_back(*cycle, behind_prefix(line) == 0 ? std::nullopt : out_.written());
-  } else if (const auto said = pause_said_in(line); said && out_.written()) {
-    by_form_[said->words->form].push_back({said->words, *out_.written(), said->length_ns});
+  } else if (const auto match = match_pause_line(line); match && out_.written()) {
+    by_form_[match->entry->form].push_back({match->entry, *out_.written(), match->length_ns});
   } else {
-    if (said && !unstamped_)
+    if (match && !unstamped_)
       unstamped_ = lines_.problem("stamp", "the pause has no time stamp", "a log with times");
     out_.passed_over();
     return std::nullopt;
@@ -133,16 +133,16 @@ std::optional<Problem> PauseLines::add_cycles() {
 
 std::optional<Problem> PauseLines::add_pauses(const std::vector<LoggedPause>& lines) {
   // The earliest entry of pause_lines.txt is the usual line.
-  const PauseWords* first = lines.front().words;
+  const PausePattern* first = lines.front().entry;
   for (const LoggedPause& pause : each_pause_once(lines)) {
-    first = std::min(first, pause.words);
+    first = std::min(first, pause.entry);
     out_.begin_line(pause.written);
-    auto problem = pause.words->told == PauseTold::stall
+    auto problem = pause.entry->reporting == PauseReporting::stall
                        ? out_.add_stall(std::nullopt, pause.length, "stall")
                        : out_.add(std::nullopt, pause.length, "pause");
     if (problem) return problem;
   }
-  out_.note("the log tells only of pauses " + std::string(first->among));
+  out_.note("the log tells only of pauses " + std::string(first->logged));
   return std::nullopt;
 }
 
@@ -167,7 +167,7 @@ Result<std::string> PauseLines::finish() {
 }  // namespace
 
 bool is_pause_line(std::string_view line) {
-  return pause_said_in(line) || go_cycle(line);
+  return match_pause_line(line) || go_cycle(line);
 }
 
 std::unique_ptr<PauseParser> pause_line_parser(const LineReader& lines, PauseCollector& out) {

@@ -15,28 +15,28 @@
 namespace flatline::trace {
 namespace {
 
-void set_pause_field(std::string_view key, std::string_view value, PauseWords& entry) {
+void set_pause_field(std::string_view key, std::string_view value, PausePattern& entry) {
   if (key == "logged") {
-    entry.among = value;
+    entry.logged = value;
   } else if (key == "unless") {
     entry.unless = value;
   } else if (key == "unit") {
     const std::optional<Unit> unit = unit_of(value);
     FLATLINE_CHECK(unit.has_value(), "each unit in pause_lines.txt is ns, us, ms or s");
-    entry.bare = *unit;
+    entry.default_unit = *unit;
   } else {
     FLATLINE_CHECK(key == "kind", "pause_lines.txt has only the keys that its head lists");
     FLATLINE_CHECK(value == "repeated" || value == "approximate" || value == "stall",
                    "pause_lines.txt has only the kinds that its head lists");
-    entry.told = value == "repeated" ? PauseTold::again
-                 : value == "stall"  ? PauseTold::stall
-                                     : PauseTold::roughly;
+    entry.reporting = value == "repeated" ? PauseReporting::repeated
+                      : value == "stall"  ? PauseReporting::stall
+                                          : PauseReporting::approximate;
   }
 }
 
 // The entries of embedded/pause_lines.txt, whose head describes the format.
-std::vector<PauseWords> parse_pause_entries(std::string_view text) {
-  std::vector<PauseWords> entries;
+std::vector<PausePattern> parse_pause_entries(std::string_view text) {
+  std::vector<PausePattern> entries;
   std::string_view heading;
   while (!text.empty()) {
     const std::size_t length = std::min(text.find('\n'), text.size());
@@ -82,7 +82,7 @@ constexpr auto kPauseUnits = std::to_array<PauseUnit>({{"milliseconds", kMillise
                                                        {"H", kSeconds, 3600}});
 
 // Takes "1234ms", "1234 milliseconds", "1m2.5s" or a bare number off the front.
-std::optional<std::int64_t> take_pause_length(std::string_view& text, Unit bare) {
+std::optional<std::int64_t> take_pause_length(std::string_view& text, Unit default_unit) {
   text.remove_prefix(std::min(text.find_first_not_of(" \""), text.size()));
   std::int64_t sum = 0;
   while (true) {
@@ -92,7 +92,7 @@ std::optional<std::int64_t> take_pause_length(std::string_view& text, Unit bare)
     const auto* const named =
         std::find_if(kPauseUnits.begin(), kPauseUnits.end(),
                      [&](const PauseUnit& one) { return behind.starts_with(one.name); });
-    const PauseUnit unit = named == kPauseUnits.end() ? PauseUnit{"", bare} : *named;
+    const PauseUnit unit = named == kPauseUnits.end() ? PauseUnit{"", default_unit} : *named;
     const Decimal part = read_local_decimal(number, unit.unit);
     if (part.status != DecimalStatus::good || part.ns > (kLongestTime.ns - sum) / unit.times)
       return std::nullopt;
@@ -102,21 +102,22 @@ std::optional<std::int64_t> take_pause_length(std::string_view& text, Unit bare)
   }
 }
 
-constexpr std::array<std::string_view, 4> kPauseHoles{"{*}", "{length}", "{plus}", "{minus}"};
+constexpr std::array<std::string_view, 4> kPausePlaceholders{"{*}", "{length}", "{plus}",
+                                                             "{minus}"};
 
 // The fixed text of a pattern before its first placeholder.
-std::string_view words_before_hole(std::string_view pattern) {
+std::string_view leading_text(std::string_view pattern) {
   std::size_t end = pattern.size();
-  for (const std::string_view hole : kPauseHoles) end = std::min(end, pattern.find(hole));
+  for (const std::string_view hole : kPausePlaceholders) end = std::min(end, pattern.find(hole));
   return pattern.substr(0, end);
 }
 
 // The length of the pause. `text` begins with the first words of the pattern.
-std::optional<std::int64_t> length_by(const PauseWords& words, std::string_view text) {
+std::optional<std::int64_t> length_by(const PausePattern& entry, std::string_view text) {
   std::int64_t length = 0;
   bool may_skip = false;
-  for (std::string_view pattern = words.pattern; !pattern.empty();) {
-    const std::string_view plain = words_before_hole(pattern);
+  for (std::string_view pattern = entry.pattern; !pattern.empty();) {
+    const std::string_view plain = leading_text(pattern);
     if (may_skip) text.remove_prefix(std::min(text.find(plain), text.size()));
     if (!text.starts_with(plain)) return std::nullopt;
     text.remove_prefix(plain.size());
@@ -125,7 +126,7 @@ std::optional<std::int64_t> length_by(const PauseWords& words, std::string_view 
     pattern.remove_prefix(hole.size());
     may_skip = hole == "{*}";
     if (may_skip || hole.empty()) continue;
-    const std::optional<std::int64_t> part = take_pause_length(text, words.bare);
+    const std::optional<std::int64_t> part = take_pause_length(text, entry.default_unit);
     if (!part) return std::nullopt;
     length += hole == "{minus}" ? -*part : *part;
   }
@@ -133,22 +134,22 @@ std::optional<std::int64_t> length_by(const PauseWords& words, std::string_view 
 }
 
 // Finds the leading text of all entries in one pass over a line.
-TextFinder finder_of_pauses(const std::vector<PauseWords>& entries) {
+TextFinder finder_of_pauses(const std::vector<PausePattern>& entries) {
   std::vector<std::string_view> texts;
   texts.reserve(entries.size());
-  for (const PauseWords& entry : entries) {
-    texts.push_back(words_before_hole(entry.pattern));
+  for (const PausePattern& entry : entries) {
+    texts.push_back(leading_text(entry.pattern));
     FLATLINE_CHECK(!texts.back().empty() && entry.pattern.find("{length}") != std::string::npos,
                    "each line in pause_lines.txt begins with fixed text and has a {length}");
-    FLATLINE_CHECK(!entry.among.empty(), "each entry of pause_lines.txt says what is logged");
+    FLATLINE_CHECK(!entry.logged.empty(), "each entry of pause_lines.txt says what is logged");
   }
   return TextFinder(texts);
 }
 
 }  // namespace
 
-std::optional<PauseSaid> pause_said_in(std::string_view line) {
-  static const std::vector<PauseWords> entries =
+std::optional<PauseMatch> match_pause_line(std::string_view line) {
+  static const std::vector<PausePattern> entries =
       parse_pause_entries(built_in_bytes(embedded_files(), "pause_lines.txt"));
   static const TextFinder finder = finder_of_pauses(entries);
   std::vector<std::size_t> rows;
@@ -156,11 +157,11 @@ std::optional<PauseSaid> pause_said_in(std::string_view line) {
   std::sort(rows.begin(), rows.end());
   rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
   for (const std::size_t row : rows) {
-    const PauseWords& words = entries[row];
-    if (!words.unless.empty() && line.find(words.unless) != std::string_view::npos) continue;
-    const std::size_t at = line.find(words_before_hole(words.pattern));
-    if (const auto length = length_by(words, line.substr(at)))
-      return PauseSaid{&words, at, *length};
+    const PausePattern& entry = entries[row];
+    if (!entry.unless.empty() && line.find(entry.unless) != std::string_view::npos) continue;
+    const std::size_t at = line.find(leading_text(entry.pattern));
+    if (const auto length = length_by(entry, line.substr(at)))
+      return PauseMatch{&entry, at, *length};
   }
   return std::nullopt;
 }

@@ -10,31 +10,31 @@
 namespace flatline::trace {
 
 /// How the lines of one kind relate to the pauses.
-enum class PauseTold : std::uint8_t {
-  once,     ///< One line for each pause.
-  again,    ///< Several lines may report one pause.
-  roughly,  ///< The length includes other things. An exact line on the same pause is better.
-  stall     ///< One thread waits, and the line is repeated while it waits.
+enum class PauseReporting : std::uint8_t {
+  once,         ///< One line for each pause.
+  repeated,     ///< Several lines may report one pause.
+  approximate,  ///< The length includes other things. An exact line on the same pause is better.
+  stall         ///< One thread waits, and the line is repeated while it waits.
 };
 
 /// One entry of embedded/pause_lines.txt, whose head explains the fields.
-struct PauseWords {
+struct PausePattern {
   std::string_view form;  ///< The heading. Entries with the same heading count together.
   /// The text to find, with placeholders.
   std::string_view pattern;
-  std::string_view among;  ///< Which pauses the program logs.
-  PauseTold told = PauseTold::once;
-  Unit bare = kMilliseconds;  ///< The unit of a number that has none.
-  std::string_view unless{};  ///< A line with this text reports no pause.
+  std::string_view logged;  ///< Which pauses the program logs.
+  PauseReporting reporting = PauseReporting::once;
+  Unit default_unit = kMilliseconds;  ///< The unit of a number that has none.
+  std::string_view unless{};          ///< A line with this text reports no pause.
 };
 
-struct PauseSaid {
-  const PauseWords* words = nullptr;
+struct PauseMatch {
+  const PausePattern* entry = nullptr;
   std::size_t at = 0;  ///< Where the match begins in the line.
   std::int64_t length_ns = 0;
 };
 
 /// The pause that a line reports, if any. A line without one costs a single pass.
-std::optional<PauseSaid> pause_said_in(std::string_view line);
+std::optional<PauseMatch> match_pause_line(std::string_view line);
 
 }  // namespace flatline::trace

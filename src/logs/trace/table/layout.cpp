@@ -23,9 +23,9 @@ bool are_numbered_names(const std::vector<std::string_view>& names) {
   return kinds.size() * kNamesOfAKind <= names.size();
 }
 
-class Chooser {
+class LayoutChooser {
  public:
-  Chooser(const FieldRows& rows, const ArrivalOptions& options)
+  LayoutChooser(const FieldRows& rows, const ArrivalOptions& options)
       : rows_(rows), options_(options), contents_(rows) {}
 
   Result<RowLayout> run();
@@ -57,7 +57,7 @@ class Chooser {
 };
 
 // The column of times whose name most surely means arrivals. Nothing in a tie.
-std::optional<std::size_t> Chooser::arrivals_by_name() const {
+std::optional<std::size_t> LayoutChooser::arrivals_by_name() const {
   std::optional<std::size_t> best;
   std::optional<int> best_rank;
   bool several = false;
@@ -77,7 +77,7 @@ std::optional<std::size_t> Chooser::arrivals_by_name() const {
 
 // The only column with dates, else the only one with times of day. Columns with names such as
 // "sent" are tried last.
-std::optional<std::size_t> Chooser::arrivals_by_contents() const {
+std::optional<std::size_t> LayoutChooser::arrivals_by_contents() const {
   for (const bool with_date : {true, false}) {
     for (const bool others : {false, true}) {
       std::optional<std::size_t> found;
@@ -98,7 +98,7 @@ std::optional<std::size_t> Chooser::arrivals_by_contents() const {
 
 // Whether the numbers are spreadsheet dates: days in a plausible range, mostly up to 90 s apart.
 // Read as seconds, the heartbeats would be about a millisecond apart at most.
-bool Chooser::holds_sheet_dates(std::size_t column, NumberStyle style) const {
+bool LayoutChooser::holds_sheet_dates(std::size_t column, NumberStyle style) const {
   constexpr std::int64_t kMostBetween = 90'000'000'000;
   std::optional<std::int64_t> last;
   std::size_t near = 0, steps = 0;
@@ -115,8 +115,8 @@ bool Chooser::holds_sheet_dates(std::size_t column, NumberStyle style) const {
   return steps > 1 && near * 4 >= steps * 3;
 }
 
-Result<TimeField> Chooser::time_field(std::size_t column, const std::string& unit,
-                                      const char* other) const {
+Result<TimeField> LayoutChooser::time_field(std::size_t column, const std::string& unit,
+                                            const char* other) const {
   const Contents& found = contents_[column];
   TimeField out;
   out.column.index = column;
@@ -143,7 +143,7 @@ Result<TimeField> Chooser::time_field(std::size_t column, const std::string& uni
 }
 
 // The share of steps between a sender's numbers that are 1; -1 if there are no steps.
-double Chooser::share_of_ones(std::size_t column, NumberStyle style) const {
+double LayoutChooser::share_of_ones(std::size_t column, NumberStyle style) const {
   std::map<std::string_view, std::int64_t> last;
   std::size_t steps = 0, ones = 0;
   for (const std::vector<std::string>& row : rows_.sample()) {
@@ -162,7 +162,7 @@ double Chooser::share_of_ones(std::size_t column, NumberStyle style) const {
   return steps == 0 ? -1 : static_cast<double>(ones) / static_cast<double>(steps);
 }
 
-void Chooser::choose_number() {
+void LayoutChooser::choose_number() {
   constexpr double kCounts = 0.5, kSurelyCounts = 0.8;
   std::optional<int> best;
   for (std::size_t i = 0; i < contents_.size(); ++i) {
@@ -190,7 +190,7 @@ void Chooser::choose_number() {
 }
 
 // Whether a column without a name holds senders: its values repeat, and take turns.
-bool Chooser::tells_senders_apart(std::size_t column) const {
+bool LayoutChooser::tells_senders_apart(std::size_t column) const {
   const Contents& found = contents_[column];
   if (found.distinct < 2 || found.distinct * 3 > found.given() || found.mostly(found.numbers))
     return false;
@@ -209,7 +209,7 @@ bool Chooser::tells_senders_apart(std::size_t column) const {
   return all > 0 && steps[1] * 4 < all;
 }
 
-void Chooser::read_times() {
+void LayoutChooser::read_times() {
   StampClock clock;
   NumberRoom room;
   for (const std::vector<std::string>& row : rows_.sample()) {
@@ -229,7 +229,7 @@ void Chooser::read_times() {
 }
 
 // Whether rows come so fast that the sample may end before each sender has appeared twice.
-bool Chooser::is_crowded() const {
+bool LayoutChooser::is_crowded() const {
   constexpr std::size_t kFewest = 200;
   constexpr double kLeastPerSecond = 10;
   if (times_.size() < kFewest) return false;
@@ -239,7 +239,7 @@ bool Chooser::is_crowded() const {
   return static_cast<double>(times_.size()) >= kLeastPerSecond * span_s;
 }
 
-void Chooser::choose_sender() {
+void LayoutChooser::choose_sender() {
   const bool crowded = is_crowded();
   std::optional<int> best;
   bool best_differs = false;
@@ -270,7 +270,7 @@ void Chooser::choose_sender() {
   }
 }
 
-void Chooser::look_at_order() {
+void LayoutChooser::look_at_order() {
   // Times of day wrap around, so a step back may be the next day.
   if (out_.at.is_stamp && !has_dates_) return;
   std::vector<std::int64_t> all;
@@ -290,7 +290,7 @@ void Chooser::look_at_order() {
 
 // Refuses rows that come in bursts or days apart, because heartbeats are regular. The test is
 // stricter if the rows were only guessed to be heartbeats.
-std::optional<Problem> Chooser::irregular() const {
+std::optional<Problem> LayoutChooser::irregular() const {
   const bool is_guess = !rows_.guess().why.empty();
   if (!out_.at.is_stamp || out_.seq || !options_.column.empty() || (!has_dates_ && !is_guess))
     return std::nullopt;
@@ -320,7 +320,7 @@ std::optional<Problem> Chooser::irregular() const {
       "a row for each heartbeat; for outages a table with node, down_at and up_at");
 }
 
-void Chooser::name_senders() {
+void LayoutChooser::name_senders() {
   const std::vector<std::string_view>& cells = contents_[*out_.sender].cells;
   const std::set<std::string_view> names(cells.begin(), cells.end());
   if (names.size() > 1) out_.label = telling_label(std::vector(names.begin(), names.end()));
@@ -333,7 +333,7 @@ void Chooser::name_senders() {
   out_.drops_port = hosts.size() == names.size();
 }
 
-Result<RowLayout> Chooser::run() {
+Result<RowLayout> LayoutChooser::run() {
   if (rows_.width() == 0) {
     Problem none =
         rows_.header_problem(std::nullopt, "the file holds no arrivals", "a row with a number");
@@ -393,7 +393,7 @@ std::optional<std::string_view> without_port(std::string_view name) {
 }
 
 Result<RowLayout> layout_of(const FieldRows& rows, const ArrivalOptions& options) {
-  return Chooser(rows, options).run();
+  return LayoutChooser(rows, options).run();
 }
 
 }  // namespace flatline::trace
