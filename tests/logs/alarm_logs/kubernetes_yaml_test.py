@@ -45,12 +45,13 @@ class Yaml(ProgramTest):
 
     def test_text_between_the_outputs(self):
         self.has_the_alarm("[root@a ~]# kubectl get events -o yaml\n" + listed(DOWN) +
-                           "Mon Mar  2 22:10:05 UTC 2026\nNo resources found\n" + listed(UP))
+                           "Mon Mar  2 22:10:05 UTC 2026\nNo resources found\nerror: a: b\n" + listed(UP))
 
     def test_encodings_and_line_ends(self):
         text = listed(DOWN, UP).replace("status", "état")
         for encoding in ("utf-8", "utf-8-sig", "utf-16", "latin-1"):
             self.has_the_alarm(text.replace("\n", "\r\n"), encoding)
+        self.has_the_alarm("\ufeff" + listed(DOWN) + "\ufeff" + listed(UP))
 
     def test_flow_style(self):
         self.has_the_alarm(listed(DOWN, UP.replace("\n  kind: Node\n  name: node-1", " {kind: Node, name: node-1}")))

@@ -24,7 +24,8 @@ constexpr const char* kYamlExpected = "the output of kubectl -o yaml";
 bool is_outside_yaml(std::string_view line) {
   if (line.empty() || std::string_view(" \t-#{}]").find(line.front()) != std::string_view::npos)
     return false;
-  return !line.substr(0, line.find(' ')).ends_with(':');
+  const std::string_view word = line.substr(0, line.find(' '));
+  return !word.ends_with(':') || word == "Warning:" || word == "error:";
 }
 
 // The events that libyaml finds in the lines of a file.
@@ -90,8 +91,11 @@ class YamlEventReader {
     }
     is_at_end_ = !line.value();
     if (is_at_end_) return;
+    // Windows puts a byte order mark before each of several files that were joined.
+    const std::string_view text =
+        line.value()->substr(line.value()->starts_with("\xef\xbb\xbf") ? 3 : 0);
     // An empty line takes the place of foreign text, so that the line numbers stay right.
-    if (!is_outside_yaml(*line.value())) line_ = *line.value();
+    if (!is_outside_yaml(text)) line_ = text;
     if (std::ranges::any_of(line_, [](char c) { return static_cast<unsigned char>(c) >= 0x80; }))
       line_ = as_utf8(line_);
     line_ += '\n';
