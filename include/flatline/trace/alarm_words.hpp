@@ -1,6 +1,6 @@
 #pragma once
-// What the log of a product says when a node is given up, and when it is back: patterns, which come
-// from the product's file (docs/reference/ADD-PRODUCT.md) or from the user.
+// Patterns for the lines in which a product declares a node dead or alive. They come from the
+// product's file (docs/reference/ADD-PRODUCT.md) or from the user.
 //
 // A pattern is text that stands somewhere in the line, with names in braces for what varies:
 //
@@ -12,15 +12,15 @@
 //   {address}  as {node}, but it is the address of a client, and others may have it too
 //   {self}   at the front: the line is about the node that wrote it
 //   {above}  at the front: the line is about the node that the writer has just `named`
-//   {id}     what is new whenever the node starts again; of a leader, its term
-//   {zone}   where it stands
+//   {id}     an id that changes with each start of the node; for a leader, its term
+//   {zone}   the zone of the node
 //   {*}      anything, also nothing
-//   {each}   what follows may stand there again and again, for one more node each
+//   {each}   what follows may be repeated, once for each further node
 //   {10s ago}  at the end: the line comes so many seconds after what it tells
 //   {for 20s}  at the end of a pattern to ignore: the writer's alarms do not count for so long
 //   ^        at the very front: the line begins here, blanks and its time stamp aside
 //
-// Every other brace stands for itself. A line is read in time that grows with its length alone.
+// Every other brace stands for itself. Matching takes time linear in the line's length.
 
 #include <cstdint>
 #include <memory>
@@ -35,24 +35,26 @@ namespace flatline::trace {
 
 /// What a line says of a node.
 enum class Sign : std::uint8_t {
-  down,        ///< It is given up.
+  down,        ///< It is declared dead.
   up,          ///< It is back, or still there.
   restarted,   ///< It has started again, and is back.
-  leaves,      ///< It goes, or will soon, because somebody wants it to.
+  leaves,      ///< It leaves on purpose, now or soon.
   stays,       ///< It does not leave any more.
-  leads,       ///< It leads from now on. Nobody may be named: then it is another one each time.
-  leaderless,  ///< Nobody leads; who did so far may be named.
-  nothing,     ///< Whatever else fits, the line tells of no alarm.
+  leads,       ///< It leads from now on. Without a name, each such line is a new leader.
+  leaderless,  ///< Nobody leads. The line may name the former leader.
+  nothing,     ///< The line is no alarm, whatever other pattern matches.
   still_down,  ///< As `down`, but the line is repeated for as long as the node is down.
-  left,        ///< It is removed. Without a `down`, that was planned, unless it returns unchanged.
-  flapped,     ///< It was given up and came back. The line does not say when it came back.
-  alive,       ///< It shows life. This ends its alarm for every observer.
+  /// It is removed. Without a `down` before, that counts as planned, unless it returns with the
+  /// same id.
+  left,
+  flapped,  ///< It was given up and came back. The line does not say when it came back.
+  alive,    ///< It shows life. This ends its alarm for every observer.
   // A line may have any of the following signs beside one of those above.
   named,           ///< The node has this {id}. Other lines may name it by the id alone.
   acts,            ///< The product acts on the alarm: a failover, an expiry.
   gone,            ///< Its process has ended: "Connection refused".
-  beyond_timeout,  ///< The reason of the alarm is one that no timeout spares.
-  leader,          ///< It is the leader. This names the leader, and counts no change.
+  beyond_timeout,  ///< No longer timeout would have prevented the alarm.
+  leader,          ///< It is the leader. This is not counted as a change.
   handover,        ///< Somebody asks for another leader.
   self,            ///< The writer of the log has this name.
   starts,          ///< The writer of the log starts.
@@ -62,7 +64,7 @@ enum class Sign : std::uint8_t {
   mark,            ///< Only this product writes such a line. It identifies a quiet log.
   dial,            ///< The setting that tune turns had the value {id}.
   release,         ///< The writer of the log is the release {id}.
-  // Candidates for a lease tell only of themselves. {id} is the name of the lease.
+  // Candidates for a lease report only on themselves. {id} is the name of the lease.
   stands_by,  ///< The writer begins to wait for the lease.
   acquires,   ///< The writer holds the lease from now on.
   gives_up    ///< The writer lives, and has lost the lease.
@@ -74,11 +76,11 @@ std::string_view name_of(Sign sign);
 constexpr bool is_addition(Sign sign) {
   return sign >= Sign::named;
 }
-/// Whether it is about the leader alone.
+/// Whether the sign is only about the leader.
 constexpr bool is_of_leader(Sign sign) {
   return sign == Sign::leads || sign == Sign::leaderless;
 }
-/// Whether a candidate for a lease says it of itself.
+/// Whether the sign is one that a candidate for a lease reports about itself.
 constexpr bool is_of_lease(Sign sign) {
   return sign >= Sign::stands_by;
 }
@@ -93,17 +95,17 @@ struct SignPattern {
   std::string text;
 };
 
-/// One way in which a log tells of its nodes. Where several lines tell of one change, each by other
-/// names, they are ways of their own.
+/// One set of patterns for the state of nodes. If a log reports each change in several lines that
+/// name the nodes differently, each kind of line needs its own telling.
 using Telling = std::vector<SignPattern>;
 
 /// The lines of one product.
 struct LogWords {
   std::string name;               ///< "cassandra"
-  std::vector<Telling> tellings;  ///< The first that tells of an alarm is taken.
+  std::vector<Telling> tellings;  ///< The first one that matches an alarm is used.
 };
 
-/// Why a text is no pattern, or nothing. The problem has no place.
+/// Why the text is no valid pattern, or nothing. The problem has no file or line.
 std::optional<Problem> problem_of_pattern(const SignPattern& pattern);
 
 /// What a line says of one node. Valid as long as the line.
@@ -112,14 +114,14 @@ struct SignSeen {
   std::string node;  ///< Empty: a pattern on leaders that names nobody.
   std::string_view id, zone;
   bool is_self = false;
-  std::int64_t ago_ns = 0;   ///< Negative: the time of {for 20s}.
+  std::int64_t ago_ns = 0;   ///< From {10s ago}. A negative value is the time of {for 20s}.
   std::string_view words{};  ///< The longest text of the pattern. Valid as long as the finder.
 };
 
-/// All patterns of all products, looked for at once.
+/// Searches a line for the patterns of all products at once.
 class SignFinder {
  public:
-  /// REQUIRES: problem_of_pattern() has nothing against any of them.
+  /// REQUIRES: problem_of_pattern() accepts every pattern.
   explicit SignFinder(const std::vector<LogWords>& products);
   SignFinder(SignFinder&&) noexcept;
   SignFinder& operator=(SignFinder&&) noexcept;
@@ -127,12 +129,12 @@ class SignFinder {
 
   /// What a telling found in a line.
   struct Found {
-    std::size_t product = 0, telling = 0;  ///< As they were given.
-    std::size_t begin = 0;                 ///< Where the words begin.
+    std::size_t product = 0, telling = 0;  ///< Indices into the constructor's lists.
+    std::size_t begin = 0;                 ///< Where the match begins.
     std::vector<SignSeen> seen;
   };
-  /// Mostly empty. Of each telling the first pattern that fits speaks, and the first of each
-  /// addition. Holds until the next call, and as long as the line.
+  /// The matches in a line; usually none. For each telling: the first pattern that matches, and the
+  /// first for each addition. Valid until the next call, and as long as the line.
   const std::vector<Found>& find(std::string_view line);
 
  private:

@@ -1,5 +1,5 @@
 #pragma once
-// What a cluster has called dead, as its own logs, events and metrics tell it:
+// The nodes that a cluster has declared dead, from its own logs, events and metrics:
 //
 // - logs of products, by the patterns that are handed in (alarm_words.hpp)
 // - events and conditions of Kubernetes' nodes as JSON, and the table of `kubectl get events`
@@ -7,8 +7,8 @@
 //   `ALERTS` and the like
 // - tables: `node, down, up`, `time, node, state`, or a column of zeros and ones for each node
 //
-// Several files are read as one record. Those whose names differ only by a rotation are one
-// observer; others are other observers of the same nodes.
+// Several files are read as one record. Files whose names differ only by a rotation are one
+// observer. Other files are further observers of the same nodes.
 
 #include <cstdint>
 #include <optional>
@@ -26,22 +26,22 @@ namespace flatline::trace {
 enum class Fate : std::uint8_t {
   alive,    ///< It came back without a restart: a false alarm.
   crashed,  ///< It had restarted, or stayed away for more than an hour.
-  planned,  ///< Somebody had it leave: a drain, an upgrade, a scale-down.
-  unknown,  ///< The form does not tell when nodes are back.
+  planned,  ///< It was taken out on purpose: a drain, an upgrade, a scale-down.
+  unknown,  ///< The format does not show when nodes are back.
   open,     ///< The record ends within an hour, and the node is not back yet.
 };
 
 struct Alarm {
   std::string node, zone;      ///< `zone` is empty where nothing tells it.
-  std::int64_t at_ns = 0;      ///< Counted as AlarmLog::from_ns.
+  std::int64_t at_ns = 0;      ///< On the same clock as AlarmLog::from_ns.
   std::int64_t length_ns = 0;  ///< Until the node was back, or the end of the record.
   Fate fate = Fate::alive;
   bool is_back = true;
   bool by_absence = false;  ///< It only counts as a crash because it was away for so long.
-  std::size_t event = 0;    ///< Those that began together have the same.
+  std::size_t event = 0;    ///< Alarms that began together have the same number.
   /// False if the node came back at an unknown time. `length_ns` is then an upper bound.
   bool has_length = true;
-  bool beyond_timeout = false;  ///< Its reason is one that no timeout spares.
+  bool beyond_timeout = false;  ///< No longer timeout would have prevented it.
 };
 
 /// Lines that point to a cause of alarms.
@@ -60,25 +60,28 @@ struct OwnLog {
 /// Longer absences count as crashes.
 inline constexpr Duration kLongestAbsence = hours(1);
 
-/// So many `dials` and `releases` of a log are kept.
+/// The most `dials` and `releases` that are kept for a log.
 inline constexpr std::size_t kMostValues = 8;
 
 struct AlarmLog {
-  std::string form;     ///< "a log of cassandra"
-  std::string product;  ///< The one that speaks there, as its patterns are called, or nothing.
-  std::vector<Alarm> alarms;  ///< By beginning. One that several observers saw stands there once.
-  std::int64_t from_ns = 0;   ///< The first instant in the files.
-  std::int64_t span_ns = 0;   ///< From there to the last one.
+  std::string form;  ///< "a log of cassandra"
+  /// The product that wrote the files, by the name of its patterns; or empty.
+  std::string product;
+  /// Sorted by beginning. An alarm that several observers saw is listed once.
+  std::vector<Alarm> alarms;
+  std::int64_t from_ns = 0;  ///< The first instant in the files.
+  std::int64_t span_ns = 0;  ///< From there to the last one.
   /// Whether instants count from 1970 (UTC); else the files do not tell the year or the day.
   bool is_dated = false;
-  std::int64_t nodes = 0;     ///< That the files name. 0 if they name sessions.
+  std::int64_t nodes = 0;     ///< How many nodes the files name. 0 if they name sessions.
   std::int64_t left_out = 0;  ///< Lines or entries that tell of no node.
-  /// How far instants may be off, where the state was only looked at now and then.
+  /// For sampled states: the sampling interval, by which times may be off.
   Duration step{};
   bool tells_ends = true;  ///< Whether the form says when a node is back.
-  /// How often the leader changed, where a log tells only that.
+  /// How often the leader changed, if the log shows nothing else.
   std::optional<std::int64_t> leader_changes;
-  std::vector<std::int64_t> leader_changed_at_ns;  ///< Every change, also where more is known.
+  /// The time of every change, also if the log shows more.
+  std::vector<std::int64_t> leader_changed_at_ns;
   std::vector<Repair> repairs;
   bool is_of_leader = false;    ///< The log follows a leader. Its alarms are changes of the leader.
   bool names_sessions = false;  ///< Alarms name sessions, so the number of nodes is not known.
@@ -87,7 +90,8 @@ struct AlarmLog {
   std::vector<Symptom> symptoms;
   std::vector<OwnLog> own_logs;
   std::vector<Doubt> doubts;
-  /// What lines say of the setting that tune turns, and of the release. Each value stands once.
+  /// The values that the log gives for the setting that tune turns, and for the release. Each value
+  /// is listed once.
   std::vector<std::string> dials{}, releases{};
   bool is_of_lease = false;  ///< Its alarms are losses of a lease, which only a holder can have.
 
@@ -95,25 +99,26 @@ struct AlarmLog {
   /// How long each false alarm took, in nanoseconds, by beginning. Those without a length are left
   /// out.
   [[nodiscard]] std::vector<std::int64_t> false_alarm_lengths() const;
-  /// False alarms that a timeout longer by `longer` would have left, or may have left.
+  /// How many false alarms would, or might, remain if the timeout were longer by `longer`.
   [[nodiscard]] std::int64_t remaining(Duration longer) const;
 };
 
 /// Which patterns a log is read by.
 struct AlarmWords {
   std::vector<LogWords> products;
-  /// The user has named them: the files are logs, whatever they look like.
+  /// The user gave these patterns, so the files are logs, whatever they look like.
   bool are_given = false;
-  /// A log without a line about a node is then a record of no alarms, and no mistake.
+  /// A log without a line about a node counts as a record without alarms, not as an error.
   bool may_be_quiet = false;
-  /// Products that the user did not ask for. A log of one of them is named as such.
+  /// Products that the user did not ask for. A log of one of them is still recognised.
   std::vector<LogWords> others{};
-  /// Products whose lines stand in the log of another one. They are not read, only pointed to.
+  /// Products whose lines appear in the log of another product. Their alarms are not read; a note
+  /// only mentions them.
   std::vector<LogWords> guests{};
 };
 
-/// Whether alarms are the leading kind of the file, as observe() reads it. Fails if the file cannot
-/// be opened.
+/// Whether observe() would choose alarms as the file's first kind. Fails if the file cannot be
+/// opened.
 Result<bool> tells_of_alarms(const std::string& path, const AlarmWords& words);
 
 /// Reads all files as one record. Fails, with file and line, on files of different forms, on one

@@ -1,5 +1,6 @@
 #pragma once
-// The deadlines that somebody's own detector gave: a table with a row for each arrival of a trace.
+// The deadlines that a user's own detector computed: a table with a row for each arrival of a
+// trace.
 
 #include <cstdint>
 #include <limits>

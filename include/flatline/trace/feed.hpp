@@ -22,17 +22,17 @@ class Feed {
 /// Whether the bytes are the beginning of a capture of packets, which has no lines.
 bool is_capture(std::string_view beginning);
 
-/// What goes on with a capture, of the first bytes of its next file.
+/// The part of a capture's next file to append to the capture so far: without a pcap header.
 std::string_view to_append(std::string_view beginning);
 
-/// From so many bytes on, the rest of a file changes nothing in how it is read.
+/// How many bytes at the beginning of a file decide how it is read.
 std::size_t bytes_to_learn(Format format);
 
 /// Whether a file can be read as it grows. A compressed one cannot, nor a whole document, nor a
 /// table whose newest row stands first. `facts` are those of its beginning.
 bool can_be_followed(std::string_view beginning, const TraceFacts& facts);
 
-/// Whether these are lines of text of which next to none tells a time.
+/// Whether this is text in which hardly any line has a time.
 bool has_no_times(std::string_view beginning);
 
 }  // namespace flatline::trace

@@ -1,5 +1,5 @@
 #pragma once
-// Instants of the calendar, which logs write in many ways.
+// Formats calendar times.
 
 #include <cstdint>
 #include <string>

@@ -1,9 +1,9 @@
 #pragma once
-// The one way in for users' files. A file is read once and gives all that it holds: alarms, pauses
-// and heartbeats.
+// The entry point for users' files. Each file is read once, and gives everything that it holds:
+// alarms, pauses and heartbeats.
 //
-// The order of evidence is: what the user says, forms with a signature, lines of known products,
-// and last of all guesses at unknown text.
+// What a file holds is decided by, in this order: the user's options, a format's signature, lines
+// of known products, and guesses at unknown text.
 
 #include <cstddef>
 #include <cstdint>
@@ -53,7 +53,7 @@ struct TakenLine {
 };
 
 struct Observations {
-  /// Also of a quiet log, if its product is known or the user asks for alarms.
+  /// Also set for a log without alarms, if its product is known or the user asks for alarms.
   std::optional<AlarmLog> alarms;
   std::vector<HostPauses> pauses;
   std::vector<HeardFile> heartbeats;
@@ -62,7 +62,7 @@ struct Observations {
   /// user asks for, else alarms before pauses before heartbeats. A log without any alarm comes
   /// last.
   std::vector<Kind> kinds;
-  /// Of all files together. Those of one kind stand with that kind.
+  /// Doubts about all files together. Those about one kind are stored with that kind.
   std::vector<Doubt> doubts;
   std::vector<TakenLine> lines;  ///< By file and line.
 

@@ -1,11 +1,11 @@
 #pragma once
-// How far the readers of this room have come in their files, for a line of progress.
+// Reports how far the readers have come in their files, for a line of progress.
 
 #include <string>
 
 namespace flatline::trace {
 
-/// Told after each piece of a regular file which share of it has been read. A file may be read
+/// Called after each chunk of a regular file, with the share that has been read. A file may be read
 /// several times, and by several threads.
 using ReadingObserver = void (*)(const std::string& path, double share);
 

@@ -6,11 +6,11 @@
 
 namespace flatline::trace {
 
-/// The path without what rotation adds to it: "system.log" of "system.log.2.gz", "gc.log" of
-/// "gc.log.2026-11-04". Files with the same one belong together.
+/// The path without the suffixes of rotation: "system.log" for "system.log.2.gz", "gc.log" for
+/// "gc.log.2026-11-04". Files with the same result belong to one log.
 std::string without_rotation(const std::string& path);
 
-/// The places of paths that belong together, each group in the order of its first.
+/// The indices of the paths, grouped by log. The groups are in the order of their first path.
 std::vector<std::vector<std::size_t>> rotated_together(const std::vector<std::string>& paths);
 
 }  // namespace flatline::trace

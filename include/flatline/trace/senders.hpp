@@ -1,5 +1,5 @@
 #pragma once
-// The heartbeats of a file that one reading has taken apart by sender, kept in little memory.
+// The heartbeats of a file, split by sender in one pass and packed into little memory.
 
 #include <cstddef>
 #include <cstdint>
@@ -25,7 +25,7 @@ class PackedArrivals {
   [[nodiscard]] std::int64_t size() const { return size_; }
   [[nodiscard]] std::size_t bytes() const { return bytes_.capacity(); }
 
-  /// Gives them in order. REQUIRES: what it reads outlives it and does not grow.
+  /// Returns the arrivals in order. REQUIRES: they outlive the cursor, and none is added.
   class Cursor {
    public:
     explicit Cursor(const PackedArrivals& all) : all_(&all) {}
@@ -52,16 +52,16 @@ class PackedArrivals {
 struct SenderTrace {
   std::string name;  ///< "" if the file does not name it.
   PackedArrivals arrivals;
-  /// Of the whole file. Only the first sender has its repairs.
+  /// The facts of the whole file. Only the first sender has the repairs.
   TraceFacts facts;
 };
 
 /// What all senders together may take in memory.
 inline constexpr std::size_t kMostPackedBytes = std::size_t{200} << 20;
 
-/// Reads all heartbeats of a file, each sender's by themselves, in the order in which senders
-/// appear. Empty if a single sender has more than fit: ArrivalReader gives them one by one. Fails
-/// as ArrivalReader does, and if several senders have more than fit.
+/// Reads all heartbeats of a file and splits them by sender, in the order in which the senders
+/// appear. Empty if the file has one sender and exceeds kMostPackedBytes: use ArrivalReader then.
+/// Fails as ArrivalReader does, and if several senders exceed that limit.
 Result<std::vector<std::shared_ptr<const SenderTrace>>> read_senders(const std::string& path,
                                                                      const ArrivalOptions& options);
 
