@@ -3,8 +3,8 @@
 #include <cmath>
 #include <memory>
 
+#include "conclusion/batch_judge.hpp"
 #include "conclusion/conclusion_world.hpp"
-#include "conclusion/lot_judge.hpp"
 #include "flatline/report/report.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/episodes.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "conclusion/lot_judge.hpp"
+#include "conclusion/batch_judge.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-#include "conclusion/lot_judge.hpp"
+#include "conclusion/batch_judge.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 

@@ -1,4 +1,4 @@
-#include "conclusion/lot_judge.hpp"
+#include "conclusion/batch_judge.hpp"
 
 #include <limits>
 #include <string_view>
