@@ -13,13 +13,13 @@ namespace flatline::study {
 using report::Measure;
 using results::Table;
 
-LotJudge::LotJudge(const Table& lot, const Judging& judging)
-    : rows_(value_or_fail(report::read_rows(lot), kInvalid).rows), judging_(judging) {}
+BatchJudge::BatchJudge(const Table& batch, const Judging& judging)
+    : rows_(value_or_fail(report::read_rows(batch), kInvalid).rows), judging_(judging) {}
 
-LotJudge::LotJudge(std::span<const report::Row> rows, const Judging& judging)
+BatchJudge::BatchJudge(std::span<const report::Row> rows, const Judging& judging)
     : rows_(rows.begin(), rows.end()), judging_(judging) {}
 
-std::vector<SettingRows> LotJudge::settings() const {
+std::vector<SettingRows> BatchJudge::settings() const {
   std::vector<SettingRows> out;
   for (std::size_t r = 0; r < rows_.size(); ++r) {
     if (r == 0 || rows_[r].cell != rows_[r - 1].cell) out.push_back({r, r});
@@ -28,7 +28,7 @@ std::vector<SettingRows> LotJudge::settings() const {
   return out;
 }
 
-TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
+TargetJudged BatchJudge::judge(const SettingRows& setting, std::size_t t) const {
   const scenario::Target& target = judging_.targets[t];
   std::vector<std::string> states;
   for (std::size_t r = setting.first; r < setting.last; ++r) states.push_back(rows_[r].state);
@@ -48,7 +48,7 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   return out;
 }
 
-TargetJudged LotJudge::worst(const SettingRows& setting) const {
+TargetJudged BatchJudge::worst(const SettingRows& setting) const {
   TargetJudged worst = judge(setting, 0);
   for (std::size_t t = 1; t < judging_.targets.size(); ++t) {
     TargetJudged next = judge(setting, t);
@@ -58,8 +58,8 @@ TargetJudged LotJudge::worst(const SettingRows& setting) const {
   return worst;
 }
 
-std::optional<double> LotJudge::rarest(const scenario::Target& target,
-                                       const report::Row& row) const {
+std::optional<double> BatchJudge::rarest(const scenario::Target& target,
+                                         const report::Row& row) const {
   if (!judging_.rarest_per_hour || !target.is_rate()) return std::nullopt;
   const double monthly = *judging_.rarest_per_hour * kHoursOfMonth;
   if (!target.of_cluster()) return monthly;

@@ -31,11 +31,11 @@ struct TargetJudged {
 };
 
 /// REQUIRES: the table has every setting with all its states; `judging` outlives this.
-class LotJudge {
+class BatchJudge {
  public:
   /// Throws Failure if the table is none of cells.
-  LotJudge(const results::Table& lot, const Judging& judging);
-  LotJudge(std::span<const report::Row> rows, const Judging& judging);
+  BatchJudge(const results::Table& batch, const Judging& judging);
+  BatchJudge(std::span<const report::Row> rows, const Judging& judging);
 
   [[nodiscard]] const report::Row& row(std::size_t number) const { return rows_[number]; }
   [[nodiscard]] std::vector<SettingRows> settings() const;

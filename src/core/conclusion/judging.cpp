@@ -79,7 +79,7 @@ report::TableLots judged(const report::TableLots& rows, const Judging& judging) 
   return [lots = whole_settings(rows), judging](const report::UseLot& use) {
     return lots([&](const results::Table& lot) {
       std::vector<std::optional<Standing>> standings(lot.rows.size());
-      const LotJudge judge(lot, judging);
+      const BatchJudge judge(lot, judging);
       for (const SettingRows& setting : judge.settings()) {
         for (std::size_t t = 0; t < judging.targets.size(); ++t) {
           const TargetJudged one = judge.judge(setting, t);

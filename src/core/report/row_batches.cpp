@@ -14,15 +14,15 @@ TableLots file_lots(const std::string& path) {
 TableLots whole_settings(const TableLots& rows) {
   return [rows](const UseLot& use) -> Result<std::monostate> {
     results::Table waiting;  // the last setting, of which more may come
-    const auto done = rows([&](const results::Table& lot) -> Result<std::monostate> {
-      waiting.columns = lot.columns;
-      waiting.rows.insert(waiting.rows.end(), lot.rows.begin(), lot.rows.end());
+    const auto done = rows([&](const results::Table& batch) -> Result<std::monostate> {
+      waiting.columns = batch.columns;
+      waiting.rows.insert(waiting.rows.end(), batch.rows.begin(), batch.rows.end());
       std::size_t whole = waiting.rows.size();
       while (whole > 0 && waiting.rows[whole - 1].front() == waiting.rows.back().front()) --whole;
       if (whole == 0) return std::monostate{};
       const auto last = waiting.rows.begin() + static_cast<std::ptrdiff_t>(whole);
       const results::Table ready{
-          lot.columns,
+          batch.columns,
           {std::make_move_iterator(waiting.rows.begin()), std::make_move_iterator(last)}};
       waiting.rows.erase(waiting.rows.begin(), last);
       return use(ready);
