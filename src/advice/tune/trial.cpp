@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <numeric>
 
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
@@ -206,11 +205,6 @@ class Trial {
 };
 
 }  // namespace
-
-bool Figures::is_hardly_known() const {
-  constexpr std::int64_t kFew = 5;
-  return std::accumulate(by_cause.begin(), by_cause.end(), std::int64_t{0}) < kFew;
-}
 
 double worth_of(const qos::Estimate& monthly) {
   if (!monthly.hi || *monthly.hi <= 0) return 0;

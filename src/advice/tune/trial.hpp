@@ -68,9 +68,6 @@ struct Figures : Sight {
   std::array<std::int64_t, qos::kCauses> by_cause{};  ///< False alarms that were seen.
   qos::Estimate alarm_length;                         ///< Of these, in seconds.
   std::optional<Sight> majority;  ///< If most of several monitors have to agree.
-
-  /// Whether so few false alarms were seen that no number of them says more than its interval.
-  [[nodiscard]] bool is_hardly_known() const;
 };
 
 /// How long one node would have to be simulated as it is, in seconds, for an interval as narrow as
