@@ -7,6 +7,7 @@
 #include "columns.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/results/sha256.hpp"
+#include "page_assets.hpp"
 
 namespace flatline::report {
 namespace {

@@ -44,8 +44,4 @@ std::string check_list_html(const std::vector<Check>& checks);
 /// lie beside it, too.
 std::string whole_page(const ChartPage& page, const std::string& body, bool has_files);
 
-/// The style sheet and the script of every page.
-std::string_view page_css();
-std::string_view page_script();
-
 }  // namespace flatline::report

@@ -5,6 +5,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
+#include "page_assets.hpp"
 #include "report/columns.hpp"
 
 namespace flatline::report {

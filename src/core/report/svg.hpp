@@ -115,7 +115,4 @@ double text_width(std::string_view text);
 /// Not longer than `characters`, with an ellipsis if cut; never cuts a UTF-8 character.
 std::string shortened(std::string_view text, std::size_t characters);
 
-/// The style sheet of all charts: light, and dark where the reader's system asks for it.
-std::string_view chart_css();
-
 }  // namespace flatline::report

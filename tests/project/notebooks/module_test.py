@@ -169,7 +169,7 @@ class Module(unittest.TestCase):
             self.assertAlmostEqual(own[1], twin[1], delta=1e-6)  # The table has ten digits.
 
     def test_colours_are_those_of_the_reports(self):
-        style = (SOURCE / "src" / "report" / "chart_style.cpp").read_text(encoding="utf-8")
+        style = (SOURCE / "src/core/report/embedded/chart.css").read_text(encoding="utf-8")
         light = re.findall(r"\.chart \.s(\d)\{fill:(#\w{6})", style.split("prefers-color-scheme:dark")[0])
         self.assertEqual([colour for _, colour in sorted(light)], flatline.COLOURS)
 
