@@ -78,7 +78,7 @@ Svg draw(const Chart& chart, const std::vector<Curve>& curves, double width) {
     svg.marker({10, top + 12}, static_cast<int>(k), "dot");
     for (const std::string& line : label_lines(curves[k].name, width - 24))
       svg.text({22, top += kLegendLine}, line, "entry");
-    svg.end_key();
+    svg.end_group();
     top += 2;
     times.insert(times.end(), curves[k].seconds.begin(), curves[k].seconds.end());
   }

@@ -1,4 +1,4 @@
-// A figure as SVG with plain attributes and no style sheet, which every converter and editor reads.
+// Draws a figure for print as SVG. Lengths are points.
 
 #include <cmath>
 #include <numbers>
@@ -9,29 +9,29 @@
 namespace flatline::report {
 namespace {
 
-std::string attribute(std::string_view name, double value) {
-  return " " + std::string(name) + "=\"" + fixed(value, 2) + "\"";
+constexpr double kFigureLetters = 8;
+
+Pen rule_pen() {
+  return {"000000", "", 0.4};
 }
 
-std::string small_text(std::string_view text, const char* shift) {
-  return R"(<tspan font-size="6" dy=")" + std::string(shift) + "\">" + escaped(text) + "</tspan>";
-}
-
-std::string name_svg(std::string_view name) {
+// "T_D" has the subscript D.
+PrintedText with_subscript(const std::string& name) {
   const std::size_t mark = name.find('_');
-  if (mark == std::string_view::npos) return escaped(name);
-  return escaped(name.substr(0, mark)) + small_text(name.substr(mark + 1, 1), "1.5") +
-         R"(<tspan dy="-1.5">)" + escaped(name.substr(mark + 2)) + "</tspan>";
+  if (mark == std::string::npos) return {name};
+  return {name.substr(0, mark), name.substr(mark + 1, 1), 1.5, name.substr(mark + 2)};
 }
 
-std::string tick_svg(const std::string& label) {
-  if (!label.starts_with('^')) return label;
-  return "10" + small_text(label[1] == '-' ? "\u2212" + label.substr(2) : label.substr(1), "-3");
+// "^-3" is a power of ten.
+PrintedText with_exponent(const std::string& label) {
+  if (!label.starts_with('^')) return {label};
+  return {"10", label[1] == '-' ? "\u2212" + label.substr(2) : label.substr(1), -3};
 }
 
 class FigureSvg {
  public:
-  explicit FigureSvg(const Figure& figure) : figure_(figure), layout_(figure) {}
+  explicit FigureSvg(const Figure& figure)
+      : figure_(figure), layout_(figure), svg_(layout_.width, 0, figure.caption, "") {}
 
   std::string text() {
     const double legend_height = add_legend();
@@ -47,51 +47,28 @@ class FigureSvg {
                  top + layout_.plot_height});
       bottom = top + layout_.plot_height + FigureLayout::kBelow;
     }
-    const std::string width = fixed(layout_.width, 0), height = fixed(bottom, 0);
-    return R"(<svg xmlns="http://www.w3.org/2000/svg" xml:space="preserve" role="img" width=")" +
-           width + "pt\" height=\"" + height + "pt\" viewBox=\"0 0 " + width + " " + height +
-           R"(" font-family="Times New Roman,Times,Liberation Serif,serif" font-size="8">)" +
-           "<!-- Made by flatline figure. -->\n<title>" + escaped(figure_.caption) +
-           "</title>\n<rect width=\"" + width + "\" height=\"" + height + "\" fill=\"#fff\"/>\n" +
-           body_ + "</svg>\n";
+    svg_.set_height(bottom);
+    return svg_.print_file_text(1, false);
   }
 
  private:
-  void add_text(Pixel at, const std::string& markup, const char* anchor, bool is_upright = false) {
-    const std::string place = fixed(at.x, 2) + " " + fixed(at.y, 2);
-    body_ += "<text" + attribute("x", at.x) + attribute("y", at.y) + " text-anchor=\"" + anchor +
-             (is_upright ? "\" transform=\"rotate(-90 " + place + ")" : "") + "\">" + markup +
-             "</text>\n";
-  }
-
-  void add_shape(const char* name, const std::vector<Pixel>& points, const std::string& look) {
-    if (points.empty()) return;
-    body_.append("<").append(name).append(" points=\"");
-    for (const Pixel& point : points) body_ += fixed(point.x, 2) + "," + fixed(point.y, 2) + " ";
-    body_.back() = '"';
-    body_ += " " + look + "/>\n";
+  void add_text(Pixel at, const PrintedText& text, Anchor anchor, double degrees = 0) {
+    svg_.print_text(at, text, {kFigureLetters}, anchor, degrees);
   }
 
   void add_rule(Pixel from, Pixel to, bool is_grid = false) {
-    add_shape(
-        "polyline", {from, to},
-        is_grid ? R"(stroke="#ddd" stroke-width=".3")" : R"(stroke="#000" stroke-width=".4")");
+    svg_.print_shape({{from, to}}, is_grid ? Pen{"DDDDDD", "", 0.3} : rule_pen());
   }
 
   void add_line(const std::vector<Pixel>& points, const PrintStyle& style) {
-    add_shape("polyline", points,
-              R"(fill="none" stroke-width=".8" stroke="#)" + std::string(style.colour) +
-                  (style.dashes.empty() ? "" : "\" stroke-dasharray=\"") +
-                  std::string(style.dashes) + "\"");
+    svg_.print_shape({points}, {std::string(style.colour), "", 0.8, 1, std::string(style.dashes)});
   }
 
   void add_mark(Pixel at, const PrintStyle& style, bool is_hollow) {
-    const std::string colour = "#" + std::string(style.colour);
-    const std::string look = "fill=\"" + (is_hollow ? "#fff" : colour) + "\" stroke=\"" + colour +
-                             R"(" stroke-width=".5")";
+    const std::string colour(style.colour);
+    const Pen pen{colour, is_hollow ? "FFFFFF" : colour, 0.5};
     if (style.corners == 0) {
-      body_ +=
-          "<circle" + attribute("cx", at.x) + attribute("cy", at.y) + " r=\"1.5\" " + look + "/>\n";
+      svg_.print_shape({{at}, true, 1.5}, pen);
       return;
     }
     std::vector<Pixel> corners;
@@ -99,7 +76,7 @@ class FigureSvg {
       const double angle = (style.turned + 360.0 * i / style.corners) * std::numbers::pi / 180;
       corners.push_back({at.x - 2 * std::sin(angle), at.y - 2 * std::cos(angle)});
     }
-    add_shape("polygon", corners, look);
+    svg_.print_shape({corners, true}, pen);
   }
 
   void add_cross(Pixel at) {
@@ -124,7 +101,7 @@ class FigureSvg {
       } else {
         add_cross(middle);
       }
-      add_text({x + FigureLayout::kLegendSample, y - 2}, escaped(layout_.legend[i]), "start");
+      add_text({x + FigureLayout::kLegendSample, y - 2}, {layout_.legend[i]}, Anchor::start);
     }
     return y + 2;
   }
@@ -135,25 +112,26 @@ class FigureSvg {
       const double at = y.at(tick.value);
       add_rule({frame.left, at}, {frame.right, at}, true);
       add_rule({frame.left, at}, {frame.left + length(tick), at});
-      if (!tick.label.empty()) add_text({frame.left - 22, at + 3}, tick_svg(tick.label), "start");
+      if (!tick.label.empty())
+        add_text({frame.left - 22, at + 3}, with_exponent(tick.label), Anchor::start);
     }
     for (const Tick& tick : axes.x.ticks) {
       const double at = x.at(tick.value);
       if (!tick.label.empty()) add_rule({at, frame.top}, {at, frame.bottom}, true);
       add_rule({at, frame.bottom}, {at, frame.bottom - length(tick)});
-      if (!tick.label.empty()) add_text({at, frame.bottom + 10}, tick.label, "middle");
+      if (!tick.label.empty()) add_text({at, frame.bottom + 10}, {tick.label}, Anchor::middle);
     }
     for (const Tick& tick : axes.top) {
       const double at = x.at(tick.value);
       add_rule({at, frame.top}, {at, frame.top + length(tick)});
-      if (!tick.label.empty()) add_text({at, frame.top - 4}, tick.label, "middle");
+      if (!tick.label.empty()) add_text({at, frame.top - 4}, {tick.label}, Anchor::middle);
     }
-    add_shape("polygon",
-              {{frame.left, frame.top},
-               {frame.right, frame.top},
-               {frame.right, frame.bottom},
-               {frame.left, frame.bottom}},
-              R"(fill="none" stroke="#000" stroke-width=".4")");
+    svg_.print_shape({{{frame.left, frame.top},
+                       {frame.right, frame.top},
+                       {frame.right, frame.bottom},
+                       {frame.left, frame.bottom}},
+                      true},
+                     rule_pen());
   }
 
   void add_panel(const FigurePanel& panel, const PanelLayout& axes, const Frame& frame) {
@@ -165,39 +143,39 @@ class FigureSvg {
       for (const auto& [across, up] : path) out.push_back({x.at(across), y.at(up)});
       return out;
     };
-    body_ += "<g class=\"panel\">\n";
+    svg_.begin_group("panel", "");
     add_axes(axes, frame, x, y);
     const double middle = (frame.left + frame.right) / 2;
-    add_text({middle, frame.bottom + 21}, name_svg(panel.x_name), "middle");
-    add_text({frame.left - 29, (frame.top + frame.bottom) / 2}, name_svg(panel.y_name), "middle",
-             true);
+    add_text({middle, frame.bottom + 21}, with_subscript(panel.x_name), Anchor::middle);
+    add_text({frame.left - 29, (frame.top + frame.bottom) / 2}, with_subscript(panel.y_name),
+             Anchor::middle, -90);
     if (!panel.top_name.empty())
-      add_text({middle, frame.top - 15}, name_svg(panel.top_name), "middle");
+      add_text({middle, frame.top - 15}, with_subscript(panel.top_name), Anchor::middle);
     if (!panel.title.empty())
-      add_text({middle, frame.top - layout_.above + FigureLayout::kTitle},
-               "<tspan font-weight=\"bold\">" + escaped(panel.title) + "</tspan>", "middle");
+      svg_.print_text({middle, frame.top - layout_.above + FigureLayout::kTitle}, {panel.title},
+                      {kFigureLetters, "000000", true}, Anchor::middle);
     for (const FigureLine& line : panel.lines) {
       const PrintStyle& style = print_style(line.series);
       PrintedLine printed = printed_line(line, axes.y);
       if (!figure_.has_bands) printed.band.clear();
-      body_ += "<g><title>" + escaped(figure_.series[line.series].label) + "</title>\n";
-      const std::string colour = "\"#" + std::string(style.colour) + "\"";
+      svg_.begin_group("", figure_.series[line.series].label);
+      const std::string colour(style.colour);
       // The band of a single point is a stroke.
-      add_shape("polygon", placed(printed.band),
-                printed.joined.size() == 1 ? R"(opacity=".3" stroke-width="2" stroke=)" + colour
-                                           : R"(opacity=".12" fill=)" + colour);
+      svg_.print_shape({placed(printed.band), true}, printed.joined.size() == 1
+                                                         ? Pen{colour, "", 2, 0.3}
+                                                         : Pen{"", colour, 0, 0.12});
       add_line(placed(printed.joined), style);
       for (const Pixel& at : placed(printed.seen)) add_mark(at, style, false);
       for (const Pixel& at : placed(printed.bounds)) add_mark(at, style, true);
       for (const Pixel& at : placed(printed.formulas)) add_cross(at);
-      body_ += "</g>\n";
+      svg_.end_group();
     }
-    body_ += "</g>\n";
+    svg_.end_group();
   }
 
   const Figure& figure_;
   FigureLayout layout_;
-  std::string body_;
+  Svg svg_;
 };
 
 }  // namespace

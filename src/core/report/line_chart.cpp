@@ -210,7 +210,7 @@ double draw_entries(Svg* svg, Pixel at, double width, const std::vector<LegendEn
       for (std::size_t l = 0; l < lines.size(); ++l)
         svg->text({next.x + kSample + 7, next.y + 4 + kLegendLine * static_cast<double>(l)},
                   lines[l], "label");
-      if (entry.series != nullptr) svg->end_key();
+      if (entry.series != nullptr) svg->end_group();
     }
     next.y += kLegendLine * static_cast<double>(lines.size() - 1);
     next.x += needed + 18;

@@ -258,11 +258,10 @@ std::string check_list_html(const std::vector<Check>& checks) {
   for (const Check& check : checks) {
     const Mark mark = mark_of(check.verdict);
     out += "<li class=\"" + std::string(mark.css) +
-           "\"><span class=\"mark\" aria-hidden=\"true\"><svg viewBox=\"0 0 19 19\"><path d=\"" +
-           std::string(mark.path) +
-           "\"/></svg></span><span class=\"what\"><span class=\"unseen\">" +
-           std::string(mark.words) + "</span>" + escaped(check.what) +
-           "</span> <span class=\"found\">" + escaped(check.found) + "</span></li>\n";
+           "\"><span class=\"mark\" aria-hidden=\"true\">" + icon_svg(mark.path) +
+           "</span><span class=\"what\"><span class=\"unseen\">" + std::string(mark.words) +
+           "</span>" + escaped(check.what) + "</span> <span class=\"found\">" +
+           escaped(check.found) + "</span></li>\n";
   }
   return out + "</ul>\n";
 }

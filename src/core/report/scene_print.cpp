@@ -15,13 +15,6 @@ constexpr double kPointsOfPixel = 2.0 / 3;  // letters of 8 pt
 constexpr double kPrintGap = 24;
 constexpr std::size_t kMostPrintedPanels = 24;
 
-// How a shape is printed. Colours are RRGGBB; an empty one is not drawn.
-struct Pen {
-  std::string stroke, fill;
-  double width = 0, opacity = 1;
-  std::string dashes = {};  // in points
-};
-
 // The colours of the page. Other figures begin with black.
 std::string colour_of_series(int series) {
   return std::string(print_style(1 + static_cast<std::size_t>(series % kSeriesCount)).colour);
@@ -62,13 +55,6 @@ Pen pen_of(const SceneShape& shape) {
   }
 }
 
-// A line, an area or a circle.
-struct Outline {
-  std::vector<Pixel> points;
-  bool is_closed = false;
-  double radius = 0;
-};
-
 Outline outline_of(const SceneShape& shape, const Pen& pen) {
   if (shape.role < ShapeRole::mark) return {shape.points, !pen.fill.empty()};
   if (shape.role == ShapeRole::ring) return {shape.points, true, kRingRadius};
@@ -88,47 +74,15 @@ std::string colour_of(const SceneLabel& label) {
 }
 
 std::string printed_svg(const Scene& scene, const std::string& caption) {
-  const auto paint = [](const std::string& colour) {
-    return colour.empty() ? "none" : "#" + colour;
-  };
-  const std::string size =
-      "width=\"" + fixed(scene.width, 0) + "\" height=\"" + fixed(scene.height, 0) + "\"";
-  std::ostringstream out;
-  out << R"(<svg xmlns="http://www.w3.org/2000/svg" role="img" width=")"
-      << fixed(scene.width * kPointsOfPixel, 0) << "pt\" height=\""
-      << fixed(scene.height * kPointsOfPixel, 0) << "pt\" viewBox=\"0 0 " << fixed(scene.width, 0)
-      << " " << fixed(scene.height, 0)
-      << R"(" font-family="Times New Roman,Times,Liberation Serif,serif" stroke-linejoin="round">)"
-      << "<!-- Made by flatline figure. -->\n<title>" << escaped(caption) << "</title>\n<rect "
-      << size << " fill=\"#fff\"/>\n";
+  Svg svg(scene.width, scene.height, caption, "");
   for (const SceneShape& shape : scene.shapes) {
     const Pen pen = pen_of(shape);
-    const Outline outline = outline_of(shape, pen);
-    if (outline.radius > 0) {
-      out << "<circle cx=\"" << fixed(outline.points[0].x, 2) << "\" cy=\""
-          << fixed(outline.points[0].y, 2) << "\" r=\"" << fixed(outline.radius, 2);
-    } else {
-      out << (outline.is_closed ? "<polygon" : "<polyline") << " points=\"";
-      for (const Pixel& point : outline.points)
-        out << fixed(point.x, 2) << "," << fixed(point.y, 2) << " ";
-    }
-    out << "\" fill=\"" << paint(pen.fill) << "\" stroke=\"" << paint(pen.stroke)
-        << "\" stroke-width=\"" << fixed(pen.width, 1) << "\"";
-    if (pen.opacity < 1) out << " opacity=\"" << fixed(pen.opacity, 2) << "\"";
-    if (!pen.dashes.empty()) out << " stroke-dasharray=\"" << pen.dashes << "\"";
-    out << "/>\n";
+    svg.print_shape(outline_of(shape, pen), pen);
   }
-  for (const SceneLabel& label : scene.labels) {
-    out << "<text x=\"" << fixed(label.at.x, 2) << "\" y=\"" << fixed(label.at.y, 2)
-        << "\" font-size=\"" << fixed(letter_size(label.role), 0) << "\" fill=\"#"
-        << colour_of(label) << "\" text-anchor=\""
-        << (label.anchor == Anchor::start ? "start"
-            : label.anchor == Anchor::end ? "end"
-                                          : "middle")
-        << (is_bold(label.role) ? "\" font-weight=\"bold\">" : "\">") << escaped(label.text)
-        << "</text>\n";
-  }
-  return out.str() + "</svg>\n";
+  for (const SceneLabel& label : scene.labels)
+    svg.print_text(label.at, {label.text},
+                   {letter_size(label.role), colour_of(label), is_bold(label.role)}, label.anchor);
+  return svg.print_file_text(kPointsOfPixel, true);
 }
 
 std::string printed_tikz(const Scene& scene) {

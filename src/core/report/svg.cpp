@@ -29,6 +29,38 @@ std::string series_class(int series) {
   return "s" + std::to_string(series % kSeriesCount);
 }
 
+std::string list_of_points(const std::vector<Pixel>& points) {
+  std::string list;
+  for (const Pixel& p : points) list += (list.empty() ? "" : " ") + px(p.x) + "," + px(p.y);
+  return list;
+}
+
+std::string centre_and_radius(Pixel at, double radius) {
+  return attribute("cx", px(at.x)) + attribute("cy", px(at.y)) + attribute("r", px(radius));
+}
+
+std::string place_of_text(Pixel at, Anchor anchor, double degrees) {
+  static constexpr std::string_view kAnchors[] = {"start", "middle", "end"};
+  std::string out = attribute("x", px(at.x)) + attribute("y", px(at.y));
+  if (anchor != Anchor::start) {
+    out += attribute("text-anchor", kAnchors[static_cast<std::size_t>(anchor)]);
+  }
+  if (degrees != 0) {
+    out += attribute("transform", "rotate(" + px(degrees) + " " + px(at.x) + " " + px(at.y) + ")");
+  }
+  return out;
+}
+
+std::string attributes_of(const Pen& pen) {
+  std::string out = attribute("fill", pen.fill.empty() ? "none" : "#" + pen.fill);
+  if (!pen.stroke.empty()) {
+    out += attribute("stroke", "#" + pen.stroke) + attribute("stroke-width", px(pen.width));
+  }
+  if (pen.opacity < 1) out += attribute("opacity", px(pen.opacity));
+  if (!pen.dashes.empty()) out += attribute("stroke-dasharray", pen.dashes);
+  return out;
+}
+
 std::string path_of(const std::vector<Pixel>& points, Pixel at) {
   std::string d;
   for (const Pixel& p : points) {
@@ -120,9 +152,8 @@ void Svg::line(Pixel a, Pixel b, std::string_view css) {
 }
 
 void Svg::polyline(const std::vector<Pixel>& points, std::string_view css) {
-  std::string list;
-  for (const Pixel& p : points) list += (list.empty() ? "" : " ") + px(p.x) + "," + px(p.y);
-  body_ += "<polyline" + attribute("class", css) + attribute("points", list) + "/>\n";
+  body_ +=
+      "<polyline" + attribute("class", css) + attribute("points", list_of_points(points)) + "/>\n";
 }
 
 void Svg::area(const std::vector<Pixel>& points, std::string_view css) {
@@ -141,7 +172,12 @@ void Svg::begin_key(int series) {
   body_ += "<g class=\"key\" data-series=\"" + series_class(series) + "\">\n";
 }
 
-void Svg::end_key() {
+void Svg::begin_group(std::string_view css, std::string_view tip) {
+  body_ += "<g" + (css.empty() ? "" : attribute("class", css)) + ">" +
+           (tip.empty() ? "" : "<title>" + escaped(tip) + "</title>") + "\n";
+}
+
+void Svg::end_group() {
   body_ += "</g>\n";
 }
 
@@ -169,21 +205,40 @@ void Svg::rect(Pixel corner, double width, double height, std::string_view css,
 
 void Svg::text(Pixel at, std::string_view text, std::string_view css, Anchor anchor,
                double degrees) {
-  static constexpr std::string_view kAnchors[] = {"start", "middle", "end"};
-  body_ += "<text" + attribute("class", css) + attribute("x", px(at.x)) + attribute("y", px(at.y));
-  if (anchor != Anchor::start) {
-    body_ += attribute("text-anchor", kAnchors[static_cast<std::size_t>(anchor)]);
+  body_ += "<text" + attribute("class", css) + place_of_text(at, anchor, degrees) + ">" +
+           escaped(text) + "</text>\n";
+}
+
+void Svg::print_text(Pixel at, const PrintedText& text, const Lettering& lettering, Anchor anchor,
+                     double degrees) {
+  constexpr double kScriptSize = 0.75;
+  body_ += "<text" + place_of_text(at, anchor, degrees) +
+           attribute("font-size", px(lettering.size)) + attribute("fill", "#" + lettering.colour) +
+           (lettering.is_bold ? attribute("font-weight", "bold") : "") + ">" + escaped(text.text);
+  if (!text.script.empty()) {
+    body_ += "<tspan" + attribute("font-size", px(kScriptSize * lettering.size)) +
+             attribute("dy", px(text.script_drop)) + ">" + escaped(text.script) + "</tspan>";
   }
-  if (degrees != 0) {
+  if (!text.rest.empty()) {
     body_ +=
-        attribute("transform", "rotate(" + px(degrees) + " " + px(at.x) + " " + px(at.y) + ")");
+        "<tspan" + attribute("dy", px(-text.script_drop)) + ">" + escaped(text.rest) + "</tspan>";
   }
-  body_ += ">" + escaped(text) + "</text>\n";
+  body_ += "</text>\n";
+}
+
+void Svg::print_shape(const Outline& outline, const Pen& pen) {
+  if (outline.points.empty()) return;
+  if (outline.radius > 0) {
+    body_ += "<circle" + centre_and_radius(outline.points.front(), outline.radius);
+  } else {
+    body_ += (outline.is_closed ? "<polygon" : "<polyline") +
+             attribute("points", list_of_points(outline.points));
+  }
+  body_ += attributes_of(pen) + "/>\n";
 }
 
 void Svg::circle(Pixel at, double radius, std::string_view css, std::string_view tip) {
-  body_ += "<circle" + attribute("class", css) + attribute("cx", px(at.x)) +
-           attribute("cy", px(at.y)) + attribute("r", px(radius));
+  body_ += "<circle" + attribute("class", css) + centre_and_radius(at, radius);
   close_shape("circle", tip);
 }
 
@@ -244,6 +299,23 @@ std::string Svg::file_text() const {
          "\" width=\"" + px(width_) + "\" height=\"" + px(height_ + kTop) +
          "\"/>\n<text class=\"title\" x=\"16\" y=\"-14\">" + escaped(title_) + "</text>\n" + body_ +
          "</svg>\n";
+}
+
+std::string Svg::print_file_text(double points_per_pixel, bool has_round_joins) const {
+  const std::string width = fixed(width_, 0), height = fixed(height_, 0);
+  return R"(<svg xmlns="http://www.w3.org/2000/svg" xml:space="preserve" role="img")" +
+         attribute("width", fixed(width_ * points_per_pixel, 0) + "pt") +
+         attribute("height", fixed(height_ * points_per_pixel, 0) + "pt") +
+         attribute("viewBox", "0 0 " + width + " " + height) +
+         attribute("font-family", "Times New Roman,Times,Liberation Serif,serif") +
+         (has_round_joins ? attribute("stroke-linejoin", "round") : "") +
+         "><!-- Made by flatline figure. -->\n<title>" + escaped(title_) + "</title>\n<rect" +
+         attribute("width", width) + attribute("height", height) + attribute("fill", "#fff") +
+         "/>\n" + body_ + "</svg>\n";
+}
+
+std::string icon_svg(std::string_view path) {
+  return "<svg viewBox=\"0 0 19 19\"><path" + attribute("d", path) + "/></svg>";
 }
 
 double text_width(std::string_view text) {

@@ -1,5 +1,6 @@
 #pragma once
-// A small SVG writer. Output depends on the calls alone, so equal results give equal files.
+// The one writer of SVG, for pages and for print. Output depends on the calls alone, so equal
+// results give equal files.
 
 #include <string>
 #include <string_view>
@@ -46,8 +47,37 @@ struct TickedAxis {
   TickText text = TickText::number;  ///< How the page's script writes a value.
 };
 
-/// Builds one chart. Colours come from classes (see chart_css), so a chart follows the light or
-/// dark scheme.
+/// How a shape is printed. Colours are RRGGBB; an empty colour is not drawn.
+struct Pen {
+  std::string stroke, fill;
+  double width = 0, opacity = 1;
+  std::string dashes = {};  ///< Lengths on and off; empty: solid.
+};
+
+/// A line, a polygon, or a circle around the first point.
+struct Outline {
+  std::vector<Pixel> points;
+  bool is_closed = false;
+  double radius = 0;  ///< Above 0 for a circle.
+};
+
+/// A line of text, which may have one subscript or superscript.
+struct PrintedText {
+  std::string text;
+  std::string script = {};
+  double script_drop = 0;  ///< Below the base line; negative for a superscript.
+  std::string rest = {};   ///< After the script.
+};
+
+struct Lettering {
+  double size = 0;
+  std::string colour = "000000";
+  bool is_bold = false;
+};
+
+/// Builds one chart. On a page, colours come from classes (see chart_css), so a chart follows the
+/// light or dark scheme. For print, each shape has its own attributes, because some converters and
+/// editors ignore a style sheet.
 class Svg {
  public:
   /// `title` names the chart; `description` tells what it shows to who cannot see it.
@@ -73,9 +103,17 @@ class Svg {
   /// Slanted lines all over a rectangle.
   void hatch(Pixel corner, double width, double height, double spacing);
 
-  /// What is drawn between these two is the legend's entry of a series: a click hides the series.
+  /// For print. An outline without points draws nothing.
+  void print_shape(const Outline& outline, const Pen& pen);
+  void print_text(Pixel at, const PrintedText& text, const Lettering& lettering, Anchor anchor,
+                  double degrees = 0);
+
+  /// Begins the legend's entry of a series: a click on it hides the series.
   void begin_key(int series);
-  void end_key();
+  /// Either argument may be empty.
+  void begin_group(std::string_view css, std::string_view tip);
+  /// Ends a group or a key.
+  void end_group();
   /// The plotting area, from which the page's script reads values under the pointer.
   void plane(const Frame& frame, const TickedAxis& x, const TickedAxis& y);
 
@@ -88,6 +126,8 @@ class Svg {
   [[nodiscard]] std::string inline_text() const;
   /// The chart as a file of its own, with title and styles.
   [[nodiscard]] std::string file_text() const;
+  /// The chart as a file for print, without a style sheet.
+  [[nodiscard]] std::string print_file_text(double points_per_pixel, bool has_round_joins) const;
 
  private:
   [[nodiscard]] std::string opening(double top, std::string_view attributes) const;
@@ -99,6 +139,9 @@ class Svg {
   std::string description_;
   std::string body_;
 };
+
+/// An icon for a page: one path in a square of 19 pixels.
+std::string icon_svg(std::string_view path);
 
 /// The corners of the mark of a series around its centre; none for a circle.
 const std::vector<Pixel>& marker_shape(int series);

@@ -34,7 +34,7 @@ class SameCurves(ProgramTest):
             self.assertNotIn("every 1 s", self.read(name))
         for bands in ((), ("--bands",)):
             self.succeed("figure", "r", *bands)
-            for name, band in (("curves.svg", 'opacity="0.12"'), ("figure.svg", 'opacity=".12"'),
+            for name, band in (("curves.svg", 'opacity="0.12"'), ("figure.svg", 'opacity="0.12"'),
                                ("figure.tex", "opacity=.12")):
                 self.assertEqual(band in self.read(name), bool(bands), name)
         # Nine lines are too many for one panel of a paper, so each detector has its own.
