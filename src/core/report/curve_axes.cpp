@@ -1,8 +1,6 @@
 #include "curve_axes.hpp"
 
-#include <algorithm>
-#include <cmath>
-
+#include "chart_layout.hpp"
 #include "flatline/report/rates.hpp"
 #include "scene.hpp"
 
@@ -35,28 +33,24 @@ std::vector<Tick> time_ticks(const Scale& seconds) {
     for (const double value : linear_ticks(seconds.lo(), seconds.hi(), 2 * kFewest))
       values.push_back(value);
   }
+  constexpr double kBetweenTicks = 10;
+  LabelSpacing spacing(kBetweenTicks);
   std::vector<Tick> out;
   for (const double value : values) {
     const Tick tick{value, exact_time(value, 4)};
-    const auto touches = [&](const Tick& other) {
-      constexpr double kBetweenTicks = 10;
-      return std::fabs(seconds.at(value) - seconds.at(other.value)) <
-             (label_width(tick.label) + label_width(other.label)) / 2 + kBetweenTicks;
-    };
-    if (std::none_of(out.begin(), out.end(), touches)) out.push_back(tick);
+    if (spacing.reserve(seconds.at(value), label_width(tick.label))) out.push_back(tick);
   }
   return out;
 }
 
 std::vector<Tick> rate_ticks(const Scale& per_second, double gap) {
   std::vector<Tick> out;
+  LabelSpacing spacing(gap);
   const auto add = [&](std::initializer_list<double> values, double room) {
+    spacing.set_gap(room);
     for (const double value : values) {
-      const auto is_near = [&](const Tick& other) {
-        return std::fabs(per_second.at(value) - per_second.at(other.value)) < room;
-      };
       if (value >= per_second.lo() && value <= per_second.hi() &&
-          std::none_of(out.begin(), out.end(), is_near))
+          spacing.reserve(per_second.at(value)))
         out.push_back({value, short_rate(value)});
     }
   };

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "chart_layout.hpp"
 #include "curve_axes.hpp"
 #include "curves.hpp"
 #include "flatline/base/evenly.hpp"
@@ -21,10 +22,6 @@ constexpr double kTextLine = 16, kTitleLine = 19, kStripRow = 19, kAboveStrip = 
 constexpr double kMarkRadius = 4.5, kSpeckRadius = 2;
 constexpr double kDenseBelow = 20, kLabelEvery = 64;  // pixels between the points of a line
 constexpr double kNarrowPanel = 400;
-
-std::vector<Pixel> corners_of(const Frame& f) {
-  return {{f.left, f.top}, {f.right, f.top}, {f.right, f.bottom}, {f.left, f.bottom}};
-}
 
 double distance_between(Pixel a, Pixel b) {
   return std::hypot(a.x - b.x, a.y - b.y);
@@ -418,23 +415,20 @@ class PanelPainter {
 
   void add_legend() {
     constexpr double kSample = 16, kBetweenNames = 14;
-    double x = width_;
+    constexpr double kLegendRow = kTextLine + 1;
+    LegendFlow flow({2, scene_.height + kLegendRow}, width_, kBetweenNames, kLegendRow);
     for (const ShownLine& line : panel_.lines) {
       const auto lines = label_lines(line.name, width_ - kSample - 4, LabelRole::line_name);
       for (std::size_t l = 0; l < lines.size(); ++l) {
-        const double needed = kSample + label_width(lines[l], LabelRole::line_name);
-        if (l > 0 || x + needed > width_) {
-          x = 2;
-          scene_.height += kTextLine + 1;
-        }
-        if (l == 0)
-          scene_.shapes.push_back({ShapeRole::mark, {{x + 5, scene_.height - 8}}, line.series});
+        const Pixel at = flow.place(kSample + label_width(lines[l], LabelRole::line_name));
+        if (lines.size() > 1) flow.end_row();
+        if (l == 0) scene_.shapes.push_back({ShapeRole::mark, {{at.x + 5, at.y - 8}}, line.series});
         scene_.labels.push_back({LabelRole::line_name,
-                                 {x + kSample, scene_.height - 4},
+                                 {at.x + kSample, at.y - 4},
                                  lines[l],
                                  Anchor::start,
                                  line.series});
-        x += lines.size() > 1 ? width_ : needed + kBetweenNames;
+        scene_.height = at.y;
       }
     }
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "chart_layout.hpp"
 #include "flatline/base/text.hpp"
 #include "report/columns.hpp"
 
@@ -47,14 +48,10 @@ std::vector<Tick> ticks_along(const PrintAxis& axis, double shift, double width)
   std::erase_if(values, [&](double value) { return value < lo || value > hi; });
   if (values.size() < 3) values = linear_ticks(lo, hi, 4);
   std::vector<Tick> ticks;
-  std::vector<std::pair<double, double>> taken;
+  LabelSpacing spacing(kGap);
   for (const double value : values) {
     const std::string label = format_number(value, 4);
-    const double at = scale.at(value - shift), half = (print_width(label) + kGap) / 2;
-    const bool is_free = std::none_of(taken.begin(), taken.end(), [&](const auto& other) {
-      return at - half < other.second && other.first < at + half;
-    });
-    if (is_free) taken.emplace_back(at - half, at + half);
+    const bool is_free = spacing.reserve(scale.at(value - shift), print_width(label));
     ticks.push_back({value - shift, is_free ? label : ""});
   }
   std::sort(ticks.begin(), ticks.end(),
@@ -81,6 +78,20 @@ PanelLayout layout_of(const Figure& figure, const FigurePanel& panel, double wid
   out.y.ticks = decades_of(out.y);
   if (!panel.top_name.empty()) out.top = ticks_along(out.x, panel.top_shift, width);
   return out;
+}
+
+// Puts the items into columns of equal width. Returns the height of the legend.
+double place_legend(std::vector<LegendItem>& legend, double width) {
+  double widest = 0, bottom = 0;
+  for (const LegendItem& item : legend) widest = std::max(widest, print_width(item.name));
+  const auto fitting = static_cast<std::size_t>(width / (widest + FigureLayout::kLegendSample + 6));
+  const std::size_t columns = std::max<std::size_t>(1, std::min(fitting, legend.size()));
+  for (std::size_t i = 0; i < legend.size(); ++i) {
+    if (i % columns == 0) bottom += FigureLayout::kLegendRow;
+    legend[i].left = static_cast<double>(i % columns) / static_cast<double>(columns);
+    legend[i].bottom = bottom;
+  }
+  return bottom + 2;
 }
 
 }  // namespace
@@ -112,7 +123,7 @@ FigureLayout::FigureLayout(const Figure& figure)
   // Four rows of panels fit onto a page.
   const bool is_tall = figure.panels.size() > 3 * figure.across;
   plot_height = std::clamp(plot_width * 0.55, 62.0, is_tall ? 76.0 : 104.0);
-  bool has_top = false, has_title = false;
+  bool has_top = false, has_title = false, has_bounds = false, has_formulas = false;
   for (const FigurePanel& panel : figure.panels) {
     panels.push_back(layout_of(figure, panel, plot_width));
     has_top = has_top || !panel.top_name.empty();
@@ -124,13 +135,17 @@ FigureLayout::FigureLayout(const Figure& figure)
     }
   }
   above = 6 + (has_top ? kTopAxis : 0) + (has_title ? kTitle : 0);
-  for (const FigureSeries& series : figure.series) legend.push_back(series.name);
-  if (has_bounds) legend.emplace_back(figure.is_estimated ? "upper bound" : "none seen");
-  if (has_formulas) legend.emplace_back("formula");
-  double widest = 0;
-  for (const std::string& name : legend) widest = std::max(widest, print_width(name));
-  legend_columns = std::clamp<std::size_t>(
-      static_cast<std::size_t>(width / (widest + kLegendSample + 6)), 1, legend.size());
+  for (std::size_t i = 0; i < figure.series.size(); ++i)
+    legend.push_back({figure.series[i].name, LegendItem::Kind::series, i});
+  if (has_bounds)
+    legend.push_back({figure.is_estimated ? "upper bound" : "none seen", LegendItem::Kind::bound});
+  if (has_formulas) legend.push_back({"formula", LegendItem::Kind::formula});
+  height = place_legend(legend, width);
+  for (std::size_t i = 0; i < panels.size(); ++i) {
+    if (i % figure.across == 0) height += above + plot_height + kBelow;
+    panels[i].left = static_cast<double>(i % figure.across) / static_cast<double>(figure.across);
+    panels[i].plot_top = height - kBelow - plot_height;
+  }
 }
 
 PrintedLine printed_line(const FigureLine& line, const PrintAxis& y) {

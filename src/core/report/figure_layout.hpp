@@ -2,6 +2,7 @@
 // What the two forms of a figure have in common: sizes in points, ranges, ticks and styles.
 
 #include <array>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -36,7 +37,19 @@ struct PrintAxis {
 
 struct PanelLayout {
   PrintAxis x, y;
-  std::vector<Tick> top;  ///< At their places on the lower axis.
+  std::vector<Tick> top;  ///< The ticks of the upper axis, with the values of the lower axis.
+  double left = 0;        ///< Of the panel's cell, as a share of the figure's width.
+  double plot_top = 0;    ///< Of the plotting area, below the top of the figure.
+};
+
+struct LegendItem {
+  enum class Kind : std::uint8_t { series, bound, formula };
+
+  std::string name;
+  Kind kind = Kind::series;
+  std::size_t series = 0;  ///< For print_style().
+  double left = 0;         ///< As a share of the figure's width.
+  double bottom = 0;       ///< Of its row, below the top of the figure.
 };
 
 struct FigureLayout {
@@ -46,14 +59,10 @@ struct FigureLayout {
 
   explicit FigureLayout(const Figure& figure);
 
-  double width = 0;
+  double width = 0, height = 0;
   double plot_height = 0, above = 0;  ///< Of a panel's plotting area, and of the room above it.
   std::vector<PanelLayout> panels;
-  bool has_bounds = false, has_formulas = false;
-  std::vector<std::string> legend;  ///< The series, then what bounds and formulas look like.
-  std::size_t legend_columns = 1;
-
-  [[nodiscard]] double row_height() const { return above + plot_height + kBelow; }
+  std::vector<LegendItem> legend;  ///< The series, then the marks of bounds and of formulas.
 };
 
 /// About how wide a text is in letters of 8 pt.

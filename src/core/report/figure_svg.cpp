@@ -3,6 +3,7 @@
 #include <cmath>
 #include <numbers>
 
+#include "chart_layout.hpp"
 #include "figure_layout.hpp"
 #include "svg.hpp"
 
@@ -31,23 +32,18 @@ PrintedText with_exponent(const std::string& label) {
 class FigureSvg {
  public:
   explicit FigureSvg(const Figure& figure)
-      : figure_(figure), layout_(figure), svg_(layout_.width, 0, figure.caption, "") {}
+      : figure_(figure), layout_(figure), svg_(layout_.width, layout_.height, figure.caption, "") {}
 
   std::string text() {
-    const double legend_height = add_legend();
+    for (const LegendItem& item : layout_.legend) add_legend_item(item);
     const double cell = layout_.width / static_cast<double>(figure_.across);
-    double bottom = legend_height;
     for (std::size_t i = 0; i < figure_.panels.size(); ++i) {
-      const std::size_t row = i / figure_.across;
-      const double left = cell * static_cast<double>(i % figure_.across);
-      const double top =
-          legend_height + layout_.row_height() * static_cast<double>(row) + layout_.above;
-      add_panel(figure_.panels[i], layout_.panels[i],
-                {left + FigureLayout::kLeft, top, left + cell - FigureLayout::kRight,
-                 top + layout_.plot_height});
-      bottom = top + layout_.plot_height + FigureLayout::kBelow;
+      const PanelLayout& axes = layout_.panels[i];
+      const double left = layout_.width * axes.left;
+      add_panel(figure_.panels[i], axes,
+                {left + FigureLayout::kLeft, axes.plot_top, left + cell - FigureLayout::kRight,
+                 axes.plot_top + layout_.plot_height});
     }
-    svg_.set_height(bottom);
     return svg_.print_file_text(1, false);
   }
 
@@ -85,25 +81,17 @@ class FigureSvg {
     add_rule({at.x - kArm, at.y + kArm}, {at.x + kArm, at.y - kArm});
   }
 
-  // Returns its height.
-  double add_legend() {
-    const double cell = layout_.width / static_cast<double>(layout_.legend_columns);
-    double y = 0;
-    for (std::size_t i = 0; i < layout_.legend.size(); ++i) {
-      if (i % layout_.legend_columns == 0) y += FigureLayout::kLegendRow;
-      const double x = 2 + cell * static_cast<double>(i % layout_.legend_columns);
-      const Pixel middle{x + 11, y - 4.5};
-      if (i < figure_.series.size()) {
-        add_line({{x, middle.y}, {x + 22, middle.y}}, print_style(i));
-        add_mark(middle, print_style(i), false);
-      } else if (i == figure_.series.size() && layout_.has_bounds) {
-        add_mark(middle, print_style(0), true);
-      } else {
-        add_cross(middle);
-      }
-      add_text({x + FigureLayout::kLegendSample, y - 2}, {layout_.legend[i]}, Anchor::start);
+  void add_legend_item(const LegendItem& item) {
+    const double x = 2 + layout_.width * item.left;
+    const Pixel middle{x + 11, item.bottom - 4.5};
+    const PrintStyle& style = print_style(item.series);
+    if (item.kind == LegendItem::Kind::series) add_line({{x, middle.y}, {x + 22, middle.y}}, style);
+    if (item.kind == LegendItem::Kind::formula) {
+      add_cross(middle);
+    } else {
+      add_mark(middle, style, item.kind == LegendItem::Kind::bound);
     }
-    return y + 2;
+    add_text({x + FigureLayout::kLegendSample, item.bottom - 2}, {item.name}, Anchor::start);
   }
 
   void add_axes(const PanelLayout& axes, const Frame& frame, const Scale& x, const Scale& y) {
@@ -126,12 +114,7 @@ class FigureSvg {
       add_rule({at, frame.top}, {at, frame.top + length(tick)});
       if (!tick.label.empty()) add_text({at, frame.top - 4}, {tick.label}, Anchor::middle);
     }
-    svg_.print_shape({{{frame.left, frame.top},
-                       {frame.right, frame.top},
-                       {frame.right, frame.bottom},
-                       {frame.left, frame.bottom}},
-                      true},
-                     rule_pen());
+    svg_.print_shape({corners_of(frame), true}, rule_pen());
   }
 
   void add_panel(const FigurePanel& panel, const PanelLayout& axes, const Frame& frame) {

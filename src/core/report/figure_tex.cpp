@@ -132,13 +132,12 @@ std::string node_tex(const std::string& look, const std::string& x, double y,
          "};\n";
 }
 
-// `top` is that of the plotting area, counted upwards.
-std::string panel_tex(const Figure& figure, const FigureLayout& layout, std::size_t number,
-                      double top) {
+std::string panel_tex(const Figure& figure, const FigureLayout& layout, std::size_t number) {
   const FigurePanel& panel = figure.panels[number];
   const PanelLayout& axes = layout.panels[number];
   const double cell = 1 / static_cast<double>(figure.across);
-  const double left = cell * static_cast<double>(number % figure.across);
+  const double left = axes.left;
+  const double top = -axes.plot_top;  // TikZ counts upwards
   const std::string opening =
       "\\begin{loglogaxis}[anchor=north west, at={({" + across_line(left, FigureLayout::kLeft) +
       "}," + in_points(top) + ")}, scale only axis,\n  width=\\dimexpr" +
@@ -166,26 +165,19 @@ std::string panel_tex(const Figure& figure, const FigureLayout& layout, std::siz
                   name_tex(panel.y_name));
 }
 
-std::string legend_tex(const Figure& figure, const FigureLayout& layout, double& y) {
+std::string legend_item_tex(const LegendItem& item) {
+  const auto at = [&](double more) {
+    return "({" + across_line(item.left, 2 + more) + "}," + in_points(4.5 - item.bottom) + ")";
+  };
   std::string out;
-  for (std::size_t i = 0; i < layout.legend.size(); ++i) {
-    if (i % layout.legend_columns == 0) y -= FigureLayout::kLegendRow;
-    const double left =
-        static_cast<double>(i % layout.legend_columns) / static_cast<double>(layout.legend_columns);
-    const auto at = [&](double more) {
-      return "({" + across_line(left, 2 + more) + "}," + in_points(y + 4.5) + ")";
-    };
-    const bool is_series = i < figure.series.size();
-    if (is_series) out += "\\draw[" + line_style(i) + "] " + at(0) + " -- " + at(22) + ";\n";
-    const bool is_bound = i == figure.series.size() && layout.has_bounds;
-    out.append("\\draw[")
-        .append(is_series || is_bound ? mark_style(is_series ? i : 0, is_bound) : kCrossStyle)
-        .append("] plot coordinates {" + at(11) + "};\n")
-        .append(node_tex("anchor=base west", across_line(left, 2 + FigureLayout::kLegendSample),
-                         y + 2, tex_text(layout.legend[i])));
-  }
-  y -= 2;
-  return out;
+  if (item.kind == LegendItem::Kind::series)
+    out = "\\draw[" + line_style(item.series) + "] " + at(0) + " -- " + at(22) + ";\n";
+  const std::string mark = item.kind == LegendItem::Kind::formula
+                               ? kCrossStyle
+                               : mark_style(item.series, item.kind == LegendItem::Kind::bound);
+  return out + "\\draw[" + mark + "] plot coordinates {" + at(11) + "};\n" +
+         node_tex("anchor=base west", across_line(item.left, 2 + FigureLayout::kLegendSample),
+                  2 - item.bottom, tex_text(item.name));
 }
 
 std::vector<std::pair<std::string, std::string>> signs_in_formulas() {
@@ -231,16 +223,13 @@ std::string tex_text(std::string_view text) {
 
 std::string figure_tex(const Figure& figure) {
   const FigureLayout layout(figure);
-  double y = 0;
-  std::string body = legend_tex(figure, layout, y);
-  for (std::size_t i = 0; i < figure.panels.size(); ++i) {
-    body += panel_tex(figure, layout, i, y - layout.above);
-    if ((i + 1) % figure.across == 0) y -= layout.row_height();
-  }
+  std::string body;
+  for (const LegendItem& item : layout.legend) body += legend_item_tex(item);
+  for (std::size_t i = 0; i < figure.panels.size(); ++i) body += panel_tex(figure, layout, i);
   return tex_figure(
       styles_tex(figure.series.size()) +
           "\\noindent\\begin{tikzpicture}\n\\useasboundingbox (0,0) rectangle (\\linewidth," +
-          in_points(y) + ");\n" + body + "\\end{tikzpicture}",
+          in_points(-layout.height) + ");\n" + body + "\\end{tikzpicture}",
       figure.caption, figure.is_wide);
 }
 

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "axis.hpp"
+#include "chart_layout.hpp"
 #include "flatline/base/check.hpp"
 #include "scene.hpp"
 #include "thinning.hpp"
@@ -198,12 +199,15 @@ void draw_sample(Svg& svg, Pixel at, const DrawnSeries* drawn) {
 
 // Gives back the height used; without a drawing it only measures.
 double draw_entries(Svg* svg, Pixel at, double width, const std::vector<LegendEntry>& entries) {
-  Pixel next = at;
+  LegendFlow flow(at, at.x + width, 18, kLegendLine);
+  double last_row = at.y;
   for (const LegendEntry& entry : entries) {
     // Its letters are 13 high.
     const std::vector<std::string> lines = label_lines(entry.name, (width - kSample - 7) * 12 / 13);
     const double needed = lines.size() > 1 ? width : kSample + 7 + text_width(entry.name);
-    if (next.x > at.x && next.x + needed > at.x + width) next = {at.x, next.y + kLegendLine};
+    const Pixel next = flow.place(needed);
+    last_row = next.y;
+    for (std::size_t l = 1; l < lines.size(); ++l) last_row = flow.place(width).y;
     if (svg != nullptr) {
       if (entry.series != nullptr) svg->begin_key(entry.series->colour);
       draw_sample(*svg, next, entry.series);
@@ -212,10 +216,8 @@ double draw_entries(Svg* svg, Pixel at, double width, const std::vector<LegendEn
                   lines[l], "label");
       if (entry.series != nullptr) svg->end_group();
     }
-    next.y += kLegendLine * static_cast<double>(lines.size() - 1);
-    next.x += needed + 18;
   }
-  return next.y - at.y + kLegendLine;
+  return last_row - at.y + kLegendLine;
 }
 
 struct PlotAxes {

@@ -1,8 +1,8 @@
 #include "svg.hpp"
 
 #include <algorithm>
-#include <cmath>
 
+#include "chart_layout.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 #include "page_assets.hpp"
@@ -332,22 +332,18 @@ std::string shortened(std::string_view text, std::size_t characters) {
 }
 
 void draw_axes(Svg& svg, const Frame& f, const TickedAxis& x, const TickedAxis& y) {
-  double last_end = -1e9;
+  LabelSpacing across(6), upright(14);
   for (const Tick& tick : x.ticks) {
     const double at = x.scale.at(tick.value);
     svg.line({at, f.top}, {at, f.bottom}, tick.label.empty() ? "grid minor" : "grid");
-    const double half = text_width(tick.label) / 2;
-    if (tick.label.empty() || at - half < last_end + 6) continue;
+    if (tick.label.empty() || !across.reserve(at, text_width(tick.label))) continue;
     svg.text({at, f.bottom + 19}, tick.label, "tick", Anchor::middle);
-    last_end = at + half;
   }
-  double last_top = 1e9;
   for (const Tick& tick : y.ticks) {
     const double at = y.scale.at(tick.value);
     svg.line({f.left, at}, {f.right, at}, tick.label.empty() ? "grid minor" : "grid");
-    if (tick.label.empty() || std::fabs(at - last_top) < 14) continue;
+    if (tick.label.empty() || !upright.reserve(at)) continue;
     svg.text({f.left - 8, at + 4}, tick.label, "tick", Anchor::end);
-    last_top = at;
   }
   svg.line({f.left, f.bottom}, {f.right, f.bottom}, "axis");
   svg.line({f.left, f.top}, {f.left, f.bottom}, "axis");
