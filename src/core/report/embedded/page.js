@@ -90,6 +90,7 @@ all(".key").forEach(function (key) {
 function size(text) {
   if (/^(none|never a)/.test(text)) return 0;
   if (/^never/.test(text)) return Infinity;
+  /** @type {any} */
   var found = /^[<>]? ?(-?[\d,.]+(?:e-?\d+)?) ?([a-z]*)/.exec(text);
   if (!found) return text === "-" || text === "" ? null : text;
   var unit = units.filter(function (u) { return u[0] === found[2]; })[0];
@@ -111,7 +112,9 @@ all(".wide table").forEach(function (table) {
       head.setAttribute("aria-sort", down ? "descending" : "ascending");
       all("tr", body).map(function (row, i) { return [size(row.cells[column].textContent), i, row]; })
         .sort(function (a, b) {
+          /** @ts-expect-error JavaScript subtracts booleans as 0 and 1. */
           if (a[0] === null || b[0] === null) return (a[0] === null) - (b[0] === null) || a[1] - b[1];
+          /** @ts-expect-error JavaScript subtracts booleans as 0 and 1. */
           var order = typeof a[0] === "number" && typeof b[0] === "number" ? (a[0] > b[0]) - (a[0] < b[0])
             : String(a[0]).localeCompare(String(b[0]), "en", { numeric: true });
           return (down ? -order : order) || a[1] - b[1];
