@@ -69,7 +69,7 @@ std::string Layout::line(const std::vector<Column>& columns, ValueOf value_of) c
   }
   std::string out(indent_, ' ');
   for (std::size_t i = 0; i < columns.size(); ++i) {
-    if (i > 0) out += "  ";
+    if (i > 0) out.append(gap_, ' ');
     out += padded(value_of(columns[i]), widths_[i], columns[i].right);
   }
   while (!out.empty() && out.back() == ' ') out.pop_back();

@@ -32,8 +32,9 @@ std::string bold_row(const std::vector<Column>& columns, std::size_t r);
 /// Markdown needs no fitting.
 class Layout {
  public:
-  explicit Layout(TableStyle style = TableStyle::plain, std::size_t indent = 0)
-      : style_(style), indent_(indent) {}
+  explicit Layout(TableStyle style = TableStyle::plain, std::size_t indent = 0,
+                  std::size_t gap = 2)
+      : style_(style), indent_(indent), gap_(gap) {}
 
   void fit(const std::vector<Column>& columns);
   [[nodiscard]] std::string heading(const std::vector<Column>& columns) const;
@@ -45,6 +46,7 @@ class Layout {
 
   TableStyle style_;
   std::size_t indent_;
+  std::size_t gap_;
   std::vector<std::size_t> widths_;
 };
 

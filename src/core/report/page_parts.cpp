@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "answer_table.hpp"
 #include "columns.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/results/sha256.hpp"
 #include "page_assets.hpp"
+#include "table_fitting.hpp"
 
 namespace flatline::report {
 namespace {

@@ -2,14 +2,12 @@
 
 #include <algorithm>
 
-#include "answer_table.hpp"
 #include "columns.hpp"
-#include "flatline/base/check.hpp"
 #include "flatline/base/layout.hpp"
 #include "flatline/report/page_of_charts.hpp"
 #include "markdown_text.hpp"
-#include "narrow_table.hpp"
 #include "page_parts.hpp"
+#include "table_fitting.hpp"
 
 namespace flatline::report {
 namespace {
@@ -17,39 +15,13 @@ namespace {
 constexpr std::size_t kIndent = 2;
 constexpr std::string_view kDetail = "  ";  // begins a sentence that belongs to the one before
 
-std::vector<Column> columns_of(const PageTable& table) {
-  std::vector<Column> columns;
-  for (std::size_t i = 0; i < table.columns.size(); ++i) {
-    Column column{printable(table.columns[i]), false, {}};
-    for (const std::vector<std::string>& row : table.rows) {
-      FLATLINE_CHECK(row.size() == table.columns.size(), "each row has a cell for each column");
-      column.values.push_back(printable(row[i]));
-    }
-    column.right = i > 0 && are_numbers(column.values);
-    columns.push_back(std::move(column));
-  }
-  return columns;
-}
-
-// Where the group cannot stand above its columns, the first of them begins with the group.
-std::vector<Column> columns_with_group(const PageTable& table) {
-  std::vector<Column> columns = columns_of(table);
-  if (!table.group.empty() && table.grouped_from < columns.size())
-    columns[table.grouped_from].heading.insert(
-        0, printable(table.group) + (table.group.ends_with(" on") ? " " : ": "));
-  return columns;
-}
-
-std::string plain_table(const PageTable& table, std::size_t indent, std::size_t width) {
-  const std::string margin(indent, ' ');
+std::string plain_table(const PageTable& table, TableKind kind, std::size_t width) {
+  const std::string margin(kind == TableKind::at_edge ? 0 : kIndent, ' ');
   std::string lead;
   for (const std::string& sentence : table.lead) lead += layout::paragraph(sentence, width, margin);
   if (!lead.empty()) lead += "\n";
-  // At the edge stands a list: names and what they mean need no heading.
-  const bool is_list = indent == 0 && table.columns.size() == 2;
   return (table.heading.empty() ? "" : layout::paragraph(table.heading, width) + "\n") + lead +
-         narrow_table(columns_with_group(table), !is_list, indent, width) +
-         layout::paragraph(table.note, width, margin);
+         fitted_table(table, kind, width) + layout::paragraph(table.note, width, margin);
 }
 
 // The table that belongs to an answer spends no blank lines.
@@ -57,18 +29,7 @@ std::string plain_answer_table(const PageTable& table, std::size_t width) {
   const std::string margin(kIndent, ' ');
   std::string out = layout::paragraph(table.heading, width);
   for (const std::string& sentence : table.lead) out += layout::paragraph(sentence, width);
-  if (const auto text = answer_table(table, columns_of(table), width)) {
-    out += *text;
-  } else {
-    std::vector<Column> columns = columns_with_group(table);
-    // No line may break behind the mark. No printable cell has this character.
-    constexpr char kFirmBlank = '\x1f';
-    for (const std::size_t row : table.marked)
-      columns.front().values.at(row).insert(0, std::string{'>', kFirmBlank});
-    std::string narrow = narrow_table(columns, true, kIndent, width);
-    std::replace(narrow.begin(), narrow.end(), kFirmBlank, ' ');
-    out += narrow;
-  }
+  out += fitted_table(table, TableKind::answer, width);
   return out + layout::paragraph(table.note, width, margin);
 }
 
@@ -172,13 +133,14 @@ std::string plain_text(const ChartPage& page, std::size_t width) {
   // A table that is all there is stands at the edge.
   const bool is_list = out.empty() && page.paste.empty() && page.tables.size() == 1 &&
                        page.tables[0].heading.empty();
+  const TableKind kind = is_list ? TableKind::at_edge : TableKind::indented;
   const auto add_tables = [&](bool early) {
     for (const PageTable& table : page.tables) {
       if (table.is_aside || table.is_early != early) continue;
       const bool is_answer =
           early && !(page.closing.empty() && table.marked.empty() && table.group.empty());
-      add_block(out, is_answer ? plain_answer_table(table, width)
-                               : plain_table(table, is_list ? 0 : kIndent, width));
+      add_block(out,
+                is_answer ? plain_answer_table(table, width) : plain_table(table, kind, width));
     }
   };
   add_tables(true);
@@ -203,7 +165,7 @@ std::string plain_details(const ChartPage& page, std::size_t width) {
   }
   for (const PageTable& table : page.tables) {
     if (!table.is_aside) continue;
-    out += "\n" + (table.group.empty() ? plain_table(table, kIndent, width)
+    out += "\n" + (table.group.empty() ? plain_table(table, TableKind::indented, width)
                                        : plain_answer_table(table, width));
   }
   return out;
