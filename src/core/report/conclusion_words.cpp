@@ -4,11 +4,11 @@
 #include <cmath>
 
 #include "choosing.hpp"
-#include "conclusion_next.hpp"
 #include "conclusion_notes.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
 #include "grid_roles.hpp"
+#include "setting_comparison.hpp"
 
 namespace flatline::report {
 namespace {

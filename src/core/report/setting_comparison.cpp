@@ -1,4 +1,4 @@
-#include "conclusion_next.hpp"
+#include "setting_comparison.hpp"
 
 #include <cmath>
 
