@@ -52,9 +52,9 @@ bool remove_one_offs(world::Faults& faults) {
 // Where no false alarm was seen, qos::rate_of_events() allows for one event that strikes as many
 // pairs as any fault can, and for the troubles that the run may have missed. A one-off fault must
 // not count as such an event.
-class BoundWithout {
+class BoundWithoutOneOffs {
  public:
-  BoundWithout(const scenario::Scenario& whole, scenario::Scenario rest)
+  BoundWithoutOneOffs(const scenario::Scenario& whole, scenario::Scenario rest)
       : rest_(std::move(rest)),
         with_(sim::knowledge_of(whole)),
         without_(sim::knowledge_of(rest_)) {
@@ -113,7 +113,7 @@ std::function<double(const report::Row&)> bound_without_one_offs(
     return {};
   scenario::Scenario rest = scenario;
   if (!remove_one_offs(rest.world.faults)) return {};
-  const auto bound = std::make_shared<const BoundWithout>(scenario, std::move(rest));
+  const auto bound = std::make_shared<const BoundWithoutOneOffs>(scenario, std::move(rest));
   return [bound](const report::Row& row) { return bound->of(row); };
 }
 

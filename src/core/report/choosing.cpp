@@ -40,17 +40,17 @@ Candidates near_least(const Candidates& all, double factor, Cost cost) {
 // Rates below what --down-to was asked for count as equal.
 Candidates quietest_among(const Grid& grid, const Candidates& all) {
   return near_least(all, kSameRate, [&](const GridPoint& point) {
-    return std::fmax(level_of(point), grid.down_to / kSameRate);
+    return std::fmax(measured_rate(point), grid.down_to / kSameRate);
   });
 }
 
 // The ground of a choice, and the settings that it holds for.
-struct Field {
+struct Shortlist {
   Ground ground = Ground::nothing;
   Candidates settings;
 };
 
-Field field_without_targets(const Grid& grid, const Candidates& all) {
+Shortlist shortlist_without_targets(const Grid& grid, const Candidates& all) {
   Candidates quiet = those_of(all, [](const GridPoint& p) { return surely_keeps(p, kOnceAMonth); });
   if (!quiet.empty()) return {Ground::surely_quiet, quiet};
   quiet = those_of(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceAMonth); });
@@ -60,7 +60,7 @@ Field field_without_targets(const Grid& grid, const Candidates& all) {
   return {Ground::too_noisy, quietest_among(grid, all)};
 }
 
-Field field_with_targets(const Grid& grid, const Asked& asked, const Candidates& all) {
+Shortlist shortlist_with_targets(const Grid& grid, const Asked& asked, const Candidates& all) {
   Standing apart = Standing::missed;
   for (const GridPoint* point : all) apart = std::min(apart, point->apart.standing);
   const Candidates best =
@@ -85,8 +85,8 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
   for (std::size_t n = 0; n < kNeighbours && best.time.has_mean(); ++n) {
     const GridPoint& last = out.back();
     const Candidates quieter = those_of(all, [&](const GridPoint& p) {
-      return level_of(p) * kSameRate < level_of(last) && p.time.mean > last.time.mean &&
-             !(level_of(last) < grid.down_to);
+      return measured_rate(p) * kSameRate < measured_rate(last) && p.time.mean > last.time.mean &&
+             !(measured_rate(last) < grid.down_to);
     });
     if (quieter.empty()) break;
     out.push_back(*fastest_of(quieter));
@@ -97,7 +97,7 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
     const Candidates faster =
         those_of(all, [&](const GridPoint& p) { return p.time.mean * kClearlyFaster < time; });
     if (faster.empty()) break;
-    out.insert(out.begin(), *fastest_of(near_least(faster, 1, level_of)));
+    out.insert(out.begin(), *fastest_of(near_least(faster, 1, measured_rate)));
   }
   return out;
 }
@@ -121,8 +121,8 @@ std::optional<GridPoint> runner_up_of(const Grid& grid, const Asked& asked, cons
                                       const GridPoint& best) {
   const Candidates others = those_of(all, [&](const GridPoint& p) { return gains_on(p, best); });
   if (others.empty()) return std::nullopt;
-  return *fastest_of((asked.limits.empty() ? field_without_targets(grid, others)
-                                           : field_with_targets(grid, asked, others))
+  return *fastest_of((asked.limits.empty() ? shortlist_without_targets(grid, others)
+                                           : shortlist_with_targets(grid, asked, others))
                          .settings);
 }
 
@@ -145,8 +145,8 @@ const GridPoint* fastest_of(const Candidates& candidates) {
       near_least(near_least(candidates, kSameTime, time_or_never), kSameMessages,
                  [](const GridPoint& point) { return point.messages; });
   return *std::min_element(cheap.begin(), cheap.end(), [](const GridPoint* a, const GridPoint* b) {
-    return std::tuple(a->detector, level_of(*a), time_or_never(*a)) <
-           std::tuple(b->detector, level_of(*b), time_or_never(*b));
+    return std::tuple(a->detector, measured_rate(*a), time_or_never(*a)) <
+           std::tuple(b->detector, measured_rate(*b), time_or_never(*b));
   });
 }
 
@@ -154,7 +154,7 @@ bool is_sooner(const GridPoint& a, const GridPoint& b) {
   return time_or_never(a) < time_or_never(b);
 }
 
-double level_of(const GridPoint& point) {
+double measured_rate(const GridPoint& point) {
   if (point.rate.has_mean()) return point.rate.mean;
   return point.rate.has_hi() ? 0 : std::numeric_limits<double>::infinity();
 }
@@ -164,7 +164,7 @@ bool is_faster(const GridPoint& a, const GridPoint& b) {
 }
 
 bool is_quieter(const GridPoint& a, const GridPoint& b) {
-  return kSameRate * level_of(a) < level_of(b);
+  return kSameRate * measured_rate(a) < measured_rate(b);
 }
 
 bool is_cheaper(const GridPoint& a, const GridPoint& b) {
@@ -176,7 +176,7 @@ bool surely_keeps(const GridPoint& point, double most) {
 }
 
 bool seems_to_keep(const GridPoint& point, double most) {
-  return level_of(point) <= most * kRoundingOfLimit;
+  return measured_rate(point) <= most * kRoundingOfLimit;
 }
 
 double time_limit(const Grid& grid, const Asked& asked) {
@@ -203,29 +203,30 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
     out.meeting += has_targets && point->apart.standing == Standing::met ? 1U : 0U;
   const Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
   if (usable.empty()) return out;
-  const Field field =
-      has_targets ? field_with_targets(grid, asked, usable) : field_without_targets(grid, usable);
-  if (out.meeting > 0 && field.ground != Ground::met) return out;
+  const Shortlist shortlist = has_targets ? shortlist_with_targets(grid, asked, usable)
+                                          : shortlist_without_targets(grid, usable);
+  if (out.meeting > 0 && shortlist.ground != Ground::met) return out;
   // A limit on time alone leaves the false alarms to decide.
   const bool wants_quiet = has_targets && std::isnan(rate_limit(grid, asked));
   const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {
-    const Candidates some = those_of(field.settings, wanted);
+    const Candidates some = those_of(shortlist.settings, wanted);
     if (some.empty()) return std::nullopt;
     return *fastest_of(wants_quiet ? quietest_among(grid, some) : some);
   };
-  out.ground = field.ground;
-  const Candidates finalists = wants_quiet ? quietest_among(grid, field.settings) : field.settings;
+  out.ground = shortlist.ground;
+  const Candidates finalists =
+      wants_quiet ? quietest_among(grid, shortlist.settings) : shortlist.settings;
   GridPoint best = *fastest_of(finalists);
   // The steps of a grid make such a difference by themselves.
   const auto is_simple = [&](const GridPoint& p) {
     return grid.detectors[p.detector].kind == "fixed_timeout";
   };
   const auto simple = best_of(is_simple);
-  out.is_simpler = (field.ground == Ground::met || field.ground == Ground::surely_quiet) &&
+  out.is_simpler = (shortlist.ground == Ground::met || shortlist.ground == Ground::surely_quiet) &&
                    simple && !is_simple(best) &&
                    simple->time.mean <= kNearlyAsFast * best.time.mean &&
                    !(simple->messages > kSameMessages * best.messages) &&
-                   !(wants_quiet && level_of(*simple) > kSameRate * level_of(best));
+                   !(wants_quiet && measured_rate(*simple) > kSameRate * measured_rate(best));
   if (simple && out.is_simpler) best = *simple;
   out.best = best;
   out.faster = faster_than(best, finalists);
@@ -240,7 +241,7 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
         best_of([&](const GridPoint& p) { return p.detector == d && d != best.detector; });
     if (rival) out.rivals.push_back(*rival);
   }
-  if (field.ground == Ground::nearest) add_both_ends(grid, asked, usable, out);
+  if (shortlist.ground == Ground::nearest) add_both_ends(grid, asked, usable, out);
   out.trade_offs = trade_offs_around(grid, best, usable);
   return out;
 }

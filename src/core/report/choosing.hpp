@@ -17,7 +17,7 @@ const GridPoint* fastest_of(const Candidates& candidates);
 bool is_sooner(const GridPoint& a, const GridPoint& b);
 
 /// The measured rate: 0 if none was seen, and infinite if nothing is known.
-double level_of(const GridPoint& point);
+double measured_rate(const GridPoint& point);
 
 /// Whether `a` is better than `b` by more than counts as equal.
 bool is_faster(const GridPoint& a, const GridPoint& b);

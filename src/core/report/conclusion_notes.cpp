@@ -49,7 +49,7 @@ void add_left_out(const Conclusion& c, std::vector<Remark>& out) {
   for (std::size_t i = 0; i < faults.size(); ++i) {
     const std::string& fault = faults[i].first;
     const bool are_many = fault.ends_with('s') && fault.find(" at ") == std::string::npos;
-    out.push_back({i == 0 && fault != "restarts" ? Weight::important : Weight::page_only,
+    out.push_back({i == 0 && fault != "restarts" ? Priority::important : Priority::page_only,
                    "Left out of the rates: " + fault +
                        (are_many ? ", which trip " : ", which trips ") +
                        tripped_by(c, fault, are_many) + "." +
@@ -59,13 +59,13 @@ void add_left_out(const Conclusion& c, std::vector<Remark>& out) {
                             : "")});
   }
   if (!faults.empty() && !c.grid.is_estimated)
-    out.push_back({Weight::page_only,
+    out.push_back({Priority::page_only,
                    "A fault that happens once has no rate. cells.csv and the table of all rows "
                    "still count its false alarms."});
   if (c.grid.mixed > 0)
     out.push_back(
-        {Weight::important, "The rates of " + plural(c.grid.mixed, "setting") +
-                                " may still include a scripted fault; --down-to leaves it out."});
+        {Priority::important, "The rates of " + plural(c.grid.mixed, "setting") +
+                                  " may still include a scripted fault; --down-to leaves it out."});
 }
 
 // The conclusion judges without one-off faults. The full table and the exit code count them.
@@ -75,11 +75,11 @@ void add_counted_standing(const Conclusion& c, std::vector<Remark>& out) {
   const std::string counts = "The full table and the exit code count scripted faults: there ";
   const auto differs = [](const GridPoint& p) { return p.counted.standing != p.apart.standing; };
   if (differs(*best)) {
-    out.push_back({Weight::essential, counts + "this setting's standing is \"" +
-                                          std::string(standing_word(best->counted.standing)) +
-                                          "\"."});
+    out.push_back({Priority::essential, counts + "this setting's standing is \"" +
+                                            std::string(standing_word(best->counted.standing)) +
+                                            "\"."});
   } else if (count_points(c.grid, differs) > 0) {
-    out.push_back({Weight::useful, counts + "some other settings stand worse."});
+    out.push_back({Priority::useful, counts + "some other settings stand worse."});
   }
 }
 
@@ -113,7 +113,7 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
   add_left_out(c, out);
   add_counted_standing(c, out);
   if (c.choice.best && c.choice.best->is_assumed)
-    out.push_back({Weight::important,
+    out.push_back({Priority::important,
                    "The rate is assumed: the record behind the scenario is too short to know it."});
   constexpr double kSeveral = 1.5;
   if (const auto& best = c.choice.best;
@@ -123,18 +123,19 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
     const bool is_asked =
         std::any_of(c.asked.limits.begin(), c.asked.limits.end(),
                     [](const Limit& limit) { return limit.measure == Measure::alarms_of_cluster; });
-    out.push_back({is_asked ? Weight::important : Weight::page_only,
+    out.push_back({is_asked ? Priority::important : Priority::page_only,
                    "In the whole cluster, this setting errs " + times_said(all) + "."});
   }
-  if (grid.gray_failures > 0) out.push_back({Weight::important, gray_caution(grid)});
+  if (grid.gray_failures > 0) out.push_back({Priority::important, gray_caution(grid)});
   if (c.choice.best && c.choice.best->misses_crashes)
     out.push_back(
-        {Weight::page_only, "Some crashed nodes were back before this setting noticed them."});
-  const std::size_t hasty =
+        {Priority::page_only, "Some crashed nodes were back before this setting noticed them."});
+  const std::size_t always_suspecting =
       count_points(grid, [](const GridPoint& p) { return p.always_suspects; });
-  if (hasty > 0 && hasty < grid.points.size())
-    out.push_back({Weight::page_only,
-                   plural(hasty, "setting") + (hasty == 1 ? " errs" : " err") +
+  if (always_suspecting > 0 && always_suspecting < grid.points.size())
+    out.push_back({Priority::page_only,
+                   plural(always_suspecting, "setting") +
+                       (always_suspecting == 1 ? " errs" : " err") +
                        " at more than one heartbeat in ten, as a timeout below the interval does. "
                        "Such a setting is never chosen."});
   return out;

@@ -38,7 +38,7 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few) {
 
 }  // namespace
 
-void head_conditions(const Conclusion& c, PageTable& table) {
+void update_condition_heading(const Conclusion& c, PageTable& table) {
   if (c.by_condition.empty()) return;
   const std::size_t all = c.grid.conditions.size(), shown = table.rows.size() - table.marked.size();
   const std::string some = std::to_string(shown) + " of " + plural(all, "condition");
@@ -70,7 +70,7 @@ PageTable short_table(const Conclusion& c, std::size_t few) {
           c, grid.conditions[one.condition] + (is_single ? "" : ": " + setting_name(grid, *best)),
           *best, table);
   }
-  head_conditions(c, table);
+  update_condition_heading(c, table);
   if (!c.by_condition.empty() || is_single || !c.choice.best) return table;
   for (const GridPoint& point : settings_to_list(c, are_few)) {
     if (point.index == c.choice.best->index) table.marked = {table.rows.size()};

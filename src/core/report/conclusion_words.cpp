@@ -163,35 +163,35 @@ class ConclusionWriter {
     if (const std::string note = average_note(c_); !note.empty()) text += " " + note;
     if (best.messages > 0)
       text += " All nodes together send " + messages_cell(best) + " messages a second.";
-    out_.answer.push_back({Weight::essential, text});
+    out_.answer.push_back({Priority::essential, text});
     if (has_conditions())
-      out_.answer.push_back({Weight::important, "These are its worst figures under " +
-                                                    plural(grid_.conditions.size(), "condition") +
-                                                    "."});
+      out_.answer.push_back({Priority::important, "These are its worst figures under " +
+                                                      plural(grid_.conditions.size(), "condition") +
+                                                      "."});
   }
 
   void add_alternatives(const GridPoint& best) {
     // The table of conditions needs the room more.
-    const Weight weight = has_conditions() ? Weight::useful : Weight::important;
+    const Priority priority = has_conditions() ? Priority::useful : Priority::important;
     const bool is_acceptable =
         choice_.ground != Ground::nearest && choice_.ground != Ground::too_noisy;
     if (const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
         next && is_acceptable && best.time.has_mean()) {
       out_.answer.push_back(
-          {weight, "Next best: " + name(*next) + ". " + gain_and_price(c_, *next, best)});
+          {priority, "Next best: " + name(*next) + ". " + gain_and_price(c_, *next, best)});
     }
     if (const auto& next = choice_.runner_up; next && is_acceptable && next->time.has_mean()) {
       const char* verdict = c_.asked.limits.empty() ? ""
                             : next->apart.standing == Standing::missed
                                 ? ", which misses the targets"
                                 : ", which may miss the targets";
-      out_.answer.push_back(
-          {weight, "Next best: " + name(*next) + verdict + ". " + gain_and_price(c_, *next, best)});
+      out_.answer.push_back({priority, "Next best: " + name(*next) + verdict + ". " +
+                                           gain_and_price(c_, *next, best)});
     }
     if (is_acceptable && grid_.detectors.size() > 1) add_rivals(best);
     if (best.cause_share > 0) {
       const std::string cause = cause_in_words(grid_.table.causes[best.cause]);
-      out_.grounds.push_back({is_single() ? Weight::useful : Weight::page_only,
+      out_.grounds.push_back({is_single() ? Priority::useful : Priority::page_only,
                               "The main cause of its false alarms: " + cause + " (" +
                                   readable_percent(best.cause_share) + ")."});
     }
@@ -229,7 +229,7 @@ class ConclusionWriter {
           (others.size() > kMostRivals ? plural(others.size(), "other detector")
                                        : joined(others, " or ")) +
           (c_.asked.limits.empty() ? " was shown to be as quiet." : " surely meets the targets.");
-    if (!text.empty()) out_.answer.push_back({Weight::useful, text});
+    if (!text.empty()) out_.answer.push_back({Priority::useful, text});
   }
 
   [[nodiscard]] std::string asked_words() const {
@@ -259,7 +259,7 @@ class ConclusionWriter {
       } else if (choice_.ground != Ground::met && c_.meeting > 0) {
         text += " Some settings meet that under some conditions.";
       }
-      out_.grounds.insert(out_.grounds.begin(), {Weight::essential, text + simpler});
+      out_.grounds.insert(out_.grounds.begin(), {Priority::essential, text + simpler});
       return;
     }
     if (!has_rule()) return;
@@ -276,7 +276,7 @@ class ConclusionWriter {
       text = "No setting stayed below one false alarm a node and month. Among " + of_quietest + how;
     if (choice_.ground == Ground::too_noisy)
       text = "Try longer timeouts. flatline explain causes shows which trouble to cure.";
-    out_.grounds.insert(out_.grounds.begin(), {Weight::important, text});
+    out_.grounds.insert(out_.grounds.begin(), {Priority::important, text});
   }
 
   [[nodiscard]] bool can_estimate() const {
@@ -330,7 +330,7 @@ class ConclusionWriter {
       text = "Add --down-to 1/year to measure rare false alarms.";
     if (!best.time.has_mean() && !c_.asked.no_crashes.empty()) text = c_.asked.no_crashes;
     if (!text.empty())
-      out_.grounds.insert(out_.grounds.begin() + (has_rule() ? 1 : 0), {Weight::important, text});
+      out_.grounds.insert(out_.grounds.begin() + (has_rule() ? 1 : 0), {Priority::important, text});
   }
 
   void add_nothing() {
@@ -345,10 +345,10 @@ class ConclusionWriter {
                                     : "Every setting suspects healthy nodes all the time";
       if (has_conditions()) out_.headline += " under some condition";
       out_.answer.push_back(
-          {Weight::essential,
+          {Priority::essential,
            "That is more than one false alarm in ten heartbeats. Try longer timeouts."});
     }
-    if (!c_.asked.limits.empty()) out_.grounds.push_back({Weight::essential, asked_words()});
+    if (!c_.asked.limits.empty()) out_.grounds.push_back({Priority::essential, asked_words()});
   }
 
   const Conclusion& c_;

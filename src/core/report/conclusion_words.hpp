@@ -12,10 +12,10 @@
 namespace flatline::report {
 
 /// A short screen leaves out the later kinds first.
-enum class Weight : std::uint8_t { essential, important, useful, page_only };
+enum class Priority : std::uint8_t { essential, important, useful, page_only };
 
 struct Remark {
-  Weight weight = Weight::essential;
+  Priority priority = Priority::essential;
   std::string text;
 };
 
@@ -34,6 +34,6 @@ ConclusionWords words_of(const Conclusion& conclusion);
 PageTable short_table(const Conclusion& conclusion, std::size_t few);
 
 /// Makes the heading of such a table say how many of the conditions its rows show, if any vary.
-void head_conditions(const Conclusion& conclusion, PageTable& table);
+void update_condition_heading(const Conclusion& conclusion, PageTable& table);
 
 }  // namespace flatline::report

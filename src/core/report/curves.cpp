@@ -142,12 +142,13 @@ double slowest_of_interest(const Curves& curves) {
 
 void set_ranges(Curves& curves) {
   const std::vector<const GridPoint*> points = shown_points(curves);
-  curves.draws_hasty = std::all_of(points.begin(), points.end(),
-                                   [](const GridPoint* p) { return p->always_suspects; });
+  curves.draws_always_suspecting = std::all_of(
+      points.begin(), points.end(), [](const GridPoint* p) { return p->always_suspects; });
   double time_lo = curves.within, rate_lo = curves.most, rate_hi = curves.most, bound = kAbsent;
   for (const GridPoint* point : points) {
     if (!curves.is_drawn(*point)) {
-      ++(point->always_suspects && !curves.draws_hasty ? curves.hasty : curves.untimed);
+      ++(point->always_suspects && !curves.draws_always_suspecting ? curves.always_suspecting
+                                                                   : curves.untimed);
       continue;
     }
     ++curves.drawn;
@@ -181,7 +182,8 @@ void set_ranges(Curves& curves) {
 
 bool Curves::is_drawn(const GridPoint& point) const {
   return point.time.mean > 0 && std::isfinite(point.time.mean) &&
-         (point.rate.has_mean() || point.rate.hi > 0) && (draws_hasty || !point.always_suspects) &&
+         (point.rate.has_mean() || point.rate.hi > 0) &&
+         (draws_always_suspecting || !point.always_suspects) &&
          !(point.time.mean * kInsideEdge > time_hi);
 }
 
@@ -246,7 +248,7 @@ std::string curves_caption(const Curves& curves) {
   add(curves.hidden_panels, "further panel", "");
   add(hidden_lines, "further line", "");
   add(curves.slow, "slower setting", " of the strip");
-  add(curves.hasty, "setting", " with a false alarm at more than one heartbeat in ten");
+  add(curves.always_suspecting, "setting", " with a false alarm at more than one heartbeat in ten");
   add(curves.untimed, "setting", " without a detection time or a rate");
   return out + left_out + (left_out.empty() ? "" : ".");
 }

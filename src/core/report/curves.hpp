@@ -39,8 +39,10 @@ struct Curves {
 
   // All panels have the same axes.
   double time_lo = 0, time_hi = kAbsent, rate_lo = 0, rate_hi = 0;
-  bool draws_hasty = false;  ///< Settings that suspect all the time are drawn: there are no others.
-  std::size_t drawn = 0, hasty = 0, untimed = 0, slow = 0;  ///< Of the points of `panels`.
+  bool draws_always_suspecting =
+      false;  ///< Settings that suspect all the time are drawn: there are no others.
+  std::size_t drawn = 0, always_suspecting = 0, untimed = 0,
+              slow = 0;          ///< Of the points of `panels`.
   double strip_bound = kAbsent;  ///< The rates in the strip are below this. NaN: there is no strip.
 
   /// Whether the settings in the strip may err more often than is wanted.

@@ -1,4 +1,4 @@
-// Reads cells.csv into a grid, one lot at a time.
+// Reads cells.csv into a grid, one batch at a time.
 
 #include <algorithm>
 #include <cmath>
@@ -96,8 +96,8 @@ class GridReader {
     number_in(trips_, {});
   }
 
-  Result<std::monostate> add(const results::Table& lot) {
-    Result<Rows> read = read_rows(lot);
+  Result<std::monostate> add(const results::Table& batch) {
+    Result<Rows> read = read_rows(batch);
     if (!read) {
       Problems problems = read.problems();
       for (Problem& problem : problems)
@@ -105,12 +105,12 @@ class GridReader {
       return problems;
     }
     std::vector<Row>& rows = read.value().rows;
-    samples_.columns = lot.columns;
+    samples_.columns = batch.columns;
     causes_ = read.value().causes;
     if (value_numbers_.empty()) value_numbers_.resize(read.value().parameters.size(), {{"", 0}});
     for (std::size_t r = 0; r < rows.size(); ++r) {
       if (sampled_.emplace(rows[r].label, rows[r].state).second)
-        samples_.rows.push_back(lot.rows[r]);
+        samples_.rows.push_back(batch.rows[r]);
     }
     for (std::size_t first = 0, last = 0; first < rows.size(); first = last) {
       while (last < rows.size() && rows[last].cell == rows[first].cell) ++last;
@@ -258,7 +258,7 @@ Result<Grid> read_grid(const GridInput& input, const Asked& asked, const std::st
   if (!one_offs) return one_offs.problems();
   GridReader reader(input.source, asked, one_offs.value(), state);
   const auto done =
-      whole_settings(input.cells)([&](const results::Table& lot) { return reader.add(lot); });
+      whole_settings(input.cells)([&](const results::Table& batch) { return reader.add(batch); });
   if (!done) return done.problems();
   return reader.take();
 }

@@ -100,7 +100,7 @@ int LabelPlacer::lines_through(const Frame& box) const {
       [&](const auto& segment) { return crosses(ink, segment.first, segment.second); }));
 }
 
-double LabelPlacer::lead_of(const Frame& box, Pixel point) const {
+double LabelPlacer::clearance_of(const Frame& box, Pixel point) const {
   double nearest = kNoPlace;
   for (const Spot& mark : marks_) {
     if (mark.is_named && std::hypot(mark.at.x - point.x, mark.at.y - point.y) > kSameSpot)
@@ -132,8 +132,8 @@ std::optional<SceneLabel> LabelPlacer::beside(Pixel point, double radius, const 
     const Frame box = box_of(tried);
     order += kCostOfOrder;
     if (!is_free(box) || lines_through(box) > 0) continue;
-    const double lead = lead_of(box, point), cost = order - std::min(lead, kPlenty);
-    if (lead < kClearly || cost >= least) continue;
+    const double clearance = clearance_of(box, point), cost = order - std::min(clearance, kPlenty);
+    if (clearance < kClearly || cost >= least) continue;
     least = cost;
     best = tried;
   }
@@ -141,12 +141,14 @@ std::optional<SceneLabel> LabelPlacer::beside(Pixel point, double radius, const 
   return best;
 }
 
-std::optional<LabelPlacer::Led> LabelPlacer::apart(Pixel point, double radius,
-                                                   const SceneLabel& label, double nearest,
-                                                   double furthest, bool may_cover_lines) {
+std::optional<LabelPlacer::LabelWithLeader> LabelPlacer::with_leader(Pixel point, double radius,
+                                                                     const SceneLabel& label,
+                                                                     double nearest,
+                                                                     double furthest,
+                                                                     bool may_cover_lines) {
   // Costs are in pixels of the leader's length.
   constexpr double kStep = 5, kRoomOfMarks = 12, kCostOfOrder = 0.5, kCostOfLine = 30;
-  std::optional<Led> best;
+  std::optional<LabelWithLeader> best;
   double least = kNoPlace;
   for (int step = 0; nearest + kStep * step <= std::min(furthest, least); ++step) {
     double order = 0;
@@ -162,11 +164,11 @@ std::optional<LabelPlacer::Led> LabelPlacer::apart(Pixel point, double radius,
       const Pixel from{point.x + part * (to.x - point.x), point.y + part * (to.y - point.y)};
       const double cost = distance + order + kCostOfLine * lines;
       if (cost >= least ||
-          (!may_cover_lines && (lines > 0 || length + lead_of(box, point) < kRoomOfMarks)) ||
+          (!may_cover_lines && (lines > 0 || length + clearance_of(box, point) < kRoomOfMarks)) ||
           !is_clear_way(from, to))
         continue;
       least = cost;
-      best = Led{tried, from, to};
+      best = LabelWithLeader{tried, from, to};
     }
   }
   if (!best) return best;

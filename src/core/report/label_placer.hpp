@@ -29,14 +29,15 @@ class LabelPlacer {
   std::optional<SceneLabel> beside(Pixel point, double radius, const SceneLabel& label);
 
   /// A label and the line that leads from its mark to it.
-  struct Led {
+  struct LabelWithLeader {
     SceneLabel label;
     Pixel from{}, to{};
   };
   /// Puts the label between `nearest` and `furthest` away from the mark. `may_cover_lines` is for a
   /// label that has a ground of its own.
-  std::optional<Led> apart(Pixel point, double radius, const SceneLabel& label, double nearest,
-                           double furthest, bool may_cover_lines = false);
+  std::optional<LabelWithLeader> with_leader(Pixel point, double radius, const SceneLabel& label,
+                                             double nearest, double furthest,
+                                             bool may_cover_lines = false);
 
  private:
   struct Spot {
@@ -45,7 +46,7 @@ class LabelPlacer {
     bool is_named;
   };
   /// How much further the nearest other mark is from the box than `point` is.
-  [[nodiscard]] double lead_of(const Frame& box, Pixel point) const;
+  [[nodiscard]] double clearance_of(const Frame& box, Pixel point) const;
   [[nodiscard]] bool is_clear_way(Pixel from, Pixel to) const;
 
   Frame area_;

@@ -72,13 +72,13 @@ bool is_during(const OneOffs& faults, double start, double slack) {
 Result<OneOffAlarms> OneOffAlarms::read(const GridInput& input, const Asked& asked) {
   OneOffAlarms out(input.source, asked);
   if (input.source.one_offs.empty() || !input.mistakes) return out;
-  const auto done = input.mistakes([&](const results::Table& lot) -> Result<std::monostate> {
-    const auto cell = lot.index_of("cell"), state = lot.index_of("state");
-    const auto start = lot.index_of("start"), cause = lot.index_of("cause");
+  const auto done = input.mistakes([&](const results::Table& batch) -> Result<std::monostate> {
+    const auto cell = batch.index_of("cell"), state = batch.index_of("state");
+    const auto start = batch.index_of("start"), cause = batch.index_of("cause");
     if (!cell || !state || !start || !cause)
       return Problem{
           "mistakes.csv", 1, {}, "a column is missing", "cell, state, start and cause", {}};
-    for (const std::vector<results::Cell>& row : lot.rows) {
+    for (const std::vector<results::Cell>& row : batch.rows) {
       const std::int64_t number = std::llround(results::cell_number(row[*cell]).value_or(-1));
       out.listed_[{number, results::cell_text(row[*state])}].push_back(
           {results::cell_number(row[*start]).value_or(kAbsent), results::cell_text(row[*cause])});

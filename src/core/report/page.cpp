@@ -24,7 +24,7 @@ std::string paragraphs(const std::vector<Remark>& remarks, const std::string& cs
                        bool are_page_only) {
   std::string out;
   for (const Remark& remark : remarks) {
-    if ((remark.weight == Weight::page_only) == are_page_only)
+    if ((remark.priority == Priority::page_only) == are_page_only)
       out += (out.empty() ? "" : " ") + remark.text;
   }
   return out.empty() ? ""
@@ -235,7 +235,7 @@ ReportPage page_of(const Report& report) {
   const std::string further = shown(further_charts(report)) + beats;
 
   for (const Remark& remark : words.grounds) {
-    if (remark.weight == Weight::page_only) frame.notes.push_back(remark.text);
+    if (remark.priority == Priority::page_only) frame.notes.push_back(remark.text);
   }
   body += question_html(source) + notes_html(frame, page.charts) +
           section_opening("details", "Details") + folded("More charts", further) +

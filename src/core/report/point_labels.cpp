@@ -23,11 +23,12 @@ bool add_tag(Scene& scene, LabelPlacer& placer, const PointLabel& choice) {
   constexpr double kAway = 45, kClose = 8, kFurthest = 120;
   std::optional<SceneLabel> label = choice.is_in_row ? left_in_row(placer, choice) : std::nullopt;
   if (!label) {
-    auto led = placer.apart(choice.at, choice.radius, choice.label, kAway, kFurthest);
-    if (!led) led = placer.apart(choice.at, choice.radius, choice.label, kClose, kFurthest, true);
-    if (!led) return false;
-    scene.shapes.push_back({ShapeRole::pointer, {led->from, led->to}});
-    label = led->label;
+    auto placed = placer.with_leader(choice.at, choice.radius, choice.label, kAway, kFurthest);
+    if (!placed)
+      placed = placer.with_leader(choice.at, choice.radius, choice.label, kClose, kFurthest, true);
+    if (!placed) return false;
+    scene.shapes.push_back({ShapeRole::pointer, {placed->from, placed->to}});
+    label = placed->label;
   }
   const Frame box = box_of(*label);
   const double top = box.top - 0.5, bottom = box.bottom + 1;
@@ -58,12 +59,12 @@ bool add_point_labels(Scene& scene, LabelPlacer& placer, const std::vector<Point
     }
   }
   for (const PointLabel* point : waiting) {
-    const auto led =
-        placer.apart(point->at, point->radius, point->label, kShortestLeader, kLongestLeader);
-    has_all = has_all && led.has_value();
-    if (!led) continue;
-    scene.shapes.push_back({ShapeRole::leader, {led->from, led->to}, point->label.series});
-    scene.labels.push_back(led->label);
+    const auto placed =
+        placer.with_leader(point->at, point->radius, point->label, kShortestLeader, kLongestLeader);
+    has_all = has_all && placed.has_value();
+    if (!placed) continue;
+    scene.shapes.push_back({ShapeRole::leader, {placed->from, placed->to}, point->label.series});
+    scene.labels.push_back(placed->label);
   }
   return has_all;
 }

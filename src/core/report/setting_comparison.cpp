@@ -45,7 +45,7 @@ std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
   if (is_faster(next, best)) gains.push_back("takes only " + time);
   if (is_faster(best, next))
     prices.push_back(std::isfinite(next.time.mean) ? "takes " + time : "may never notice a crash");
-  if (std::isfinite(level_of(next)) && std::isfinite(level_of(best)) &&
+  if (std::isfinite(measured_rate(next)) && std::isfinite(measured_rate(best)) &&
       (is_quieter(next, best) || is_quieter(best, next)))
     (is_quieter(next, best) ? gains : prices).push_back(errs_said(conclusion.grid, next, best));
   if (best.messages > 0 && (is_cheaper(next, best) || is_cheaper(best, next)))
@@ -62,7 +62,8 @@ std::string tie_said(const Choice& choice) {
   if (!choice.best || !choice.faster || choice.is_simpler) return "";
   const GridPoint &best = *choice.best, &faster = *choice.faster;
   // Between detectors, the one that the scenario lists first wins. That is no gain worth a line.
-  const bool errs_less = best.detector == faster.detector && level_of(best) < level_of(faster);
+  const bool errs_less =
+      best.detector == faster.detector && measured_rate(best) < measured_rate(faster);
   return std::string("within 3 % of the fastest") + (is_cheaper(best, faster)
                                                          ? ", with fewer messages"
                                                      : errs_less ? ", with fewer false alarms"

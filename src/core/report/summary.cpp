@@ -41,14 +41,15 @@ bool drop_row(const Conclusion& conclusion, PageTable& table, std::size_t keep) 
     if (row < marked) --marked;
   }
   table.rows.erase(table.rows.begin() + static_cast<std::ptrdiff_t>(row));
-  head_conditions(conclusion, table);
+  update_condition_heading(conclusion, table);
   return true;
 }
 
-bool drop_remark(ConclusionWords& words, Weight weight) {
+bool drop_remark(ConclusionWords& words, Priority priority) {
   for (std::vector<Remark>* remarks : {&words.grounds, &words.answer}) {
-    const auto last = std::find_if(remarks->rbegin(), remarks->rend(),
-                                   [&](const Remark& remark) { return remark.weight == weight; });
+    const auto last = std::find_if(remarks->rbegin(), remarks->rend(), [&](const Remark& remark) {
+      return remark.priority == priority;
+    });
     if (last == remarks->rend()) continue;
     remarks->erase(std::next(last).base());
     return true;
@@ -62,18 +63,19 @@ std::string summary_text(const Conclusion& conclusion, std::size_t width) {
   ConclusionWords words = words_of(conclusion);
   const Source& source = conclusion.input.source;
   if (!source.complete)
-    words.answer.push_back({Weight::essential, "These results are incomplete: rows are missing."});
-  words.grounds.push_back({Weight::useful, (source.name.empty() ? "" : source.name + ": ") +
-                                               joined(words.facts, ", ") + "."});
-  while (drop_remark(words, Weight::page_only)) {
+    words.answer.push_back(
+        {Priority::essential, "These results are incomplete: rows are missing."});
+  words.grounds.push_back({Priority::useful, (source.name.empty() ? "" : source.name + ": ") +
+                                                 joined(words.facts, ", ") + "."});
+  while (drop_remark(words, Priority::page_only)) {
   }
   const auto fits = [&] {
     const std::string text = laid_out(words, std::max(width, kSummaryWidth));
     return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) <= kSummaryLines;
   };
   while (!fits() &&
-         (drop_row(conclusion, words.table, kUsualRows) || drop_remark(words, Weight::useful) ||
-          drop_row(conclusion, words.table, 0) || drop_remark(words, Weight::important))) {
+         (drop_row(conclusion, words.table, kUsualRows) || drop_remark(words, Priority::useful) ||
+          drop_row(conclusion, words.table, 0) || drop_remark(words, Priority::important))) {
   }
   return laid_out(words, width);
 }

@@ -20,9 +20,9 @@ report::Conclusion conclusion_among(const PaperPoints& all, const FigureRequest&
   }
   report::GridInput input =
       value_or_fail(report::grid_input(request.folders[folder]), kInputOutput);
-  input.cells = [cells, lots = input.cells](const report::UseLot& use) {
-    return lots([&](const results::Table& lot) {
-      results::Table kept = lot;
+  input.cells = [cells, batches = input.cells](const report::UseLot& use) {
+    return batches([&](const results::Table& batch) {
+      results::Table kept = batch;
       std::erase_if(kept.rows, [&](const std::vector<results::Cell>& row) {
         const auto* cell = std::get_if<std::int64_t>(&row.front());
         return cell == nullptr || !cells.contains(*cell);

@@ -33,15 +33,15 @@ struct PaperFolder {
   results::Manifest manifest;
   report::Rows rows;
   std::string subject;  // equal where the same scenario or the same traces were judged
-  std::map<std::int64_t, double> from_heartbeat;   // by cell, of a replay
+  std::map<std::int64_t, double> from_heartbeat;           // by cell, of a replay
   std::map<std::int64_t, report::Estimate> failed_probes;  // by cell, in an hour
   std::string own_name;
 };
 
-void note_failed_probes(const results::Table& lot, PaperFolder& folder) {
-  const auto column = lot.index_of("suspicions_per_member_hour");
-  if (!column || *column + 2 >= lot.columns.size()) return;
-  for (const std::vector<results::Cell>& row : lot.rows) {
+void note_failed_probes(const results::Table& batch, PaperFolder& folder) {
+  const auto column = batch.index_of("suspicions_per_member_hour");
+  if (!column || *column + 2 >= batch.columns.size()) return;
+  for (const std::vector<results::Cell>& row : batch.rows) {
     const auto number = [&](std::size_t at) {
       return results::cell_number(row[at]).value_or(kAbsent);
     };
@@ -73,9 +73,9 @@ PaperFolder read_paper_folder(const std::string& path) {
                   {}};
   out.own_name = std::filesystem::weakly_canonical(path).filename().string();
   report::RowsReader reader(out.manifest.conditions);
-  const auto add = [&](const results::Table& lot) {
-    note_failed_probes(lot, out);
-    return reader.add(lot);
+  const auto add = [&](const results::Table& batch) {
+    note_failed_probes(batch, out);
+    return reader.add(batch);
   };
   value_or_fail(results::read_csv_lots(path + "/cells.csv", kRowsAtOnce, add), kInputOutput);
   out.rows = reader.take();

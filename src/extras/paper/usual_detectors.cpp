@@ -10,17 +10,17 @@ namespace flatline::study {
 namespace {
 
 // What all senders of all traces have in common.
-struct Alike {
+struct CommonTraceFacts {
   Duration interval{};
   bool has_numbers = true, tells_interval = true;
   std::int64_t window = 1000;
 };
 
-Alike alike_in(const std::vector<TraceInput>& traces) {
+CommonTraceFacts common_facts_of(const std::vector<TraceInput>& traces) {
   // Warming up takes no more than this part of a trace, and intervals within this are one.
   constexpr std::int64_t kParts = 10;
   constexpr double kSameInterval = 1.02;
-  Alike out;
+  CommonTraceFacts out;
   std::vector<Duration> intervals;
   for (const TraceInput& trace : traces) {
     for (const TraceInput& sender : senders_of(trace)) {
@@ -41,7 +41,7 @@ Alike alike_in(const std::vector<TraceInput>& traces) {
 }  // namespace
 
 bool add_usual_detectors(const std::vector<TraceInput>& traces, ReplayRequest& request) {
-  const Alike alike = alike_in(traces);
+  const CommonTraceFacts common = common_facts_of(traces);
   const auto is_given = [&](const std::string& name) {
     const auto names_it = [&](const std::string& text) { return text.starts_with(name + "="); };
     return std::any_of(request.settings.begin(), request.settings.end(), names_it) ||
@@ -54,19 +54,19 @@ bool add_usual_detectors(const std::vector<TraceInput>& traces, ReplayRequest& r
   const auto in_intervals = [&](std::initializer_list<double> multiples) {
     std::string out;
     for (const double multiple : multiples) {
-      const double seconds = report::in_digits(multiple * alike.interval.seconds(), 3);
+      const double seconds = report::in_digits(multiple * common.interval.seconds(), 3);
       out.append(out.empty() ? "" : ",").append(format_duration({std::llround(seconds * 1e9)}));
     }
     return out;
   };
   add("fixed_timeout", "timeout", in_intervals({1.1, 1.25, 1.5, 2.1, 2.5, 3.1, 4.1, 6.1, 10.1}));
   add("phi_normal", "threshold", "0.5,1,2,4,8,16,32,64,256");
-  if (!is_given("window")) request.settings.push_back("window=" + std::to_string(alike.window));
-  if (!alike.has_numbers) return false;
+  if (!is_given("window")) request.settings.push_back("window=" + std::to_string(common.window));
+  if (!common.has_numbers) return false;
   add("nfd_e", "safety_margin", in_intervals({0.1, 0.25, 0.5, 1.1, 1.5, 2.1, 3.1, 5.1, 9.1}));
   add("bertier", "variation_weight", "1,2,4,8,16,32,64");
-  if (!alike.tells_interval && request.interval.empty() && !is_given("interval"))
-    request.interval = format_duration(alike.interval);
+  if (!common.tells_interval && request.interval.empty() && !is_given("interval"))
+    request.interval = format_duration(common.interval);
   return true;
 }
 

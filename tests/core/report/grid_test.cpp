@@ -79,7 +79,7 @@ TEST_CASE("a label that would stand nearer to another mark gets a leader") {
   for (const Pixel at : {Pixel{100, 100}, {92, 92}, {108, 108}, {92, 108}, {108, 92}})
     placer.add_mark(at, 3, true);
   CHECK_FALSE(placer.beside({100, 100}, 3, label).has_value());
-  CHECK(placer.apart({100, 100}, 3, label, 10, 50).has_value());
+  CHECK(placer.with_leader({100, 100}, 3, label, 10, 50).has_value());
 }
 
 TEST_CASE("a long label is broken between words or characters, and loses nothing") {
