@@ -63,7 +63,7 @@ std::optional<double> BatchJudge::rarest(const scenario::Target& target,
   if (!judging_.rarest_per_hour || !target.is_rate()) return std::nullopt;
   const double monthly = *judging_.rarest_per_hour * kHoursOfMonth;
   if (!target.of_cluster()) return monthly;
-  // As many nodes as the row counts together.
+  // Scales by the number of nodes, which the ratio of the row's two rates gives.
   const auto of_node = row.measured(Measure::alarms_of_node).hi;
   const auto of_cluster = row.measured(Measure::alarms_of_cluster).hi;
   return of_node && of_cluster && *of_node > 0 ? monthly * *of_cluster / *of_node : monthly;

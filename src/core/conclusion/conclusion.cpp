@@ -46,7 +46,7 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
     if (!source.replayed)
       out = judging_of(add_on::load(folder + "/scenario.json", {}).scenario, true);
   } catch (const Failure&) {
-    // A scenario with a plug-in cannot be loaded without it, but its rows can be judged.
+    // A scenario cannot be loaded without its plug-in, but its rows can still be judged.
     out = {};
   }
   out.targets.clear();

@@ -14,7 +14,8 @@
 namespace flatline::study {
 namespace {
 
-// The group of these nodes if they are all of it, or else the first of them.
+// The name of the first node's group if `nodes` includes that whole group. Otherwise the name of
+// the first node.
 std::string name_for_nodes(const world::Cluster& cluster, const std::vector<NodeId>& nodes) {
   const std::string node = cluster.name(nodes.front()), group = node.substr(0, node.find('/'));
   const std::vector<NodeId> members = cluster.find(group);
@@ -24,7 +25,8 @@ std::string name_for_nodes(const world::Cluster& cluster, const std::vector<Node
   return std::all_of(members.begin(), members.end(), is_among) ? group : node;
 }
 
-// Counts, names and objects may change who watches whom. Times and shares cannot.
+// An axis of counts, names or objects may change who watches whom. An axis of times or shares
+// cannot.
 bool may_change_cluster(const scenario::Axis& axis) {
   const auto is_number = [](const std::string& value) {
     return value.find_first_of("0123456789") == 0;
@@ -37,7 +39,7 @@ bool may_change_cluster(const scenario::Axis& axis) {
          std::all_of(axis.values.begin(), axis.values.end(), is_count);
 }
 
-// Returns whether there were any.
+// Returns whether any fault was removed.
 bool remove_one_offs(world::Faults& faults) {
   const auto all = list_of(faults);
   bool found = false;
@@ -49,9 +51,10 @@ bool remove_one_offs(world::Faults& faults) {
   return found;
 }
 
-// Where no false alarm was seen, qos::rate_of_events() allows for one event that strikes as many
-// pairs as any fault can, and for the troubles that the run may have missed. A one-off fault must
-// not count as such an event.
+// The upper bound on a row's rate if the scenario had no one-off faults. When no false alarm was
+// seen, qos::rate_of_events() allows for one unseen event that hits as many pairs as the largest
+// fault, and for rare faults that the run may have missed. A one-off fault must not count as that
+// event.
 class BoundWithoutOneOffs {
  public:
   BoundWithoutOneOffs(const scenario::Scenario& whole, scenario::Scenario rest)
@@ -71,7 +74,7 @@ class BoundWithoutOneOffs {
     const double together = of_nodes ? without_.nodes_together : without_.together;
     const report::Estimate& hourly = row.of(Measure::mistake_rate);
     if (!(row.mistakes() > 0)) {
-      // Nodes were watched for at most these hours, so this takes away too little, if anything.
+      // The hours are an upper bound on the time watched, so this never subtracts too much.
       const double spared = (of_nodes ? with_.nodes_together : with_.together) - together;
       return hourly.hi - qos::kMayBeMissed * spared / (of_nodes ? node_hours_ : pair_hours_);
     }

@@ -1,5 +1,5 @@
 #pragma once
-// What a conclusion needs to know of the simulated world, beyond the rows of its table.
+// Facts that a conclusion takes from the scenario, because the table lacks them.
 
 #include <functional>
 
@@ -10,7 +10,8 @@ namespace flatline::study {
 
 report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario);
 
-/// For Asked::bound_without_one_offs. Unset if no fault happens once, or the bound cannot be known.
+/// The function for Asked::bound_without_one_offs. Empty if the scenario has no one-off fault, or
+/// if the bound cannot be computed.
 std::function<double(const report::Row&)> bound_without_one_offs(
     const scenario::Scenario& scenario);
 

@@ -1,4 +1,4 @@
-// One partition or one crash beat by beat, with what each setting makes of it.
+// Draws the heartbeats around one partition or one crash, and how each setting reacts.
 
 #include <algorithm>
 #include <cmath>
@@ -9,7 +9,7 @@
 namespace flatline::report {
 namespace {
 
-// The state that a monitor acts on: dead where the setting has it.
+// The first span after `from` that a monitor acts on: "dead" if there is one, else a suspicion.
 const Span* verdict_in(const Lane& lane, const std::string& label, double from) {
   const Span* found = nullptr;
   for (const Span& span : lane.suspicions) {
@@ -59,7 +59,8 @@ std::vector<GridPoint> episode_settings(const Conclusion& conclusion) {
     }
     return !point.always_suspects && point.index != best.index && std::isfinite(point.time.mean);
   };
-  // Of the same detector one that is much faster, of each other one the most similar.
+  // Shows a much faster setting of the best detector. Of each other detector, shows the setting
+  // whose detection time is nearest to the best setting's.
   constexpr double kMuchFaster = 0.35;
   std::vector<const GridPoint*> nearest(grid.detectors.size(), nullptr);
   for (const GridPoint& point : grid.points) {
@@ -99,7 +100,7 @@ Chart episode_chart(const Episode& episode) {
   }
   timeline.window_from = -episode.at_s;
   timeline.window_to = episode.end_s - episode.at_s;
-  // What is open at the last event lasts to the end.
+  // After a crash, a span that is open at the last event lasts to the end of the chart.
   Lane& lane = timeline.lanes.front();
   for (std::vector<Span>* spans : {&lane.truth, &lane.suspicions}) {
     for (Span& span : *spans) {

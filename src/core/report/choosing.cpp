@@ -13,9 +13,9 @@ namespace flatline::report {
 namespace {
 
 constexpr double kSameTime = 1.03, kNearlyAsFast = 1.1, kSameMessages = 1.1, kSameRate = 1.5;
-constexpr double kClearlyFewer = 0.75;  // of the messages
+constexpr double kClearlyFewer = 0.75;  // as a share of the best setting's messages
 constexpr double kRoundingOfLimit = 1 + 1e-4;
-constexpr std::size_t kNeighbours = 3;  // on each side of the best
+constexpr std::size_t kNeighbours = 3;  // on each side of the best setting
 
 double time_or_never(const GridPoint& point) {
   return point.time.has_mean() ? point.time.mean : std::numeric_limits<double>::infinity();
@@ -29,7 +29,7 @@ Candidates those_of(const Candidates& all, Wanted wanted) {
   return out;
 }
 
-// Those whose cost is at most `factor` times the least.
+// The candidates whose cost is at most `factor` times the least cost.
 template <typename Cost>
 Candidates near_least(const Candidates& all, double factor, Cost cost) {
   double least = std::numeric_limits<double>::infinity();
@@ -37,14 +37,14 @@ Candidates near_least(const Candidates& all, double factor, Cost cost) {
   return those_of(all, [&](const GridPoint& point) { return !(cost(point) > factor * least); });
 }
 
-// Rates below what --down-to was asked for count as equal.
+// All rates below the limit of --down-to count as equal.
 Candidates quietest_among(const Grid& grid, const Candidates& all) {
   return near_least(all, kSameRate, [&](const GridPoint& point) {
     return std::fmax(measured_rate(point), grid.down_to / kSameRate);
   });
 }
 
-// The ground of a choice, and the settings that it holds for.
+// The settings that remain for the choice, and the reason why they qualify.
 struct Shortlist {
   Ground ground = Ground::nothing;
   Candidates settings;
@@ -78,7 +78,8 @@ Shortlist shortlist_with_targets(const Grid& grid, const Asked& asked, const Can
   return {ground, near_least(best, kSameTime, [](const GridPoint& p) { return p.apart.excess; })};
 }
 
-// Both neighbours of the best are clearly slower and quieter, or faster and noisier, than it is.
+// The best setting and its neighbours on the trade-off curve, fastest first. Each neighbour is
+// clearly quieter or clearly faster than the setting before it.
 std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best,
                                          const Candidates& all) {
   std::vector<GridPoint> out{best};
@@ -106,7 +107,7 @@ bool gains_on(const GridPoint& a, const GridPoint& b) {
   return is_faster(a, b) || is_quieter(a, b) || is_cheaper(a, b);
 }
 
-// The very fastest, if a reader could tell that it is faster than the best.
+// The fastest candidate, if its time differs visibly from the best setting's.
 std::optional<GridPoint> faster_than(const GridPoint& best, const Candidates& all) {
   constexpr double kNoticeable = 1.003;
   const GridPoint& fastest =
@@ -206,7 +207,7 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   const Shortlist shortlist = has_targets ? shortlist_with_targets(grid, asked, usable)
                                           : shortlist_without_targets(grid, usable);
   if (out.meeting > 0 && shortlist.ground != Ground::met) return out;
-  // A limit on time alone leaves the false alarms to decide.
+  // If the targets do not limit the grid's rate, the fewest false alarms win.
   const bool wants_quiet = has_targets && std::isnan(rate_limit(grid, asked));
   const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {
     const Candidates some = those_of(shortlist.settings, wanted);
@@ -217,7 +218,8 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   const Candidates finalists =
       wants_quiet ? quietest_among(grid, shortlist.settings) : shortlist.settings;
   GridPoint best = *fastest_of(finalists);
-  // The steps of a grid make such a difference by themselves.
+  // A fixed timeout wins if it is nearly as fast, because the grid's step size alone can cause so
+  // small a difference.
   const auto is_simple = [&](const GridPoint& p) {
     return grid.detectors[p.detector].kind == "fixed_timeout";
   };

@@ -1,5 +1,5 @@
 #pragma once
-// The rules by which one setting is taken from many.
+// The rules that choose one setting among many.
 
 #include <vector>
 
@@ -9,28 +9,29 @@ namespace flatline::report {
 
 using Candidates = std::vector<const GridPoint*>;
 
-/// The first to notice a crash. Times within 3 % count as equal: then fewer messages decide, and
-/// then the detector that the scenario names first. REQUIRES: there is a candidate.
+/// The candidate that notices a crash first. Times within 3 % count as equal. A tie goes to fewer
+/// messages, and then to the detector that the scenario lists first. REQUIRES: there is a
+/// candidate.
 const GridPoint* fastest_of(const Candidates& candidates);
 
-/// An order by time, in which unknown times come last.
+/// Orders settings by detection time. Unknown times come last.
 bool is_sooner(const GridPoint& a, const GridPoint& b);
 
-/// The measured rate: 0 if none was seen, and infinite if nothing is known.
+/// False alarms per second: 0 if none was seen, and infinite if nothing is known.
 double measured_rate(const GridPoint& point);
 
-/// Whether `a` is better than `b` by more than counts as equal.
+/// Whether `a` is clearly better than `b`. A small difference counts as a tie.
 bool is_faster(const GridPoint& a, const GridPoint& b);
 bool is_quieter(const GridPoint& a, const GridPoint& b);
 bool is_cheaper(const GridPoint& a, const GridPoint& b);
 
-/// Whether the whole interval of the rate lies within `most` a second.
+/// Whether the rate's whole confidence interval is at most `most` per second.
 bool surely_keeps(const GridPoint& point, double most);
-/// Whether the measured rate does, or none was seen.
+/// Whether the measured rate is at most `most` per second, or no false alarm was seen.
 bool seems_to_keep(const GridPoint& point, double most);
 
-/// The limit on the grid's own time, in seconds, and on its own rate, a second. NaN if there is
-/// none.
+/// The limits on the two measures that the grid shows: the detection time in seconds, and the false
+/// alarms per second. NaN if there is no such limit.
 double time_limit(const Grid& grid, const Asked& asked);
 double rate_limit(const Grid& grid, const Asked& asked);
 

@@ -17,12 +17,13 @@ Fit worse_of(const Fit& a, const Fit& b) {
   return std::tie(b.standing, b.excess) > std::tie(a.standing, a.excess) ? b : a;
 }
 
-// An end of an interval that is not known makes the worse one unknown too.
+// The higher of two interval ends. It is unknown if either end is unknown.
 double higher_end(double a, double b) {
   return std::isnan(a) || std::isnan(b) ? kAbsent : std::max(a, b);
 }
 
-// The result keeps the condition under which the setting errs most.
+// Combines the worse figures of one setting under two conditions. The result names the condition
+// with more false alarms.
 GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   GridPoint out = std::fmax(b.rate.mean, 0) > std::fmax(a.rate.mean, 0) ? b : a;
   out.rate.hi = higher_end(a.rate.hi, b.rate.hi);
@@ -36,7 +37,7 @@ GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   return out;
 }
 
-// Among the settings that were tried under every condition.
+// Chooses among the settings that were tried under every condition.
 Choice choice_for_all_conditions(const Grid& grid, const Asked& asked) {
   std::map<std::vector<std::uint32_t>, std::pair<GridPoint, std::size_t>> settings;
   for (const GridPoint& point : grid.points) {

@@ -15,7 +15,7 @@ std::size_t count_points(const Grid& grid, Wanted wanted) {
   return static_cast<std::size_t>(std::count_if(grid.points.begin(), grid.points.end(), wanted));
 }
 
-// Which settings a one-off fault tripped.
+// Says which settings had false alarms from a one-off fault: "3 of 8 settings, this one too".
 std::string tripped_by(const Conclusion& c, const std::string& fault, bool are_many) {
   const Grid& grid = c.grid;
   const auto is_tripped = [&](const GridPoint& point) {
@@ -68,7 +68,8 @@ void add_left_out(const Conclusion& c, std::vector<Remark>& out) {
                                   " may still include a scripted fault; --down-to leaves it out."});
 }
 
-// The conclusion judges without one-off faults. The full table and the exit code count them.
+// The conclusion ignores one-off faults, but the full table and the exit code count them. Adds a
+// note where the two verdicts differ.
 void add_counted_standing(const Conclusion& c, std::vector<Remark>& out) {
   const auto& best = c.choice.best;
   if (c.asked.limits.empty() || !best) return;

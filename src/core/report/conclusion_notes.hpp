@@ -1,19 +1,19 @@
 #pragma once
-// What a reader must know beside a conclusion, and what was run.
+// The cautions that go with a conclusion, and the facts of its run.
 
 #include "conclusion_words.hpp"
 
 namespace flatline::report {
 
-/// What the rates leave out, and what the figures do not say.
+/// Notes on the faults that the rates leave out, and on other limits of the figures.
 std::vector<Remark> cautions_of(const Conclusion& conclusion);
 
-/// That the rate of one node is an average, if watched nodes differ. Otherwise empty.
+/// A note that the rate per node is an average. Empty unless the watched nodes differ.
 std::string average_note(const Conclusion& conclusion);
 
 std::vector<std::string> facts_of(const Conclusion& conclusion);
 
-/// The text with a capital letter at its beginning.
+/// Makes the first letter a capital.
 std::string capitalised(std::string text);
 
 }  // namespace flatline::report

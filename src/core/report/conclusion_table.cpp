@@ -1,4 +1,4 @@
-// The few settings that stand beside a conclusion.
+// The short table of settings that goes with a conclusion.
 
 #include <algorithm>
 
@@ -18,7 +18,8 @@ void add_setting_row(const Conclusion& c, const std::string& name, const GridPoi
   table.rows.push_back(std::move(row));
 }
 
-// All of a few settings. Else the trade-offs around the choice, and the next best.
+// Lists all settings if there are few. Otherwise lists the trade-offs around the choice, and the
+// next best setting.
 std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few) {
   std::vector<GridPoint> shown = c.choice.trade_offs;
   if (are_few) shown.assign(c.grid.points.begin(), c.grid.points.end());
@@ -27,7 +28,7 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few) {
     if (std::none_of(shown.begin(), shown.end(), is_it)) shown.push_back(other);
   };
   if (const auto& next = c.choice.cheaper ? c.choice.cheaper : c.choice.second) add(*next);
-  // Where the choice beats nearly all others, these show by how much.
+  // If the list is still short, the best settings of other detectors show how far the choice leads.
   constexpr std::size_t kShortList = 5;
   for (const GridPoint& rival : c.choice.rivals) {
     if (shown.size() < kShortList) add(rival);

@@ -109,7 +109,7 @@ class ConclusionWriter {
            name(best);
   }
 
-  // The interval is named if it is wider than two bins of the histogram.
+  // Mentions the confidence interval only if it is wider than two bins of the histogram.
   [[nodiscard]] std::string time_said(const GridPoint& point) const {
     constexpr double kNarrow = 1.04;
     const Estimate& time = point.time;
@@ -171,7 +171,7 @@ class ConclusionWriter {
   }
 
   void add_alternatives(const GridPoint& best) {
-    // The table of conditions needs the room more.
+    // On a short screen, the table of conditions has priority over the alternatives.
     const Priority priority = has_conditions() ? Priority::useful : Priority::important;
     const bool is_acceptable =
         choice_.ground != Ground::nearest && choice_.ground != Ground::too_noisy;

@@ -11,7 +11,7 @@
 
 namespace flatline::report {
 
-/// A short screen leaves out the later kinds first.
+/// When the screen is too short, remarks of the later priorities are dropped first.
 enum class Priority : std::uint8_t { essential, important, useful, page_only };
 
 struct Remark {
@@ -21,8 +21,8 @@ struct Remark {
 
 struct ConclusionWords {
   std::string headline;         ///< Without a full stop.
-  std::vector<Remark> answer;   ///< What the choice does and costs, and what comes next.
-  std::vector<Remark> grounds;  ///< How it was chosen, what is left out, and what to try.
+  std::vector<Remark> answer;   ///< The figures of the choice, and the alternatives.
+  std::vector<Remark> grounds;  ///< The rule of the choice, cautions and advice.
   /// The best trade-offs, or the choice under each condition. It has no rows for a single setting.
   PageTable table;
   std::vector<std::string> facts;  ///< "52 settings", "21 nodes"
@@ -33,7 +33,8 @@ ConclusionWords words_of(const Conclusion& conclusion);
 /// The table of ConclusionWords. It lists all settings if there are at most `few`.
 PageTable short_table(const Conclusion& conclusion, std::size_t few);
 
-/// Makes the heading of such a table say how many of the conditions its rows show, if any vary.
+/// Makes the first heading of a short_table() say how many conditions its rows show. Does nothing
+/// if no condition varies.
 void update_condition_heading(const Conclusion& conclusion, PageTable& table);
 
 }  // namespace flatline::report

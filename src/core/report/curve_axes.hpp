@@ -1,5 +1,5 @@
 #pragma once
-// The ticks of the two axes of the curves, in the words that people use.
+// The ticks of the curves' two axes, with labels in everyday units.
 
 #include <vector>
 

@@ -27,7 +27,7 @@ double distance_between(Pixel a, Pixel b) {
   return std::hypot(a.x - b.x, a.y - b.y);
 }
 
-// More points of a line than this cannot be told apart.
+// Thins out long lines, whose points could not be told apart. Keeps the choice.
 ShownPanel with_fewer_points(ShownPanel panel) {
   constexpr std::size_t kMostPointsOfLine = 120;
   for (ShownLine& line : panel.lines) {
@@ -46,8 +46,8 @@ class PanelPainter {
   PanelPainter(const Curves& curves, const ShownPanel& panel, double width)
       : curves_(curves), grid_(*curves.grid), panel_(panel), width_(width) {}
 
-  /// `has_legend`: a list names the lines or points. Without it the result is empty if the name of
-  /// a point finds no room beside it.
+  /// With `has_legend`, a legend names the lines or points. Without it, each point gets its name
+  /// beside it, and the result is empty if a name finds no room.
   std::optional<Scene> paint(bool has_legend) {
     scene_.width = width_;
     add_heading();
@@ -71,7 +71,7 @@ class PanelPainter {
     const GridPoint* point;
     const ShownLine* line;
     Pixel at;
-    bool is_marked;  // else it is a speck without a label
+    bool is_marked;  // otherwise a small dot without a label
   };
 
   [[nodiscard]] bool is_narrow() const { return width_ < kNarrowPanel && !curves_.is_for_print; }
@@ -105,7 +105,8 @@ class PanelPainter {
     scene_.height = y + 4;
   }
 
-  // What the strip proves. Its place below the axis alone would say that it is best.
+  // States the bound that holds for the strip's settings. Without this note, their place below the
+  // axis would suggest that they are the best.
   [[nodiscard]] std::vector<std::string> strip_note() const {
     const std::string bound = times_said(Estimate{kAbsent, kAbsent, curves_.strip_bound});
     const bool is_weak =
@@ -118,7 +119,7 @@ class PanelPainter {
   void lay_out(double top) {
     const double left = is_narrow() ? 62 : 104;
     plot_ = {left, top, width_ - 2, top + std::clamp(0.76 * width_, 280.0, 390.0)};
-    // All panels have strips of one height, so that their axes stand side by side.
+    // The strips of all panels have the same height, so that their axes line up.
     std::ptrdiff_t rows = 0;
     for (const ShownPanel& panel : curves_.panels)
       rows =
@@ -149,7 +150,7 @@ class PanelPainter {
     wanted_ = {plot_.left, curves_.most > 0 ? upright().at(curves_.most) : plot_.top,
                curves_.within > 0 ? across().at(curves_.within) : plot_.right, plot_.bottom};
     scene_.shapes.push_back({ShapeRole::wanted, corners_of(wanted_)});
-    // The strip belongs to the corner only if its settings are proved to be so quiet.
+    // The shading extends into the strip only if the strip's bound meets the limit on the rate.
     if (strip_.bottom > strip_.top && !curves_.is_strip_in_doubt())
       scene_.shapes.push_back({ShapeRole::wanted, corners_of({wanted_.left, strip_.top,
                                                               wanted_.right, strip_.bottom})});
@@ -224,7 +225,7 @@ class PanelPainter {
       if (is_dense && !is_choice)
         one.is_marked = !(last_marked && is_near(*last_marked)) &&
                         !(chosen != own.end() && is_near(chosen->at));
-      // The fastest setting of the strip is the one that people look for.
+      // The fastest setting in the strip always gets a mark, because readers look for it.
       if (curves_.is_below(*one.point) && !std::exchange(has_strip_mark, true))
         one.is_marked = true;
       if (one.is_marked) last_marked = one.at;
@@ -235,7 +236,7 @@ class PanelPainter {
     }
   }
 
-  // The runs of a line's points that have a measured rate.
+  // Splits a line into runs of consecutive points that have a measured rate.
   [[nodiscard]] std::vector<std::vector<const GridPoint*>> runs_of(const ShownLine& line) const {
     std::vector<std::vector<const GridPoint*>> runs(1);
     for (const GridPoint* point : line.points) {
@@ -249,7 +250,8 @@ class PanelPainter {
     return runs;
   }
 
-  // A line through rates. It runs along the axis where they are below it, or else it ends there.
+  // The path through the rates of a run. Where the rates fall below the axis, the path follows the
+  // axis if `follows_axis` is set, and is interrupted otherwise.
   template <typename RateOf>
   std::vector<std::vector<Pixel>> paths_of(const std::vector<const GridPoint*>& run,
                                            bool follows_axis, RateOf rate_of) const {
@@ -273,7 +275,7 @@ class PanelPainter {
     return paths;
   }
 
-  // An interval that lacks an end is open there.
+  // Where a confidence interval has no end, the band reaches the edge of the plot.
   [[nodiscard]] std::vector<Pixel> band_of(const std::vector<const GridPoint*>& run) const {
     std::vector<Pixel> band = paths_of(run, true, [&](const GridPoint& p) {
                                 return p.rate.has_hi() ? p.rate.hi : curves_.rate_hi;
@@ -386,8 +388,8 @@ class PanelPainter {
     return add_point_labels(scene_, placer_, labels);
   }
 
-  // People decide where false alarms are rare, so the lowest points choose first. In the strip the
-  // fastest matter most.
+  // Readers choose among settings with rare false alarms, so the lowest points get their labels
+  // first. At equal height, the fastest come first.
   void label_values() {
     if (!panel_.detector) return;
     std::vector<PointLabel> labels;

@@ -17,7 +17,7 @@ namespace {
 constexpr double kInsideEdge = 1.1;  // A mark at the very end of the axis would be cut.
 constexpr std::size_t kMostLines = 5;
 
-// At most `most` of the numbers below `count`, evenly, with `wanted` in place of the nearest.
+// Picks at most `most` evenly spaced indices below `count`. `wanted` replaces the nearest one.
 std::vector<std::size_t> evenly_with(std::size_t count, std::size_t most,
                                      std::optional<std::size_t> wanted) {
   std::vector<std::size_t> out = evenly(count, most);
@@ -52,7 +52,7 @@ ShownPanel shown_panel(const Grid& grid, GridPanel panel, std::size_t condition,
         if (is_same_setting(grid, *point, *chosen)) out.choice = point;
       }
     }
-    // Other detectors show the interval of the choice too.
+    // The panels of other detectors also keep the line with the choice's heartbeat interval.
     const auto parameter = grid.detectors[first.detector].line;
     if (parameter && grid.id_of(first, *parameter) == grid.id_of(*chosen, *parameter))
       chosen_line = l;
@@ -98,7 +98,7 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
     for (const std::size_t i : kept) curves.panels.push_back(std::move(all[i]));
     curves.hidden_panels += all.size() - kept.size();
   }
-  // Two conditions stand side by side.
+  // With two conditions, the matching panels stand side by side.
   if (conditions.size() == 2 && curves.panels.size() % 2 == 0 && has_panels_by_condition(grid)) {
     std::vector<ShownPanel> paired;
     const std::size_t half = curves.panels.size() / 2;
@@ -118,7 +118,8 @@ std::vector<const GridPoint*> shown_points(const Curves& curves) {
   return out;
 }
 
-// A line ends with its first point in the strip: the slower ones would only stretch the axis.
+// The longest time that the axis must show. A line ends at its first point in the strip, because
+// slower points would only stretch the axis.
 double slowest_of_interest(const Curves& curves) {
   double slowest = curves.within;
   for (const ShownPanel& panel : curves.panels) {

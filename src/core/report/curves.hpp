@@ -13,7 +13,7 @@
 namespace flatline::report {
 
 struct ShownLine : GridLine {
-  int series = 0;  ///< The same for one interval in all panels.
+  int series = 0;  ///< Its colour. One heartbeat interval has the same colour in all panels.
 };
 
 struct ShownPanel {
@@ -30,42 +30,45 @@ struct Curves {
   const Grid* grid = nullptr;
   std::vector<ShownPanel> panels;
   std::size_t hidden_panels = 0;
-  /// The wanted corner: seconds, and false alarms a second. NaN: no limit.
+  /// The limits of the shaded corner, in seconds and in false alarms per second. NaN: no limit.
   double within = kAbsent, most = kAbsent;
-  std::string wanted;     ///< Written into it.
-  bool is_asked = false;  ///< The corner is that of targets.
+  std::string wanted;     ///< The label of the corner.
+  bool is_asked = false;  ///< The corner shows the user's targets.
   bool has_bands = true;
-  bool is_for_print = false;  ///< Each rate stays on one line, however narrow a panel is.
+  bool is_for_print = false;  ///< Labels of rates are not folded, even in a narrow panel.
 
   // All panels have the same axes.
   double time_lo = 0, time_hi = kAbsent, rate_lo = 0, rate_hi = 0;
   bool draws_always_suspecting =
-      false;  ///< Settings that suspect all the time are drawn: there are no others.
+      /// Set if all settings suspect healthy nodes all the time. Only then are such settings drawn.
+      false;
   std::size_t drawn = 0, always_suspecting = 0, untimed = 0,
-              slow = 0;          ///< Of the points of `panels`.
+              /// The numbers of points in `panels` that are drawn, and that are left out for each
+              /// reason.
+      slow = 0;
   double strip_bound = kAbsent;  ///< The rates in the strip are below this. NaN: there is no strip.
 
-  /// Whether the settings in the strip may err more often than is wanted.
+  /// Whether the settings in the strip may exceed the limit on the rate.
   [[nodiscard]] bool is_strip_in_doubt() const { return strip_bound > most * (1 + 1e-4); }
   [[nodiscard]] bool is_drawn(const GridPoint& point) const;
-  /// Whether it lies in the strip below the axis.
+  /// Whether the point lies in the strip: the band below the axis for rates too low to plot.
   [[nodiscard]] bool is_below(const GridPoint& point) const {
     return !(point.rate.mean >= rate_lo);
   }
 };
 
-/// With the choice and the wanted corner of a conclusion. `grid` is its grid, or that of another
-/// state of the same table.
+/// The curves of `grid`, with the choice and the targets of `conclusion`. `grid` is the
+/// conclusion's own grid, or the grid of another state of the same table.
 Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t most_conditions = 12,
                  std::size_t most_panels = 18);
 
-/// The parameter along the lines. REQUIRES: the panel has a detector.
+/// The parameter that varies along each line. REQUIRES: the panel has a detector.
 std::size_t dial_of(const Grid& grid, const ShownPanel& panel);
 
-/// How to read them, and what is left out.
+/// Explains how to read the curves, and what they leave out.
 std::string curves_caption(const Curves& curves);
 
-/// Each panel, `width` wide. REQUIRES: curves.drawn > 0.
+/// One scene for each panel, `width` pixels wide. REQUIRES: curves.drawn > 0.
 std::vector<Scene> panel_scenes(const Curves& curves, double width);
 
 }  // namespace flatline::report

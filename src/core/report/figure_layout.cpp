@@ -34,7 +34,8 @@ std::vector<Tick> decades_of(const PrintAxis& axis) {
   return ticks;
 }
 
-// The ticks of an axis that shows `shift` more than `axis`. Rounder values get their labels first.
+// The ticks of a scale whose values are those of `axis` plus `shift`. Rounder values get their
+// labels first.
 std::vector<Tick> ticks_along(const PrintAxis& axis, double shift, double width) {
   constexpr double kGap = 14;
   const Scale scale(true, axis.lo, axis.hi, 0, width);
@@ -158,7 +159,7 @@ PrintedLine printed_line(const FigureLine& line, const PrintAxis& y) {
       out.formulas.emplace_back(point.x, point.formula);
     if (!point.y.has_mean() || !point.is_joined) continue;
     out.joined.emplace_back(point.x, point.y.mean);
-    // An interval that lacks an end is open there.
+    // Where a confidence interval has no end, the band reaches the edge of the plot.
     out.band.emplace_back(point.x, point.y.has_hi() ? within(point.y.hi) : y.hi);
     lower.emplace_back(point.x, point.y.has_lo() ? within(point.y.lo) : y.lo);
   }

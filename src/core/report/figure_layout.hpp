@@ -1,5 +1,6 @@
 #pragma once
-// What the two forms of a figure have in common: sizes in points, ranges, ticks and styles.
+// The layout that a figure's SVG and pgfplots forms share: sizes in points, ranges, ticks and
+// styles.
 
 #include <array>
 #include <cstdint>
@@ -19,20 +20,20 @@ inline constexpr double kOneColumn = 240, kTwoColumns = 504;
 struct PrintStyle {
   std::string_view colour;  ///< RRGGBB
   std::string_view dashes;  ///< Lengths on and off, in points; empty: solid.
-  int corners;              ///< Of its mark; 0: a circle.
-  int turned;               ///< Degrees from a corner that points up.
+  int corners;              ///< The number of corners of the mark; 0 for a circle.
+  int turned;               ///< Rotation in degrees; at 0 a corner points up.
 };
 const PrintStyle& print_style(std::size_t series);
 
 /// The option of TikZ for PrintStyle::dashes, after a comma; empty for a solid line.
 std::string dash_pattern(std::string_view dashes);
 
-/// A picture as a file that \input takes, and pdflatex too.
+/// Wraps a picture into a file that works with \input, and with pdflatex alone.
 std::string tex_figure(const std::string& picture, const std::string& caption, bool is_wide);
 
 struct PrintAxis {
   double lo = 1, hi = 10;
-  std::vector<Tick> ticks;  ///< A label "^-3" is that power of ten.
+  std::vector<Tick> ticks;  ///< The label "^-3" means ten to the power of -3.
 };
 
 struct PanelLayout {
@@ -60,22 +61,24 @@ struct FigureLayout {
   explicit FigureLayout(const Figure& figure);
 
   double width = 0, height = 0;
-  double plot_height = 0, above = 0;  ///< Of a panel's plotting area, and of the room above it.
+  /// The heights of a panel's plotting area and of the margin above it.
+  double plot_height = 0, above = 0;
   std::vector<PanelLayout> panels;
   std::vector<LegendItem> legend;  ///< The series, then the marks of bounds and of formulas.
 };
 
-/// About how wide a text is in letters of 8 pt.
+/// The approximate width of a text in letters of 8 pt.
 double print_width(std::string_view text);
 
-/// The height at which a point is drawn; 0: on the lower edge.
+/// The value at which a point is drawn: its mean, or else its upper bound. 0 is the lower edge.
 inline double height_of(const FigurePoint& point) {
   return point.y.has_mean() ? point.y.mean : point.y.hi;
 }
 
 using PrintPath = std::vector<std::pair<double, double>>;
 
-/// What is drawn of a line.
+/// The parts of a line: its path, its confidence band, and the marks of measured values, of upper
+/// bounds and of formulas.
 struct PrintedLine {
   PrintPath joined, band, seen, bounds, formulas;
 };

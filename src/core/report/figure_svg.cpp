@@ -143,7 +143,7 @@ class FigureSvg {
       if (!figure_.has_bands) printed.band.clear();
       svg_.begin_group("", figure_.series[line.series].label);
       const std::string colour(style.colour);
-      // The band of a single point is a stroke.
+      // The band of a single point has no width, so it is drawn as a stroke.
       svg_.print_shape({placed(printed.band), true}, printed.joined.size() == 1
                                                          ? Pen{colour, "", 2, 0.3}
                                                          : Pen{"", colour, 0, 0.12});

@@ -1,4 +1,4 @@
-// A figure for pgfplots. Its width follows the line, and its letters are those of the paper.
+// Writes a figure for pgfplots. The figure takes its width and its font from the paper.
 
 #include <algorithm>
 #include <sstream>
@@ -9,7 +9,8 @@
 namespace flatline::report {
 namespace {
 
-// LaTeX has defined \@nodocument until a document begins, so the file knows whether it is alone.
+// LaTeX defines \@nodocument only until a document begins. The file uses that to tell whether it is
+// compiled alone.
 constexpr std::string_view kTexOpening =
     R"(% Made by flatline figure. In a paper with \usepackage{pgfplots}:
 %   \begin{FIGURE}\input{THIS FILE}\caption{\flatlinecaption}\end{FIGURE}
@@ -197,7 +198,7 @@ std::vector<std::pair<std::string, std::string>> signs_in_formulas() {
 }  // namespace
 
 std::string tex_text(std::string_view text) {
-  // pdflatex has these signs in formulas only, or prints others for them.
+  // pdflatex prints these signs correctly only in math mode.
   static const std::vector<std::pair<std::string, std::string>> kInFormulas = signs_in_formulas();
   std::string out;
   while (!text.empty()) {
@@ -210,7 +211,7 @@ std::string tex_text(std::string_view text) {
     }
     const char c = text.front();
     if (std::string_view("#$%&_{}").find(c) != std::string_view::npos) out += '\\';
-    // Two hyphens would become a dash, and a number stays with its percent sign.
+    // Keeps two hyphens from becoming a dash, and a number beside its percent sign.
     if (text.starts_with("--") || text.starts_with(" %")) {
       out += c == '-' ? "-{}" : "~";
     } else {

@@ -10,7 +10,8 @@
 namespace flatline::report {
 namespace {
 
-constexpr std::size_t kMostLoosePoints = 8;  // in one panel: there are so many colours
+// without a dial in one panel, because there are 8 colours
+constexpr std::size_t kMostLoosePoints = 8;
 
 void add_part(std::string& list, const std::string& part) {
   if (!part.empty()) list.append(list.empty() ? "" : ", ").append(part);
@@ -20,7 +21,7 @@ bool is_phi(const GridDetector& detector) {
   return detector.name == detector.kind && detector.kind.starts_with("phi_");
 }
 
-// Numbers rise, and words keep the order of the table.
+// Sorts numbers in ascending order. Words keep the order of the table.
 bool comes_before(const Grid& grid, std::size_t parameter, const GridPoint& a, const GridPoint& b) {
   const auto key = [&](const GridPoint& point) {
     const double number = grid.value_of(point, parameter).number;

@@ -51,7 +51,7 @@ std::string condition_said(const Rows& rows, const Row& row) {
   return joined(parts, ", ");
 }
 
-// The limit on false alarms that is hardest to keep, or null.
+// The strictest limit on false alarms, or null.
 const Limit* strictest_rate(const Asked& asked, double nodes) {
   const auto of_node = [&](const Limit& limit) {
     return limit.measure == Measure::alarms_of_cluster
@@ -67,7 +67,7 @@ const Limit* strictest_rate(const Asked& asked, double nodes) {
   return out;
 }
 
-// The number of `key` in order of appearance.
+// Numbers the keys in the order of their first appearance.
 template <typename Key>
 std::uint32_t number_in(std::map<Key, std::uint32_t>& numbers, const Key& key) {
   return numbers.try_emplace(key, static_cast<std::uint32_t>(numbers.size())).first->second;
@@ -78,7 +78,7 @@ class GridReader {
   GridReader(const Source& source, const Asked& asked, const OneOffAlarms& one_offs,
              const std::string& state)
       : source_(source), asked_(asked), one_offs_(one_offs) {
-    // Of several limits on time, the first has the axis.
+    // If there are several limits on time, the axis shows the measure of the first.
     for (auto limit = asked.limits.rbegin(); limit != asked.limits.rend(); ++limit) {
       if (limit->is_rate()) continue;
       time_state_ = limit->state;
@@ -199,7 +199,7 @@ class GridReader {
     }
   }
 
-  // Names need the whole table, because they tell only of what varies.
+  // Runs after the whole table is read, because a name mentions only the parameters that vary.
   void name_points() {
     std::vector<std::pair<std::string, std::string>> labels(labels_.size());
     for (const auto& [label, id] : labels_) labels[id] = label;
@@ -233,7 +233,7 @@ class GridReader {
   const OneOffAlarms& one_offs_;
   std::string time_state_, rate_state_;
   Grid grid_;
-  results::Table samples_;  // a row of each label and state
+  results::Table samples_;  // one row for each label and state
   std::set<std::pair<std::string, std::string>> sampled_;
   std::vector<std::string> causes_;
   std::vector<std::map<std::string, std::uint32_t>> value_numbers_;

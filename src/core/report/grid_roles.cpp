@@ -11,7 +11,7 @@
 namespace flatline::report {
 namespace {
 
-// An object of JSON as "parts=100 at_once=2", which lines can break.
+// Writes a JSON object as "parts=100 at_once=2", so that a line can break between its members.
 std::string without_braces(const std::string& object) {
   std::string out;
   for (const char c : object) {
@@ -20,8 +20,8 @@ std::string without_braces(const std::string& object) {
   return out;
 }
 
-// A logarithmic axis has values such as 918.9 ms. They get the fewest digits that keep them
-// within 1 % and apart. Values that someone may have typed keep all their digits.
+// A logarithmic sweep has values such as 918.9 ms. Rounds them to the fewest digits that keep them
+// distinct and within 1 %. Values that look typed by hand keep all their digits.
 void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
   constexpr int kTyped = 3, kAll = 10;
   constexpr double kNear = 0.01;
@@ -34,7 +34,7 @@ void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
       value.said = value.text.substr(std::min(value.text.find(' '), value.text.size() - 1) + 1);
   }
   const bool are_typed = std::all_of(values.begin(), values.end(), [](const GridValue& value) {
-    const double number = value.number;  // 1.125 is typed, too
+    const double number = value.number;  // 1.125 counts as typed, too
     return std::isnan(number) || number == std::floor(number) ||
            in_digits(number, kTyped) == number || in_digits(2 * number, kTyped) == 2 * number;
   });
@@ -69,7 +69,7 @@ std::optional<std::size_t> interval_among(const std::vector<Parameter>& paramete
   return std::nullopt;
 }
 
-// Protocols and plug-ins declare no dial, so its name has to tell.
+// Protocols and plug-ins declare no dial, so this guesses it from the parameter's name.
 bool sounds_like_dial(const std::string& name) {
   constexpr std::array kDialWords{"timeout",    "threshold", "margin", "suspic",
                                   "dead_after", "duration",  "fail"};
@@ -77,7 +77,7 @@ bool sounds_like_dial(const std::string& name) {
                      [&](const char* word) { return name.find(word) != std::string::npos; });
 }
 
-// `used`: of each parameter, the values that this detector's settings have.
+// `used` has, for each parameter, the values that occur in this detector's settings.
 void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>>& used,
                      const std::string& own_dial, GridDetector& detector) {
   const std::vector<Parameter>& parameters = grid.table.parameters;

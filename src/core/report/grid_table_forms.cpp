@@ -7,7 +7,7 @@
 namespace flatline::report {
 namespace {
 
-// A number stays on the line of its unit.
+// Keeps a number on the same line as its unit.
 std::string with_whole_units(const std::string& text) {
   constexpr std::size_t kLongestUnit = 4;  // " min"
   const std::size_t last = text.rfind(' ');

@@ -16,7 +16,8 @@ namespace {
 constexpr std::size_t kMostDialRows = 14;
 constexpr const char* kTrippedSign = "\u2020";
 
-// Each column names its line and what the messages cost. A line without a name gets `content`.
+// Each heading has the name of a line and its messages per second. `content` heads a line without a
+// name.
 GridTable table_with_heading(const ShownPanel& panel, const std::string& corner,
                              const std::string& content) {
   GridTable table{panel.title, panel.condition, {{{corner, ""}}}};
@@ -56,7 +57,7 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
       by_value.try_emplace(grid.value_of(*point, dial).number, panel.lines.size(), nullptr)
           .first->second[l] = point;
   }
-  // Of many values, those beyond the last false alarm tell least.
+  // Of many dial values, only a few beyond the last false alarm are worth a row.
   constexpr std::size_t kQuietRows = 3;
   std::size_t telling = kMostDialRows, place = 0;
   for (const auto& [value, points] : by_value) {
@@ -88,12 +89,12 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
   return table;
 }
 
-// A time is a bound only if its whole interval keeps it.
+// Whether the printed time also covers the upper end of its confidence interval.
 bool is_time_bound(const GridPoint& point) {
   return std::isfinite(point.time.hi) && time_rounded_up(point.time.hi) == time_cell(point);
 }
 
-// Of each line the fastest setting that keeps the limit; null if it has none.
+// For each line, the fastest setting that meets the limit; null if the line has none.
 Candidates keeping(const ShownPanel& panel, double most, bool surely) {
   Candidates out;
   for (const ShownLine& line : panel.lines) {
@@ -109,14 +110,14 @@ Candidates keeping(const ShownPanel& panel, double most, bool surely) {
   return out;
 }
 
-// Of all its lines; null if there is none.
+// The panel's fastest setting that surely meets the limit; null if there is none.
 const GridPoint* fastest_keeping(const ShownPanel& panel, double most) {
   Candidates all = keeping(panel, most, true);
   std::erase(all, nullptr);
   return all.empty() || !panel.detector ? nullptr : fastest_of(all);
 }
 
-// The usual limits and the one that was asked, down to the first that no setting surely keeps.
+// The usual limits, down to the first that no setting surely meets, and the user's own limit.
 std::vector<double> limits_to_show(const Curves& curves) {
   std::vector<double> limits{kOnceAnHour, kOnceADay, kOnceAWeek, kOnceAMonth, kOnceAYear};
   const auto is_asked = [&](double most) {

@@ -28,15 +28,17 @@ struct GridTables {
   std::string caption;
 };
 
-/// For each panel: the false alarms and the time of each value of the dial.
+/// One table for each panel, with the false alarms and the detection time at each value of the
+/// dial.
 GridTables setting_tables(const Curves& curves, const Conclusion& conclusion);
 
-/// For each panel: the fastest value of the dial that keeps each of some usual limits.
+/// One table for each panel, with the fastest value of the dial for each usual limit on false
+/// alarms.
 GridTables limit_tables(const Curves& curves);
 
 std::string grid_table_html(const GridTable& table);
 
-/// The tables below each other. REQUIRES: there is one.
+/// Draws the tables one below the other. REQUIRES: there is a table.
 Svg grid_tables_svg(const GridTables& tables, const std::string& title);
 
 }  // namespace flatline::report

@@ -10,18 +10,18 @@ namespace flatline::report {
 
 /// "99 % of crashes within", "a crash on average within".
 std::string time_words(const Grid& grid);
-/// Whose false alarms the rates are: "one node", "one pair", "the cluster".
+/// What the rates refer to: "one node", "one pair" or "the cluster".
 std::string rate_unit(const Grid& grid);
 /// For a table: "5.1 s", "never", "unknown".
 std::string time_cell(const GridPoint& point);
 /// For a table: "6 a year", "none seen".
 std::string rate_cell(const Grid& grid, const GridPoint& point);
-/// Messages a second, with two digits.
+/// Messages per second, with two digits.
 std::string messages_cell(const GridPoint& point);
 /// "99 % of crashes"
 std::string_view crashes_words(const Grid& grid);
 std::string_view standing_word(Standing standing);
-/// time_cell(), but rounding does not carry a time past the limit that it keeps.
+/// Like time_cell(point), but a time within the limit is never rounded up beyond the limit.
 std::string time_cell(const Conclusion& conclusion, const GridPoint& point);
 /// "99 %", "mean"
 std::string_view time_heading(const Grid& grid);

@@ -9,9 +9,10 @@ namespace flatline::report {
 namespace {
 
 constexpr double kNoPlace = std::numeric_limits<double>::infinity();
-constexpr double kSameSpot = 4;  // Only colour tells such marks apart.
+constexpr double kSameSpot = 4;  // Marks this close count as one place.
 
-// Curves fall to the right, so there is most room above right and below left.
+// In order of preference. Curves fall to the right, so the most room is at the upper right and the
+// lower left.
 constexpr std::array<Pixel, 16> kDirections{{{1, -1},
                                              {-1, 1},
                                              {2, -1},
@@ -93,7 +94,7 @@ bool LabelPlacer::is_free(const Frame& box) const {
 }
 
 int LabelPlacer::lines_through(const Frame& box) const {
-  // The letters fill less than their box.
+  // The letters are less high than their box.
   const Frame ink{box.left - 1, box.top + 1, box.right + 1, box.bottom - 1};
   return static_cast<int>(std::count_if(
       segments_.begin(), segments_.end(),

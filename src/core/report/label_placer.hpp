@@ -9,13 +9,14 @@
 
 namespace flatline::report {
 
-/// Labels never leave the area, and never cover each other, a mark or a line. The label that
-/// comes first chooses first.
+/// Labels stay inside the area, and never cover each other, a mark or a line. An earlier label has
+/// priority over a later one.
 class LabelPlacer {
  public:
   explicit LabelPlacer(const Frame& area) : area_(area) {}
 
-  /// `is_named`: a label next to this mark would read as its name.
+  /// If `is_named` is set, other labels keep away, because readers would take them for this mark's
+  /// name.
   void add_mark(Pixel at, double radius, bool is_named);
   void add_line(const std::vector<Pixel>& points);
   void add_box(const Frame& box) { boxes_.push_back(box); }
@@ -24,8 +25,8 @@ class LabelPlacer {
   [[nodiscard]] bool is_free(const Frame& box) const;
   [[nodiscard]] int lines_through(const Frame& box) const;
 
-  /// Puts the label next to the mark at `point`, and nearer to it than to any other mark. Nothing
-  /// if there is no room.
+  /// Puts the label next to the mark at `point`, nearer to that mark than to any other. Returns
+  /// nothing if there is no room.
   std::optional<SceneLabel> beside(Pixel point, double radius, const SceneLabel& label);
 
   /// A label and the line that leads from its mark to it.
@@ -33,8 +34,8 @@ class LabelPlacer {
     SceneLabel label;
     Pixel from{}, to{};
   };
-  /// Puts the label between `nearest` and `furthest` away from the mark. `may_cover_lines` is for a
-  /// label that has a ground of its own.
+  /// Puts the label at a distance between `nearest` and `furthest` from the mark. `may_cover_lines`
+  /// suits a label with an opaque background.
   std::optional<LabelWithLeader> with_leader(Pixel point, double radius, const SceneLabel& label,
                                              double nearest, double furthest,
                                              bool may_cover_lines = false);
@@ -45,7 +46,7 @@ class LabelPlacer {
     double radius;
     bool is_named;
   };
-  /// How much further the nearest other mark is from the box than `point` is.
+  /// The box's distance to the nearest other named mark, minus its distance to `point`.
   [[nodiscard]] double clearance_of(const Frame& box, Pixel point) const;
   [[nodiscard]] bool is_clear_way(Pixel from, Pixel to) const;
 

@@ -34,7 +34,7 @@ bool is_markup(std::string_view text, std::size_t at) {
     case '_':
       return !is_word_character(before) || !is_word_character(after);
     case '~':
-    case '$':  // These act in pairs, and a pair cannot end after a blank.
+    case '$':  // These marks act in pairs, and a pair cannot end after a blank.
       return before != ' ' && text.find(text[at]) < at;
     case '(':  // A link or an image.
       return before == ']';
@@ -48,8 +48,9 @@ bool continues_tag(std::string_view rest) {
   return !rest.empty() && !is_digit(rest.front()) && rest.front() != ' ' && rest.front() != '=';
 }
 
-// The length of the `code` that `text` begins with; 0 if there is none. Code has no effect, and
-// flatline's own texts use it. Code that holds markup does not count, since renderers differ on it.
+// The length of the `code` span that `text` begins with; 0 if there is none. Such spans stay
+// unescaped: they are harmless, and flatline's own texts use them. A span that contains markup does
+// not count, because renderers treat it differently.
 std::size_t code_length(std::string_view text) {
   const std::size_t end = text.starts_with('`') ? text.find('`', 1) : 0;
   if (end < 2 || end == std::string_view::npos || text.substr(end + 1).starts_with('`')) return 0;
@@ -62,7 +63,8 @@ std::size_t code_length(std::string_view text) {
   return end + 1;
 }
 
-// The same for a link to a neighbouring page of the manual: [glossary](RESULTS.md#glossary).
+// The length of the link to a page of the manual that `text` begins with, such as
+// [glossary](RESULTS.md#glossary); 0 if there is none.
 std::size_t manual_link_length(std::string_view text) {
   if (!text.starts_with('[')) return 0;
   const auto end_of_name = [&](std::size_t at) {
@@ -103,7 +105,8 @@ std::string markdown_words(std::string_view text) {
 
 std::string markdown_paragraph(std::string_view text) {
   std::string out = markdown_words(text.substr(std::min(text.find_first_not_of(' '), text.size())));
-  // A heading, a quotation, a rule, a list, or the definition of a link.
+  // Escapes a first character that would begin a heading, a quotation, a rule, a list or the
+  // definition of a link.
   const std::size_t mark = std::min(out.find_first_not_of("0123456789"), out.size());
   const std::string_view rest = std::string_view(out).substr(mark);
   const bool is_item =

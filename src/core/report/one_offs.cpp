@@ -52,7 +52,8 @@ void lower_rates(Row& row, double left_out) {
   row.measures[static_cast<std::size_t>(Measure::mistakes)].mean = all - left_out;
 }
 
-// Returns whether `hourly` is lower than the row's bound.
+// Lowers the row's upper bounds to `hourly`. Returns false, and changes nothing, unless `hourly` is
+// lower.
 bool lower_bounds(Row& row, double hourly) {
   const double share = hourly / row.of(Measure::mistake_rate).hi;
   if (!(share > 0 && share < 1)) return false;
@@ -90,7 +91,8 @@ Result<OneOffAlarms> OneOffAlarms::read(const GridInput& input, const Asked& ask
 }
 
 double OneOffAlarms::bound_without(const Row& row) const {
-  // The bound of a tripped row needs the troubles of its world, and conditions change these.
+  // For a row with false alarms, the bound depends on the scenario's faults. Conditions may change
+  // these, so the bound is then unknown.
   const bool is_known =
       asked_->bound_without_one_offs && (!(row.mistakes() > 0) || source_->conditions.empty());
   return is_known ? asked_->bound_without_one_offs(row) : kAbsent;
@@ -118,7 +120,7 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
            (static_cast<double>(listed.size()) >= row.mistakes() ||
             (runs <= 1 && std::all_of(faults.spans.begin(), faults.spans.end(), is_before_end)));
   };
-  constexpr double kNotable = 10;  // times the false alarms that one fault can make
+  constexpr double kNotable = 10;  // times the most false alarms that one fault can cause
   double left_out = 0;
   for (const OneOffs& faults : source_->one_offs) {
     double of_these = 0;

@@ -1,5 +1,6 @@
 #pragma once
-// Sets apart the false alarms of faults that happen once. Without --down-to the tables count them.
+// Removes the false alarms of faults that happen only once. Without --down-to, the tables include
+// these alarms.
 
 #include <cstdint>
 #include <map>
@@ -15,7 +16,7 @@ namespace flatline::report {
 struct Tripped {
   std::vector<std::string> by;  ///< The faults that made false alarms.
   bool is_changed = false;      ///< The row's rates or their bounds are lower.
-  bool is_mixed = false;        ///< A notable part of what is left may come from such faults.
+  bool is_mixed = false;        ///< Many of the remaining alarms may also come from such faults.
 };
 
 class OneOffAlarms {
@@ -24,10 +25,11 @@ class OneOffAlarms {
   /// result.
   static Result<OneOffAlarms> read(const GridInput& input, const Asked& asked);
 
-  /// Takes these false alarms out of the row's counts and rates. If none is left, the row gets
-  /// the bound of Asked::bound_without_one_offs. Otherwise, or if that is unknown, each interval
-  /// moves down as its mean does and keeps its width, so that it errs on the wide side. An
-  /// estimated row stays as it is, because it has none of them. `causes`: Rows::causes.
+  /// Subtracts the false alarms of one-off faults from the row's counts and rates. If no alarm
+  /// remains, the row gets the bound of Asked::bound_without_one_offs. If alarms remain, or that
+  /// bound is unknown, each confidence interval moves down with its mean and keeps its width, so it
+  /// is rather too wide. A row from --down-to has no such alarms and stays as it is. `causes` is
+  /// Rows::causes.
   Tripped take_out(Row& row, const std::vector<std::string>& causes) const;
 
  private:

@@ -14,7 +14,7 @@ namespace flatline::report {
 std::vector<results::OwnFile> files_of_page(const std::string& html,
                                             const std::vector<Chart>& charts);
 
-/// Writes them into a folder that exists.
+/// Writes the files. The folder must exist.
 Result<WrittenPage> write_page_files(const std::string& folder,
                                      const std::vector<results::OwnFile>& files);
 

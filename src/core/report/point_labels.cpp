@@ -5,7 +5,8 @@
 namespace flatline::report {
 namespace {
 
-// Left of its mark in the strip. On the right it would read as the value of the next mark.
+// In the strip, a label stands left of its mark. On the right, readers would take it for the value
+// of the next mark.
 std::optional<SceneLabel> left_in_row(LabelPlacer& placer, const PointLabel& point) {
   SceneLabel label = point.label;
   label.anchor = Anchor::end;
@@ -46,7 +47,7 @@ bool add_point_labels(Scene& scene, LabelPlacer& placer, const std::vector<Point
   std::vector<const PointLabel*> waiting;
   bool has_all = true;
   for (const PointLabel& point : labels) {
-    // A row of the strip has one name, but many values.
+    // A row of the strip has many values, so each must stay in the row. A name may move out.
     const bool keeps_to_row = point.is_in_row && point.label.role == LabelRole::value;
     std::optional<SceneLabel> label = point.is_in_row ? left_in_row(placer, point) : std::nullopt;
     if (!label && !keeps_to_row) label = placer.beside(point.at, point.radius, point.label);

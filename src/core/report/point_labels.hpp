@@ -15,10 +15,12 @@ struct PointLabel {
   SceneLabel label;
 };
 
-/// The label of the choice: on a ground of its own, and tied to its ring. False if it has no room.
+/// Adds the choice's label on a filled background, in its row of the strip or with a line to its
+/// ring. Returns false if there is no room.
 bool add_tag(Scene& scene, LabelPlacer& placer, const PointLabel& choice);
 
-/// Each label stands beside its mark, or else a line leads to it. False if one is left out.
+/// Puts each label beside its mark, or further away with a leader line. Returns false if a label
+/// finds no room.
 bool add_point_labels(Scene& scene, LabelPlacer& placer, const std::vector<PointLabel>& labels);
 
 }  // namespace flatline::report

@@ -31,13 +31,13 @@ RateUnit unit_of_rate(double per_second) {
 enum class Rounding { down, nearest, up };
 
 double in_steps(double value, double step, Rounding rounding) {
-  constexpr double kSlack = 1e-6;  // what is round but for its last digits stays as it is
+  constexpr double kSlack = 1e-6;  // ignores rounding errors in the last digits
   const double steps = value / step;
   if (rounding == Rounding::up) return std::ceil(steps - kSlack) * step;
   return (rounding == Rounding::down ? std::floor(steps + kSlack) : std::round(steps)) * step;
 }
 
-// Two digits, but one below 1 and from 3 to 10.
+// Rounds to two digits. Counts below 1 and from 3 to 10 get one digit.
 std::string rough_count(double count, Rounding rounding) {
   if (!(count > 0)) return "0";
   const double power = std::pow(10, std::floor(std::log10(count)));
@@ -54,7 +54,7 @@ bool is_rarer_than_yearly(double per_second) {
   return per_second < kNearlyOne * kOnceAYear;
 }
 
-// A rate that is rounded up has fewer years between its events.
+// The years between two events. Rounding the rate up means rounding the years down.
 std::string years_between(double per_second, Rounding rounding) {
   const Rounding other = rounding == Rounding::up ? Rounding::down : Rounding::up;
   return rough_count(kOnceAYear / per_second, rounding == Rounding::nearest ? rounding : other);
@@ -101,7 +101,7 @@ std::string times_said(const Estimate& rate) {
   const std::string about = "about " + times_said(rate.mean);
   if (!has_bound) return about + " (too few to give an interval)";
   constexpr double kWide = 10;
-  // Both ends have the unit of the mean.
+  // Both ends of the interval use the unit of the mean.
   const RateUnit unit = unit_of_rate(rate.mean);
   const std::string most = rough_count(rate.hi / unit.once, Rounding::up);
   if (is_rarer_than_yearly(rate.mean) || !(rate.lo * kWide > rate.mean) ||

@@ -1,4 +1,4 @@
-// Tables that come some rows at a time.
+// Reads a table in batches of rows.
 
 #include <iterator>
 
@@ -13,7 +13,7 @@ TableLots file_lots(const std::string& path) {
 
 TableLots whole_settings(const TableLots& rows) {
   return [rows](const UseLot& use) -> Result<std::monostate> {
-    results::Table waiting;  // the last setting, of which more may come
+    results::Table waiting;  // the rows of the last setting, which the next batch may continue
     const auto done = rows([&](const results::Table& batch) -> Result<std::monostate> {
       waiting.columns = batch.columns;
       waiting.rows.insert(waiting.rows.end(), batch.rows.begin(), batch.rows.end());

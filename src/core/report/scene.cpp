@@ -6,7 +6,8 @@
 namespace flatline::report {
 namespace {
 
-// In letter heights, of DejaVu Sans: the widest font that browsers use for a system's own.
+// The width of a character in DejaVu Sans, relative to the font size. Of the usual system fonts,
+// that one is the widest.
 double advance_of(char c) {
   const auto is_among = [c](std::string_view letters) {
     return letters.find(c) != std::string_view::npos;
@@ -26,7 +27,7 @@ bool is_inside_character(char c) {
   return (static_cast<unsigned char>(c) & 0xc0) == 0x80;
 }
 
-// Where the first line of `text` ends. A number stays with its unit if it can.
+// Where the first line of `text` ends. A number stays beside its unit if possible.
 std::size_t end_of_line(std::string_view text, double width, LabelRole role) {
   std::size_t fits = 1;
   while (fits < text.size() &&

@@ -21,15 +21,15 @@ enum class ShapeRole : std::uint8_t {
   band,     ///< An area.
   wanted,   ///< An area.
   strip,    ///< An area.
-  doubt,    ///< An area: a strip that does not prove what is wanted.
-  tag,      ///< An area: the ground of the choice's label.
+  doubt,    ///< An area: a strip whose bound does not meet the target.
+  tag,      ///< An area: the background of the choice's label.
   mark,     ///< A point.
-  speck,    ///< A point among many.
+  speck,    ///< A small point on a dense line.
   hollow,   ///< A point without a measured rate.
-  ring      ///< A point: around the choice.
+  ring      ///< A circle around the choice.
 };
 
-/// Marks are so much smaller than those of other charts.
+/// The sizes of marks, relative to the marks of other charts.
 inline constexpr double kMarkSize = 0.8, kSpeckSize = 0.4;
 inline constexpr double kRingRadius = 8.5;
 
@@ -59,13 +59,13 @@ struct Scene {
   void add(const Scene& other, Pixel at);
 };
 
-/// Scenes in rows of `across`.
+/// Arranges the scenes in rows, with `across` scenes in each.
 Scene tiled(const std::vector<Scene>& scenes, std::size_t across, double gap);
 
 double letter_size(LabelRole role);
 bool is_bold(LabelRole role);
 
-/// No usual font is wider than this for such a label.
+/// An upper bound on the label's width in the usual fonts.
 double label_width(std::string_view text, LabelRole role = LabelRole::tick);
 /// The room that a label takes.
 Frame box_of(const SceneLabel& label);
@@ -73,7 +73,7 @@ Frame box_of(const SceneLabel& label);
 std::vector<std::string> label_lines(std::string_view text, double width,
                                      LabelRole role = LabelRole::tick);
 
-/// For a page.
+/// Draws the scene for a page.
 Svg svg_of(const Scene& scene, const std::string& title, const std::string& description);
 
 }  // namespace flatline::report

@@ -1,4 +1,4 @@
-// The curves of a grid for print: the scenes of the page as plain SVG and as TikZ.
+// Prints the curves of a grid as SVG and as TikZ, from the same scenes as the page.
 
 #include <algorithm>
 #include <sstream>
@@ -15,7 +15,7 @@ constexpr double kPointsOfPixel = 2.0 / 3;  // letters of 8 pt
 constexpr double kPrintGap = 24;
 constexpr std::size_t kMostPrintedPanels = 24;
 
-// The colours of the page. Other figures begin with black.
+// Skips black, the first print style, so that the colours match the page.
 std::string colour_of_series(int series) {
   return std::string(print_style(1 + static_cast<std::size_t>(series % kSeriesCount)).colour);
 }

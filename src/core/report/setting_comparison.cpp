@@ -28,7 +28,7 @@ std::string share_of_messages(double share) {
   return readable_percent(share) + " of the messages";
 }
 
-// "errs less (3 a year)". Where the intervals overlap, it only seems to.
+// "errs less (3 a year)", or "seems to err less" if the confidence intervals overlap.
 std::string errs_said(const Grid& grid, const GridPoint& next, const GridPoint& best) {
   const bool is_less = is_quieter(next, best);
   const bool is_sure = is_less ? next.rate.hi < best.rate.lo : next.rate.lo > best.rate.hi;
@@ -61,7 +61,8 @@ std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
 std::string tie_said(const Choice& choice) {
   if (!choice.best || !choice.faster || choice.is_simpler) return "";
   const GridPoint &best = *choice.best, &faster = *choice.faster;
-  // Between detectors, the one that the scenario lists first wins. That is no gain worth a line.
+  // A tie between detectors goes to the one that the scenario lists first. The text omits that
+  // reason.
   const bool errs_less =
       best.detector == faster.detector && measured_rate(best) < measured_rate(faster);
   return std::string("within 3 % of the fastest") + (is_cheaper(best, faster)

@@ -1,5 +1,5 @@
 #pragma once
-// One setting against another, in words.
+// Compares two settings in words.
 
 #include <string>
 
@@ -7,7 +7,7 @@
 
 namespace flatline::report {
 
-/// What `next` gains on `best` and what it pays: "It needs half the messages, but takes 7 s."
+/// The advantages and costs of `next` against `best`: "It needs half the messages, but takes 7 s."
 std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
                            const GridPoint& best);
 

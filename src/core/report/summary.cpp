@@ -1,4 +1,4 @@
-// A conclusion for one screen of a terminal.
+// Fits a conclusion onto one screen of a terminal.
 
 #include <algorithm>
 
@@ -27,7 +27,8 @@ std::string laid_out(const ConclusionWords& words, std::size_t width) {
   return out + (table.empty() ? "" : "\n" + table) + (below.empty() ? "" : "\n" + below);
 }
 
-// Drops the row that is furthest from the marked one. Of conditions, drops one from the middle.
+// Drops the row that is furthest from the marked row. In a table of conditions, drops a row from
+// the middle. Returns false if at most `keep` rows are left.
 bool drop_row(const Conclusion& conclusion, PageTable& table, std::size_t keep) {
   if (table.rows.size() <= keep) return false;
   std::size_t row = (table.rows.size() + table.marked.size()) / 2;

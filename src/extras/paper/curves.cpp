@@ -11,7 +11,7 @@
 namespace flatline::study {
 namespace {
 
-// The conclusion from those cells of a folder that --only has left.
+// The conclusion of one folder, from the cells that --only selects.
 report::Conclusion conclusion_among(const PaperPoints& all, const FigureRequest& request,
                                     std::size_t folder) {
   std::set<std::int64_t> cells;

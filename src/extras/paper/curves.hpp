@@ -8,8 +8,8 @@
 
 namespace flatline::study {
 
-/// curves.svg and curves.tex, then curves-2.svg and so on, of the settings among `all`. None for a
-/// folder in which no detector has several settings. Throws Failure.
+/// The files curves.svg and curves.tex, then curves-2.svg and so on, for the settings in `all`. A
+/// folder gets none unless one of its detectors has several settings. Throws Failure.
 std::vector<SideFile> curve_files(const PaperPoints& all, const FigureRequest& request);
 
 }  // namespace flatline::study

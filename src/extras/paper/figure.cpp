@@ -13,12 +13,12 @@
 namespace flatline::study {
 namespace {
 
-// The table of wins of a replay, with the names of the figure.
+// A replay's table of wins, with the detectors named as in the figure.
 std::optional<report::PageTable> wins_in(const std::string& folder, const PaperPoints& all) {
   const auto text = results::read_file(folder + "/" + kWinsFile);
   if (!text.ok()) return std::nullopt;
   report::PageTable table = wins_of(value_or_fail(results::read_csv(text.value()), kInputOutput));
-  // Row i and column i + 1 are those of one detector.
+  // Row i and column i + 1 belong to the same detector.
   for (std::size_t i = table.rows.size(); i-- > 0;) {
     const auto own = std::find_if(all.detectors.begin(), all.detectors.end(),
                                   [&](const auto& one) { return one.label == table.rows[i][0]; });
@@ -69,7 +69,7 @@ bool is_made_by_figure(const std::string& path) {
 
 bool is_figure_file(const std::string& name) {
   if (name == "figure.csv" || name == "table.tex" || name == "wins.tex") return true;
-  // "curves" is as long as "figure".
+  // Both words have six letters.
   if (!name.starts_with("figure") && !name.starts_with("curves")) return false;
   const std::size_t end = name.substr(6, 1) == "-" ? name.find_first_not_of("0123456789", 7) : 6;
   return end < name.size() && (name.substr(end) == ".svg" || name.substr(end) == ".tex");

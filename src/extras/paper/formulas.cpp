@@ -16,7 +16,7 @@ namespace {
 using scenario::JudgedSetting;
 using scenario::Scenario;
 
-// What is rarer than this changes no digit that is printed.
+// A probability below this changes no printed digit.
 constexpr double kNegligibleShare = 1e-9;
 
 template <typename Type>
@@ -49,9 +49,9 @@ class PlainHeartbeats {
   }
 
   [[nodiscard]] std::optional<Formula> formula(const JudgedSetting& judged) const {
-    // The formulas have a factor for each heartbeat within the wait.
+    // The formulas multiply one factor for each heartbeat in the wait, so the wait is limited.
     constexpr double kMostIntervals = 200;
-    // Chen et al. find no difference to NFD-U from this window on.
+    // From this window size on, Chen et al. find no difference between NFD-E and NFD-U.
     constexpr std::int64_t kLargeWindow = 30;
     const std::string& name = judged.info->name;
     const auto seconds = [&](const char* key) { return value_of<Duration>(judged, key).seconds(); };
@@ -103,7 +103,7 @@ std::optional<Formula> of_swim(const Scenario& scenario, const protocol::SwimSet
   const auto& loss = scenario.world.default_link.loss;
   const auto faults = list_of(scenario.world.faults);
   const auto is_crash = [](const auto& fault) { return fault.kind == world::FaultKind::crash; };
-  // The paper knows messages that are lost, and none that are late.
+  // The SWIM paper models lost messages, but not late ones.
   const double slowest_s = delay.is_constant() ? delay.lower() : delay.upper_quantile(1e-6);
   const double timeout_s = swim.ping_timeout.value_or(swim.period / 3).seconds();
   if ((loss && loss->bursts) || !std::all_of(faults.begin(), faults.end(), is_crash) ||

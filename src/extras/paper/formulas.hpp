@@ -1,5 +1,5 @@
 #pragma once
-// What the formulas of the literature say of a setting, where a scenario is as they assume.
+// The predictions of published formulas, for scenarios that meet their assumptions.
 
 #include <optional>
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace flatline::study {
 
-/// Rates are those of one node in a second. NaN: the formula does not tell.
+/// Rates are per node and second. A value is NaN if the formula does not predict it.
 struct Formula {
   std::string source;  ///< "Chen et al.", "losses in a row"
   double mistake_rate = report::kAbsent;
@@ -21,7 +21,7 @@ struct Formula {
 std::optional<Formula> formula_for(const scenario::Scenario& scenario,
                                    const scenario::JudgedSetting& judged);
 
-/// Whether that takes up to seconds, because heartbeats may overtake each other.
+/// Whether formula_for() may take seconds, because heartbeats can overtake each other.
 bool is_slow_formula(const scenario::Scenario& scenario, const scenario::JudgedSetting& judged);
 
 }  // namespace flatline::study

@@ -21,7 +21,7 @@ using PointList = std::vector<const PaperPoint*>;
 constexpr std::size_t kConditionsOfFigure = 4, kMostFigures = 10;
 // More lines than this are hard to follow.
 constexpr std::size_t kFewLines = 7;
-// TeX has memory for some thousand points.
+// TeX has memory for only a few thousand points.
 constexpr std::size_t kPointsOfFigure = 2400;
 
 struct PanelMeasure {
@@ -33,7 +33,7 @@ constexpr PanelMeasure kMistakeRate{"mistake rate \u03bb_M (1/s)", &PaperPoint::
                                     &Formula::mistake_rate};
 constexpr PanelMeasure kInaccuracy{"1 \u2212 P_A", &PaperPoint::inaccuracy, &Formula::inaccuracy};
 
-// The parameter that takes the most values moves a point along its line.
+// The dial is the parameter with the most values. It varies along a line.
 std::string dial_among(const PointList& points) {
   std::map<std::string, std::set<std::string>> values;
   for (const PaperPoint* point : points) {
@@ -45,11 +45,11 @@ std::string dial_among(const PointList& points) {
   return values.empty() ? "" : std::max_element(values.begin(), values.end(), has_fewer)->first;
 }
 
-// The points of one line in the legend.
+// The points that belong to one entry of the legend.
 struct PaperSeries {
   report::FigureSeries names;
   PointList points;
-  bool is_curve = true;  // Else several parameters vary, and only the best points are joined.
+  bool is_curve = true;  // If false, several parameters vary, and only the best points are joined.
 };
 
 std::vector<PaperSeries> series_of(const PaperPoints& all) {
@@ -72,8 +72,8 @@ std::vector<PaperSeries> series_of(const PaperPoints& all) {
   return split.size() <= kFewLines ? split : whole;
 }
 
-// Too many lines for one panel: each detector gets panels of its own, with a line for each value of
-// what varies beside its dial. Nothing if that does not help.
+// If there are too many lines for one panel, gives each detector its own panels, with a line for
+// each combination of its other parameters. Returns nothing if that does not help.
 std::optional<PaperPoints> by_detector(const PaperPoints& all) {
   const std::vector<PaperSeries> series = series_of(all);
   if (std::all_of(series.begin(), series.end(),
@@ -142,7 +142,8 @@ class PanelMaker {
     for (const PaperPoint* point : series_[series].points) {
       if (point->condition != condition) continue;
       report::Estimate y = point->*measured.value;
-      // Without a mistake nothing is known of how long one lasts, so that bound is close to 1.
+      // Without a mistake, the duration of mistakes is unknown. The bound on 1 - P_A is then close
+      // to 1 and useless, so the point goes on the lower edge.
       if (!y.has_mean() && measured.value == kInaccuracy.value) y.hi = 0;
       has_bounds_ = has_bounds_ || !y.has_mean();
       const double height = y.has_mean() ? y.mean : y.hi, x = time_of(*point);
@@ -171,7 +172,7 @@ class PanelMaker {
     joins_best_ = true;
   }
 
-  // The points on the line come first.
+  // Keeps at most `most` points, and prefers the points that the line joins.
   void thin_out(report::FigureLine& line, std::size_t most) {
     std::vector<report::FigurePoint> kept;
     for (const bool is_joined : {true, false}) {
@@ -186,14 +187,15 @@ class PanelMaker {
     is_thinned_ = true;
   }
 
-  // The other detection time gets the upper axis if it is longer by the same for all points.
+  // Names the axes of time. The time from the last heartbeat gets the upper axis if it exceeds the
+  // time from the crash by the same amount at all points.
   void name_times(report::FigurePanel& panel, std::size_t condition, bool is_narrow) const {
     const std::string from_crash =
         is_narrow ? "T_D from crash (s)" : "detection time T_D from the crash (s)";
     const std::string from_beat =
         is_narrow ? "T_D from heartbeat (s)" : "detection time T_D from the last heartbeat (s)";
     panel.x_name = request_.time_from == TimeFrom::crash ? from_crash : from_beat;
-    // So small an error is narrower than a mark.
+    // A relative error of this size is narrower than a mark.
     constexpr double kUnseen = 0.03;
     double least = 0, most = kLongestTime.seconds();
     for (const PaperPoint& point : all_.points) {

@@ -1,5 +1,5 @@
 #pragma once
-// Points as figures: a row of panels for each condition, and a line for each detector.
+// Arranges points as figures: a row of panels for each condition, and a line for each detector.
 
 #include <string>
 #include <vector>
@@ -9,8 +9,8 @@
 
 namespace flatline::study {
 
-/// A figure for every four conditions. What they leave out is added to `remarks`. Throws Failure if
-/// no point has a place on logarithmic axes.
+/// One figure for every four conditions. Adds notes on omitted data to `remarks`. Throws Failure if
+/// no point can be drawn on logarithmic axes.
 std::vector<report::Figure> panels_of(const PaperPoints& all, const FigureRequest& request,
                                       std::vector<std::string>& remarks);
 

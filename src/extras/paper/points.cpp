@@ -32,9 +32,9 @@ struct PaperFolder {
   std::string path;
   results::Manifest manifest;
   report::Rows rows;
-  std::string subject;  // equal where the same scenario or the same traces were judged
+  std::string subject;  // equal for folders of the same scenario or the same traces
   std::map<std::int64_t, double> from_heartbeat;           // by cell, of a replay
-  std::map<std::int64_t, report::Estimate> failed_probes;  // by cell, in an hour
+  std::map<std::int64_t, report::Estimate> failed_probes;  // by cell, per hour
   std::string own_name;
 };
 
@@ -50,7 +50,8 @@ void note_failed_probes(const results::Table& batch, PaperFolder& folder) {
   }
 }
 
-// Replays of an earlier flatline have neither digests of their traces nor this table.
+// Reads a replay's times from the last heartbeat, and the digests of its traces. Replays from an
+// earlier flatline have neither.
 void note_replay(PaperFolder& folder) {
   const auto text = results::read_file(folder.path + "/" + kLastHeartbeatFile);
   if (!text.ok()) return;
@@ -84,7 +85,7 @@ PaperFolder read_paper_folder(const std::string& path) {
   return out;
 }
 
-// What was not seen has no mean, only a bound.
+// A rate without events has no mean, only an upper bound.
 report::Estimate per_second(const report::Estimate& hourly) {
   return {hourly.mean > 0 ? hourly.mean / kHour : kAbsent, hourly.lo / kHour, hourly.hi / kHour};
 }
@@ -160,7 +161,8 @@ class PointReader {
     return std::all_of(fits.begin(), fits.end(), [](const auto& one) { return one.second; });
   }
 
-  // Folders of different scenarios or traces are conditions; those of the same one share panels.
+  // Folders of different scenarios or traces count as different conditions. Folders of the same
+  // scenario or traces share their panels.
   std::size_t condition_of(const PaperFolder& folder, const report::Row& row) {
     const auto is_other = [&](const PaperFolder& one) { return one.subject != folder.subject; };
     const auto is_namesake = [&](const PaperFolder& one) {
@@ -250,7 +252,7 @@ class PointReader {
       return;
     }
     const std::vector<std::size_t> chosen = evenly(points.size(), kMostFormulas);
-    // A large sweep makes do with fewer heartbeats for each setting.
+    // A large sweep uses fewer heartbeats for each setting.
     constexpr std::int64_t kFewestBeats = 200, kBeatsOfAll = 50'000'000;
     const std::int64_t beats = std::clamp(std::int64_t{kBeatsOfAll / (1 + std::ssize(points))},
                                           kFewestBeats, sim::LastHeartbeatTimes::kSample);

@@ -24,10 +24,11 @@ struct PaperPoint {
   report::Estimate from_crash;
   double from_heartbeat = report::kAbsent;  ///< See sim/last_heartbeat.hpp.
   double mistakes = 0;
-  report::Estimate rate, inaccuracy, failed_probes;  ///< Rates a second; no mean: none was seen.
+  /// The rates are per second. An estimate has no mean if no event was seen.
+  report::Estimate rate, inaccuracy, failed_probes;
   std::optional<Formula> formula;
 
-  /// "threshold 8, window 100"; without the parameter `but`.
+  /// "threshold 8, window 100". Omits the parameter named `but`.
   [[nodiscard]] std::string setting(const std::string& but = {}) const;
 };
 

@@ -71,7 +71,7 @@ std::string heading_tex(const std::string& name) {
          name.substr(blank + 1) + "}";
 }
 
-// The powers of ten in a field of numbers are raised.
+// In a cell of numbers, writes "e-4" as a power of ten.
 std::string field_tex(const std::string& text) {
   std::string out = report::tex_text(text);
   if (text.find_first_not_of("0123456789.e-+<[], ") != std::string::npos) return out;

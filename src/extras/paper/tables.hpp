@@ -12,10 +12,10 @@ namespace flatline::study {
 /// figure.csv: every point, with both detection times and its formulas.
 results::Table data_of(const PaperPoints& all, const FigureRequest& request);
 
-/// As many rows as a page holds. Its note says if there are more.
+/// The table for a paper, with as many rows as fit on a page. Its note says if rows are omitted.
 report::PageTable table_of(const PaperPoints& all);
 
-/// A tabular that needs no package. Its lead and note become \flatlinecaption.
+/// A LaTeX tabular that needs no package. The table's lead and note become \flatlinecaption.
 std::string table_tex(const report::PageTable& table);
 
 }  // namespace flatline::study

@@ -17,7 +17,7 @@ struct CommonTraceFacts {
 };
 
 CommonTraceFacts common_facts_of(const std::vector<TraceInput>& traces) {
-  // Warming up takes no more than this part of a trace, and intervals within this are one.
+  // A detector's window takes at most a tenth of a trace. Intervals within 2 % count as equal.
   constexpr std::int64_t kParts = 10;
   constexpr double kSameInterval = 1.02;
   CommonTraceFacts out;

@@ -141,7 +141,7 @@ class Verifier {
                                    kLastHeartbeatFile, kTracesFile, kWinsFile}) {
       const std::string made = (fs::path(again) / name).string();
       const std::string sha256 = digest_if_there(made), before = digest_if_there(stored(name));
-      // Folders that name no commit are older than the table of last heartbeats.
+      // A folder that names no commit was made before flatline wrote the table of last heartbeats.
       if (sha256.empty() ||
           (before.empty() && manifest_.commit.empty() && name == kLastHeartbeatFile))
         continue;
