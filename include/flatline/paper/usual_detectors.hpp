@@ -1,5 +1,5 @@
 #pragma once
-// The detectors that papers compare with, for those who name none.
+// The detectors that papers usually compare. They are the default if the user names none.
 
 #include <vector>
 
@@ -7,9 +7,9 @@
 
 namespace flatline::study {
 
-/// Adds a fixed timeout and phi, each over a range that fits the traces' interval; and the
-/// detectors of Chen and Bertier if heartbeats have numbers, which the result tells. What the
-/// request sets already stays.
+/// Adds a fixed timeout and phi, each with a range of values that suits the traces. If the
+/// heartbeats have sequence numbers and a known or common interval, also adds the detectors of Chen
+/// and Bertier and returns true. Values that the request already sets are kept.
 bool add_usual_detectors(const std::vector<TraceInput>& traces, ReplayRequest& request);
 
 }  // namespace flatline::study

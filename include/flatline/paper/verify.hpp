@@ -1,5 +1,5 @@
 #pragma once
-// A results folder is its own archive: this makes it again, and compares.
+// Verifies a results folder: runs its scenario again, and compares the tables.
 
 #include <cstdint>
 #include <functional>
@@ -12,16 +12,16 @@ namespace flatline::study {
 
 struct VerifyRequest {
   std::string folder;
-  std::map<std::string, std::string> plugins;  ///< The SHA-256 of each that is loaded, by its name.
-  /// Runs the folder's scenario.json into a new folder: with its axes or not, with detection.csv or
-  /// not.
+  std::map<std::string, std::string> plugins;  ///< The SHA-256 of each loaded plug-in, by name.
+  /// Runs the folder's scenario.json into the new folder `out`. The flags say whether to sweep the
+  /// axes, and whether to write detection.csv.
   std::function<void(const std::string& out, bool with_axes, bool with_detection)> repeat;
 };
 
 enum class Repeated : std::uint8_t {
   same,
-  different,   ///< An input or a table was changed, or the tables come out otherwise.
-  cannot_tell  ///< An earlier edition counted, or the results are incomplete.
+  different,   ///< An input or a table was changed, or the new tables differ.
+  cannot_tell  ///< The results are from an earlier edition, or incomplete.
 };
 
 struct Verified {
@@ -29,7 +29,8 @@ struct Verified {
   Answer answer;
 };
 
-/// Changes nothing in the folder. Throws Failure if it is none of results, or lacks a plug-in.
+/// Changes nothing in the folder. Throws Failure if it is not a results folder, or if a plug-in is
+/// missing.
 Verified verify(const VerifyRequest& request);
 
 }  // namespace flatline::study

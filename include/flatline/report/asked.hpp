@@ -1,5 +1,6 @@
 #pragma once
-// What a user asks of a setting, in the terms of this room. The room tune does the judging.
+// The targets that a user sets, in the terms of the report. The caller supplies the functions that
+// judge them.
 
 #include <cstddef>
 #include <cstdint>
@@ -12,56 +13,57 @@
 
 namespace flatline::report {
 
-/// From best to worst. A row stands as its worst target does.
+/// From best to worst. A row has the standing of its worst target.
 enum class Standing : std::uint8_t {
-  met,              ///< Surely: the whole interval lies within the bound.
-  undecided,        ///< The bound lies in the interval: a longer simulation tells.
-  beyond_evidence,  ///< Only a longer record of the real network could tell.
-  missed            ///< Surely.
+  met,              ///< The whole confidence interval lies within the limit.
+  undecided,        ///< The limit lies inside the interval. A longer simulation can decide.
+  beyond_evidence,  ///< Only a longer recording of the real network can decide.
+  missed            ///< The whole confidence interval lies beyond the limit.
 };
 
 /// "met", "beyond_evidence".
 std::string_view name_of(Standing standing);
 
-/// A measure that must not pass a bound.
+/// An upper limit on a measure.
 struct Limit {
   Measure measure = Measure::detection_p99;
   double most = 0;    ///< In the unit of the measure.
-  std::string state;  ///< Empty: the state that counts.
+  std::string state;  ///< Empty: the state that results::judged_state() picks.
 
   [[nodiscard]] bool is_rate() const {
     return measure == Measure::alarms_of_node || measure == Measure::alarms_of_cluster;
   }
 };
 
-/// How a setting stands to the limit that it is furthest from.
+/// A setting's standing against the limit that it misses most, or meets most narrowly.
 struct Fit {
   Standing standing = Standing::met;
   std::uint32_t limit = 0;  ///< Index in Asked::limits.
-  double excess = 0;        ///< The measured value over the bound.
+  double excess = 0;        ///< The measured value divided by the limit.
 };
 
 /// Watched nodes whose links or faults differ. The rate of one node is their average.
 struct UnlikeNodes {
   std::size_t count = 0;  ///< 0 if all are alike.
-  std::string option;     ///< Watches the rarest kind alone. Empty if no option can do that.
+  /// An option that watches only the rarest kind of node. Empty if there is none.
+  std::string option;
 };
 
 struct Asked {
   std::vector<Limit> limits;
   /// Judges the rows of one setting. REQUIRES: it is set if there are limits.
   std::function<Fit(std::span<const Row>)> judge;
-  /// What would decide an open limit, given its index and its measure: "simulate 3 times as long to
-  /// know (--set duration=3d)". May be unset.
+  /// Advice on how to decide an open limit, from its index and its measured value: "simulate 3
+  /// times as long to know (--set duration=3d)". May be unset.
   std::function<std::string(std::size_t, const Estimate&)> to_decide;
-  /// The parameter that a kind of detector is tuned by, or nothing. May be unset.
+  /// The main parameter of a kind of detector, or an empty text. May be unset.
   std::function<std::string(const std::string&)> dial_of;
   /// Why the run cannot tell how soon a crash is noticed; empty if it can.
   std::string no_crashes;
-  bool can_estimate = false;  ///< --down-to serves this scenario, so advice may name it.
+  bool can_estimate = false;  ///< --down-to supports this scenario, so advice may suggest it.
   UnlikeNodes unlike;
-  /// The upper bound, an hour, that a row would have without the one-off faults, if these made all
-  /// of its false alarms or it has none. NaN if that is not known. May be unset.
+  /// The upper bound on a row's false alarms per hour if there were no one-off faults. It applies
+  /// to a row whose false alarms, if any, all come from such faults. NaN if unknown. May be unset.
   std::function<double(const Row&)> bound_without_one_offs;
   /// The pause that the setting of a cell survives: "0.8 s". Set for products only.
   std::function<std::string(std::int64_t)> survives;

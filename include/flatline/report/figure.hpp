@@ -13,8 +13,9 @@ namespace flatline::report {
 
 struct FigurePoint {
   double x = 0;
-  Estimate y;  ///< Without a mean nothing was seen, and `hi` is drawn: 0 on the lower edge.
-  bool is_joined = true;  ///< The line and its band go through it.
+  /// Without a mean, no event was seen and `hi` is drawn. A `hi` of 0 is drawn on the lower edge.
+  Estimate y;
+  bool is_joined = true;  ///< The line and its band pass through this point.
   double formula = kAbsent;
 };
 
@@ -23,11 +24,11 @@ struct FigureLine {
   std::vector<FigurePoint> points;  ///< By ascending x.
 };
 
-/// In names, "_" puts the next letter below the line.
+/// In the names of axes, "_" makes the next letter a subscript.
 struct FigurePanel {
   std::string title;  ///< Plain text; may be empty.
   std::string x_name, y_name;
-  /// A second axis at the top, which shows so much more than the one at the bottom.
+  /// A second axis at the top. Its values are those of the lower axis plus `top_shift`.
   std::string top_name;
   double top_shift = 0;
   std::vector<FigureLine> lines;
@@ -40,25 +41,26 @@ struct FigureSeries {
 
 /// Panels with the same y_name have the same range.
 struct Figure {
-  /// So many series can be told apart.
+  /// More series than this cannot be told apart.
   static constexpr std::size_t kMostSeries = 10;
 
-  bool is_wide = false;    ///< Two columns of a paper; else one.
+  bool is_wide = false;    ///< The figure spans two columns of a paper, not one.
   std::size_t across = 1;  ///< Panels side by side.
   std::vector<FigureSeries> series;
   std::vector<FigurePanel> panels;
   std::string caption;
-  bool has_bands = true;  ///< Intervals are drawn.
+  bool has_bands = true;      ///< Confidence intervals are drawn.
   bool is_estimated = false;  ///< Some rates are estimated, not counted.
 };
 
-/// In its size on paper, with letters of 8 pt.
+/// The figure at its printed size, with letters of 8 pt.
 std::string figure_svg(const Figure& figure);
 
-/// A picture as wide as the line, with its data. \input takes it, and so does pdflatex by itself.
+/// A pgfplots picture that contains its data and is as wide as \linewidth. The file works with
+/// \input, and with pdflatex alone.
 std::string figure_tex(const Figure& figure);
 
-/// Text as LaTeX prints it letter by letter.
+/// Escapes text so that LaTeX prints it literally.
 std::string tex_text(std::string_view text);
 
 }  // namespace flatline::report

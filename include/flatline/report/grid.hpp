@@ -1,6 +1,7 @@
 #pragma once
-// The settings of a results table as a grid: a panel for each detector, a line for each interval,
-// and the detector's dial along a line. Settings under different conditions never share a line.
+// The settings of a results table as a grid: a panel for each detector, and a line for each
+// heartbeat interval. The dial, a detector's main parameter, varies along a line. Settings under
+// different conditions never share a line.
 
 #include <cstddef>
 #include <cstdint>
@@ -20,20 +21,20 @@ namespace flatline::report {
 struct GridPoint {
   std::int64_t cell = 0;
   std::uint32_t index = 0;      ///< In Grid::points.
-  std::uint32_t row = 0;        ///< Which of the rows of its cell its rate comes from.
+  std::uint32_t row = 0;        ///< The row that supplies the rate, counted within the cell.
   std::uint32_t detector = 0;   ///< In Grid::detectors.
   std::uint32_t condition = 0;  ///< In Grid::conditions.
   std::uint32_t tripped = 0;    ///< In Grid::trips.
   Estimate time;                ///< Seconds until a crash is noticed, by Grid::time_measure.
-  /// False alarms a second, without those of one-off faults. It has no mean if none was seen.
+  /// False alarms per second, without those of one-off faults. It has no mean if none was seen.
   Estimate rate;
-  double messages = kAbsent;  ///< In a second, of all nodes.
-  double watched = kAbsent;   ///< False alarms of the cluster over those of one node or pair.
-  Fit counted;                ///< As the table and the exit code have it.
+  double messages = kAbsent;  ///< Per second, of all nodes together.
+  double watched = kAbsent;   ///< The cluster's rate divided by the rate of one node or pair.
+  Fit counted;                ///< With all false alarms, as in the table and the exit code.
   Fit apart;                  ///< Without the false alarms of one-off faults.
   float cause_share = 0;      ///< Of the most frequent cause; 0 if none is known.
   std::uint16_t cause = 0;    ///< In Rows::causes.
-  bool is_of_pair = false;    ///< The rate is that of one monitor of several that watch a node.
+  bool is_of_pair = false;    ///< The rate is for one of several monitors of a node.
   bool is_assumed = false;    ///< See Row::assumed.
   bool always_suspects = false;
   bool misses_crashes = false;
@@ -46,15 +47,15 @@ struct GridValue {
   std::string said;  ///< Rounded, with its unit: "920 ms".
 };
 
-/// The roles that the parameters of one detector have. They are indices in Rows::parameters.
+/// The roles of one detector's parameters, as indices in Rows::parameters.
 struct GridDetector {
   std::string name;  ///< As name_of() gives it.
   std::string label;
   std::string kind;
-  std::optional<std::size_t> dial;  ///< Moves a point along its line.
+  std::optional<std::size_t> dial;  ///< Varies along a line.
   std::optional<std::size_t> line;  ///< Each of its values has a line.
   std::vector<std::size_t> panels;  ///< Each combination of their values has a panel.
-  std::vector<std::size_t> named;   ///< All that name a setting, the dial first.
+  std::vector<std::size_t> named;   ///< The parameters in a setting's name, the dial first.
 };
 
 struct Grid {
@@ -63,22 +64,24 @@ struct Grid {
   std::deque<GridPoint> points;
   std::vector<GridDetector> detectors;
   std::vector<std::string> conditions;      ///< "loss 1 %"; one empty text if none varies.
-  std::vector<std::string> condition_keys;  ///< The same as the table has them: "loss 0.01".
+  std::vector<std::string> condition_keys;  ///< The conditions as in the table: "loss 0.01".
   /// Lists of one-off faults that made false alarms. The first list is empty.
   std::vector<std::vector<std::string>> trips;
   std::optional<std::size_t> interval;  ///< The parameter that says how often nodes send.
 
-  std::string state;  ///< That the rates tell of.
+  std::string state;  ///< The state that the rates refer to.
   Measure time_measure = Measure::detection_p99;
   bool is_of_cluster = false;  ///< Rates count all nodes together.
   bool is_estimated = false;   ///< Rates come from --down-to.
-  double down_to = kAbsent;    ///< The rate that was asked there, a second.
-  /// Settings whose rates may still hold false alarms of one-off faults.
+  double down_to = kAbsent;    ///< The rate given to --down-to, per second.
+  /// The number of settings whose rates may still include false alarms of one-off faults.
   std::size_t mixed = 0;
-  double gray_failures = 0, gray_found = 0;  ///< The most that any setting had, and noticed.
+  /// The most gray failures that any setting met, and the most that any setting noticed.
+  double gray_failures = 0, gray_found = 0;
 
-  std::vector<std::vector<GridValue>> values;  ///< Of each parameter. The first is the empty one.
-  std::deque<std::uint32_t> value_ids;         ///< Point by point, one for each parameter.
+  /// The values of each parameter. The first value of each is empty.
+  std::vector<std::vector<GridValue>> values;
+  std::deque<std::uint32_t> value_ids;  ///< Point by point, one for each parameter.
 
   [[nodiscard]] std::uint32_t id_of(const GridPoint& point, std::size_t parameter) const {
     return value_ids[point.index * values.size() + parameter];
@@ -88,7 +91,7 @@ struct Grid {
   }
 };
 
-/// A results table with what is known about it.
+/// A results table and its origin.
 struct GridInput {
   TableLots cells;
   TableLots mistakes;  ///< mistakes.csv. May be unset.
@@ -97,11 +100,11 @@ struct GridInput {
 /// Fails if manifest.json or scenario.json cannot be read.
 Result<GridInput> grid_input(const std::string& folder);
 
-/// Reads the table in one pass and keeps about 200 bytes for each setting. With `state`, the points
-/// tell of that state, whichever the limits name. Fails as read_rows() does.
+/// Reads the table in one pass and keeps about 200 bytes for each setting. If `state` is given, the
+/// points refer to that state, not to the states of the limits. Fails as read_rows() does.
 Result<Grid> read_grid(const GridInput& input, const Asked& asked, const std::string& state = {});
 
-/// Settings that differ in the dial alone, by rising dial. Or one setting without a dial.
+/// Settings that differ only in the dial, in ascending order, or a single setting without a dial.
 struct GridLine {
   std::string name;  ///< "every 250 ms"; empty if a panel has just this line.
   std::vector<const GridPoint*> points;
@@ -109,22 +112,22 @@ struct GridLine {
 
 struct GridPanel {
   std::string title;  ///< "Fixed timeout"
-  /// Nothing if the panel collects settings that have no dial.
+  /// Empty if the panel collects settings that have no dial.
   std::optional<std::size_t> detector;
   std::vector<GridLine> lines;  ///< By rising interval.
 };
 
-/// The panels of one condition. Of a single setting, condition 0 has the points of all conditions,
-/// and the others have none. REQUIRES: the grid outlives the result.
+/// The panels of one condition. If the grid has a single setting, condition 0 gets the points of
+/// all conditions, and the others get none. REQUIRES: the grid outlives the result.
 std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition);
 
 /// Whether any detector has a dial.
 bool has_lines(const Grid& grid);
 
-/// Whether both are the same setting, under whichever condition.
+/// Whether both points have the same setting. Their conditions may differ.
 bool is_same_setting(const Grid& grid, const GridPoint& a, const GridPoint& b);
 
-/// Its name for a sentence: "push (fixed_timeout)" where the way of watching varies.
+/// The detector's name for a sentence: "push (fixed_timeout)" if the protocol varies too.
 std::string detector_said(const GridDetector& detector);
 
 /// "Fixed timeout", "Phi (exponential)", or the label that the scenario gives.

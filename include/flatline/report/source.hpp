@@ -15,9 +15,9 @@ namespace flatline::report {
 /// The faults of one kind that happen once, at a set time. They have no rate.
 struct OneOffs {
   std::string name;                 ///< "the partition at 1 h", "the 3 scripted stalls"
-  std::vector<std::string> causes;  ///< Of their false alarms, as in mistakes_by_CAUSE.
+  std::vector<std::string> causes;  ///< The causes of their false alarms, as in mistakes_by_CAUSE.
   bool is_only_source = false;      ///< Nothing else in the scenario has these causes.
-  /// Start and end of each, in seconds. Empty if the scenario does not fix them.
+  /// The start and end of each fault, in seconds. Empty if the scenario does not fix them.
   std::vector<std::pair<double, double>> spans;
 };
 
@@ -35,21 +35,21 @@ struct Source {
   std::string digest;
   bool complete = true;
   bool has_detection = true;  ///< The run wrote detection.csv.
-  bool earlier = false;       ///< An earlier edition counted.
+  bool earlier = false;       ///< An earlier edition of flatline made the results.
   /// Name and value, for "how to reproduce".
   std::vector<std::pair<std::string, std::string>> facts;
   std::string scenario;  ///< The JSON as it stands in the folder.
 
-  std::vector<std::string> conditions;  ///< Columns that no operator sets.
+  std::vector<std::string> conditions;  ///< Columns of parameters that an operator cannot set.
   std::vector<std::string> targets;     ///< As the scenario writes them.
-  std::vector<std::string> faults;      ///< Their kinds, each once: "partitions".
+  std::vector<std::string> faults;      ///< The kinds of faults, each once: "partitions".
   std::vector<OneOffs> one_offs;
   double nodes = 0;  ///< Of all groups together.
 };
 
 /// Fails if the scenario is not a JSON object.
 Result<Source> read_source(const results::Manifest& manifest, const std::string& scenario);
-/// The same from a results folder.
+/// Reads the manifest and the scenario from a results folder.
 Result<Source> read_source(const std::string& folder);
 
 }  // namespace flatline::report

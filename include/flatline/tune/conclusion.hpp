@@ -11,21 +11,21 @@
 
 namespace flatline::study {
 
-/// What the scenario.json of a results folder asks, with `given` in place of its targets on the
-/// same measure. Throws Failure if the folder cannot be read.
+/// The targets in the scenario.json of a results folder. A target in `given` replaces the folder's
+/// target on the same measure. Throws Failure if the folder cannot be read.
 Judging judging_in(const std::string& folder, const std::vector<scenario::Target>& given = {});
 
-/// The conclusion of a results folder. Conclusion::meeting is Outcome::meeting. Throws Failure.
+/// The conclusion of a results folder. Conclusion::meeting equals Outcome::meeting. Throws Failure.
 report::Conclusion conclude(const std::string& folder, const Judging& judging);
 
-/// The same of rows that are in no folder. `scenario` is the text that scenario.json would have.
+/// The conclusion of rows that are not in a folder. `scenario` is the text of their scenario.json.
 report::Conclusion conclude(const report::TableLots& cells, const results::Manifest& manifest,
                             const std::string& scenario, const Judging& judging);
 
-/// Writes report.html and its charts into the folder that the conclusion is of. Throws Failure.
+/// Writes report.html and its charts into the conclusion's results folder. Throws Failure.
 report::WrittenPage write_report(const std::string& folder, const report::Conclusion& conclusion);
 
-/// The targets in the terms of the room report.
+/// Converts the targets to the form that the report takes.
 report::Asked asked_by(const Judging& given);
 
 }  // namespace flatline::study
