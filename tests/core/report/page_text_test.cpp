@@ -145,6 +145,15 @@ TEST_CASE("long names of settings cost an answer one more line at most") {
   }
 }
 
+TEST_CASE("the mark of an answer stands in the margin at every width") {
+  for (std::size_t width = 24; width <= 80; ++width) {
+    const std::string text = plain_text(answer({"election-timeout"}), width);
+    INFO(text);
+    CHECK(text.find("\n> ") != std::string::npos);
+    CHECK(text.find('?') == std::string::npos);
+  }
+}
+
 TEST_CASE("the details are the sections and the tables that stand aside") {
   ChartPage out = page();
   CHECK(plain_details(answer({"timeout"}), 80).empty());
