@@ -68,7 +68,8 @@ class Figure(ProgramTest):
                          ["loss 0.01", "loss 0.01", "loss 0.1", "loss 0.1"])
         for panel in panels:
             # The marks of the first detector are circles; the one without a false alarm is hollow.
-            self.assertEqual([mark.get("fill") for mark in panel.iter(SVG + "circle")], ["#000000", "#000000", "#fff"])
+            self.assertEqual([mark.get("fill") for mark in panel.iter(SVG + "circle")],
+                             ["#000000", "#000000", "#FFFFFF"])
             self.assertIn("from the crash", "".join(panel.itertext()))
         self.succeed("report", "out")
 
