@@ -6,6 +6,7 @@
 #include <limits>
 #include <numeric>
 
+#include "base/time_units.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/qos/scaled.hpp"
 #include "qos/detection_shares.hpp"
@@ -110,7 +111,6 @@ Values add_detection(std::vector<Estimate>& out, const RowTally& row,
 void add_mistakes(std::vector<Estimate>& out, const RowTally& row, const Tally& tally,
                   const std::vector<CommonBatch>& common, double seconds, const Reach& of_alarms,
                   const Reach& reach, const Unusual& unusual) {
-  constexpr double kHour = 3600, kHoursOfMonth = 720, kHoursOfWeek = 168;
   const std::size_t batches = row.batches.size();
   std::vector<std::int64_t> mistakes(batches);
   Values watched(batches), watched_ns(batches), trusted(batches), suspected_ns(batches),
@@ -130,11 +130,11 @@ void add_mistakes(std::vector<Estimate>& out, const RowTally& row, const Tally& 
   }
   const Estimate rate = rate_of_events(mistakes, watched, of_alarms);
   out.push_back(count(total));
-  const Estimate hourly = times(rate, kHour);
+  const Estimate hourly = times(rate, units::kSecondsPerHour);
   out.push_back(hourly);
-  out.push_back(times(hourly, kHoursOfMonth));
+  out.push_back(times(hourly, units::kHoursPerMonth));
   const double watched_at_once = std::accumulate(watched.begin(), watched.end(), 0.0) / seconds;
-  out.push_back(times(hourly, kHoursOfWeek * watched_at_once));
+  out.push_back(times(hourly, units::kHoursPerWeek * watched_at_once));
   out.push_back(rate_of_events(mistakes, heartbeats, of_alarms));
   out.push_back(reciprocal(rate));
   const double interval_s =
@@ -151,14 +151,13 @@ void add_mistakes(std::vector<Estimate>& out, const RowTally& row, const Tally& 
 }
 
 Estimate failed_probes(const Tally& tally, const Reach& reach) {
-  constexpr double kHour = 3600;
   if (tally.team != Team::probes) return {};
   std::vector<std::int64_t> failed;
   for (const CommonBatch& batch : tally.of_nodes) failed.push_back(batch.failed_probes);
   const Values up_s = per_batch(tally.of_nodes, [](const CommonBatch& b) { return b.both_up_ns; });
   Values seconds;
   for (const double ns : up_s) seconds.push_back(ns * kNs);
-  return times(rate_of_events(failed, seconds, reach), kHour);
+  return times(rate_of_events(failed, seconds, reach), units::kSecondsPerHour);
 }
 
 void add_leaders(std::vector<Estimate>& out, const Tally& tally, const Reach& reach) {

@@ -16,8 +16,6 @@
 
 namespace flatline::rare {
 
-inline constexpr double kMonthSeconds = 30 * 86400.0;
-
 /// So many seconds, but far less than the longest time, so that sums of some stay times.
 inline Duration time_of(double seconds) {
   return {static_cast<std::int64_t>(std::min(seconds, (kLongestTime / 64).seconds()) * 1e9)};

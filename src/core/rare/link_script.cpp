@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/time_units.hpp"
+
 namespace flatline::rare {
 namespace {
 
@@ -69,7 +71,7 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration ever
       chain = Chain{bad_s / (good_s + bad_s), 1 / good_s + 1 / bad_s};
     }
   }
-  const double monthly = kMonthSeconds / interval.seconds();
+  const double monthly = units::kSecondsPerMonth / interval.seconds();
   for (double share = 1; delays.size() < LinkScript::kMostTails && share * monthly > rarest;) {
     Tails::Tail tail = delays.with_share(share / kTailStep);
     if (tail.share <= 0 || tail.share >= share * 0.999) break;

@@ -5,6 +5,8 @@
 #include <deque>
 #include <numeric>
 
+#include "base/time_units.hpp"
+
 namespace flatline::rare {
 namespace {
 
@@ -151,7 +153,7 @@ Weighed run_episodes(const sim::PreparedWorld& world,
       sim::run_steered(world, settings, {replication, cast.sender, cast.sender + 1}, &run);
   run.settle();
   const double months =
-      episodes.slot.seconds() * static_cast<double>(episodes.count) / kMonthSeconds;
+      episodes.slot.seconds() * static_cast<double>(episodes.count) / units::kSecondsPerMonth;
   Weighed out;
   out.monthly.resize(tally.rows.size());
   out.pair_rows = tally.pair_rows;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/time_units.hpp"
+
 namespace flatline::rare {
 namespace {
 
@@ -28,7 +30,7 @@ ForcedTrouble::ForcedTrouble(const world::Recurring& trouble, Aim aimed, const E
     // A long trouble can make a false alarm again and again.
     const double alarms = std::max(1.0, next.above.seconds() / lead_s);
     const bool is_last = next.share >= tail.share ||
-                         tail.share * kMonthSeconds / cycle_s * alarms < rarest ||
+                         tail.share * units::kSecondsPerMonth / cycle_s * alarms < rarest ||
                          (aim == Aim::window_begin && next.share < kRarestAtBegin);
     // What comes in every window by itself need not be forced.
     const bool is_usual = next.share * episodes.window().seconds() > cycle_s;

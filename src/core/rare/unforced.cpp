@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/time_units.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/sim/run.hpp"
 #include "rare/episodes.hpp"
@@ -102,7 +103,7 @@ std::vector<Count> count_alarms(const Scenario& clean, const std::vector<SenderC
       double months = 0;
       for (const qos::RowBatch& batch : tally.rows[row].batches) alarms += batch.mistakes;
       for (const qos::CommonBatch& batch : row < tally.pair_rows ? tally.common : tally.of_nodes)
-        months += static_cast<double>(batch.both_up_ns) * 1e-9 / kMonthSeconds;
+        months += static_cast<double>(batch.both_up_ns) * 1e-9 / units::kSecondsPerMonth;
       if (months <= 0) continue;
       const qos::Bounds bounds = qos::garwood(alarms, months);
       counts[row].alarms += alarms;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/time_units.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/qos/scaled.hpp"
@@ -10,8 +11,6 @@
 
 namespace flatline::sweep {
 namespace {
-
-constexpr double kHoursOfMonth = 720, kHoursOfWeek = 168, kHourSeconds = 3600;
 
 // "1/year", however the scenario says it.
 std::string rate_text(double monthly) {
@@ -60,17 +59,18 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
     heartbeats += static_cast<double>(batch.heartbeats);
   const scenario::Scenario& scenario = world_->scenario;
   const double at_once = watched_s / (scenario.duration.seconds() * scenario.replications);
-  const qos::Estimate hourly = qos::times(rates_[row].monthly, 1 / kHoursOfMonth);
+  const qos::Estimate hourly = qos::times(rates_[row].monthly, 1 / units::kHoursPerMonth);
   const auto set = [&](std::string_view name, const qos::Estimate& to) {
     measures[qos::measure_index(name)] = to;
   };
   set("mistake_rate_per_hour", hourly);
   set("false_alarms_per_node_month", rates_[row].monthly);
   set("false_alarms_per_cluster_week",
-      at_once > 0 ? qos::times(hourly, kHoursOfWeek * at_once) : qos::Estimate{});
+      at_once > 0 ? qos::times(hourly, units::kHoursPerWeek * at_once) : qos::Estimate{});
   set("mistakes_per_heartbeat",
-      heartbeats > 0 ? qos::times(hourly, watched_s / kHourSeconds / heartbeats) : qos::Estimate{});
-  set("mistake_recurrence_mean_s", qos::reciprocal(qos::times(hourly, 1 / kHourSeconds)));
+      heartbeats > 0 ? qos::times(hourly, watched_s / units::kSecondsPerHour / heartbeats)
+                     : qos::Estimate{});
+  set("mistake_recurrence_mean_s", qos::reciprocal(qos::times(hourly, 1 / units::kSecondsPerHour)));
 }
 
 std::vector<results::Cell> Estimated::cells(std::size_t row, const qos::Tally& tally) const {
