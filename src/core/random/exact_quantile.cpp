@@ -76,6 +76,12 @@ Real cut_normal(const Real& mean, const Real& deviation, const Real& p, bool upp
   return mean + deviation * normal_quantile(Real((1 - p) * kept), true);
 }
 
+template <typename Real>
+Real lognormal_quantile(const Distribution& law, const Real& p, bool upper) {
+  using std::exp;
+  return static_cast<Real>(law.value.ns) * exp(Real(Real(law.shape) * normal_quantile(p, upper)));
+}
+
 // -log(1 - q), q the probability of the law below the quantile.
 double hazard_at(double p, bool upper) {
   return upper ? -std::log(p) : -std::log1p(-p);
@@ -101,7 +107,7 @@ Real quantile(const Distribution& law, const Real& p, bool upper) {
     case Family::normal:
       return cut_normal(scale, static_cast<Real>(law.second.ns), p, upper);
     case Family::lognormal:
-      return scale * exp(Real(Real(law.shape) * normal_quantile(p, upper)));
+      return lognormal_quantile(law, p, upper);
     case Family::weibull:
       return scale * pow(hazard, Real(Real(1) / Real(law.shape)));
     case Family::pareto:
@@ -119,8 +125,7 @@ Real quantile(const Distribution& law, const Real& p, bool upper) {
 // double tell. They nearly always do, and spare an error function in 50 digits.
 std::optional<bool> clearly_reaches(const Distribution& law, double value, double p, bool upper) {
   if constexpr (std::numeric_limits<long double>::digits == 64) {
-    const long double z = normal_quantile<long double>(p, upper);
-    const long double quantile = static_cast<long double>(law.value.ns) * std::exp(law.shape * z);
+    const auto quantile = lognormal_quantile<long double>(law, p, upper);
     if (std::abs(quantile - value) > kFormulaError / 256 * value) return quantile > value;
   }
   return std::nullopt;
