@@ -3,7 +3,7 @@
 #include <cstring>
 
 #include "protocol/member.hpp"
-#include "protocol/stray.hpp"
+#include "protocol/timer_jitter.hpp"
 
 namespace flatline::protocol {
 namespace {

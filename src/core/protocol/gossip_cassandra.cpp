@@ -8,7 +8,7 @@
 #include "flatline/base/draws.hpp"
 #include "flatline/protocol/push.hpp"
 #include "protocol/program_parts.hpp"
-#include "protocol/stray.hpp"
+#include "protocol/timer_jitter.hpp"
 
 namespace flatline::protocol {
 namespace {

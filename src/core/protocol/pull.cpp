@@ -7,7 +7,7 @@
 #include "flatline/base/check.hpp"
 #include "flatline/base/draws.hpp"
 #include "flatline/protocol/push.hpp"
-#include "protocol/stray.hpp"
+#include "protocol/timer_jitter.hpp"
 
 namespace flatline::protocol {
 namespace {

@@ -10,7 +10,7 @@
 #include "flatline/base/number_map.hpp"
 #include "flatline/base/pair_map.hpp"
 #include "flatline/base/time.hpp"
-#include "protocol/dues.hpp"
+#include "protocol/deadline_list.hpp"
 
 namespace flatline::protocol {
 

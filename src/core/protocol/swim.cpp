@@ -3,7 +3,7 @@
 #include <boost/container/static_vector.hpp>
 
 #include "protocol/member.hpp"
-#include "protocol/stray.hpp"
+#include "protocol/timer_jitter.hpp"
 
 namespace flatline::protocol {
 namespace {

@@ -13,8 +13,8 @@
 
 #include "flatline/world/link.hpp"
 #include "flatline/world/steering.hpp"
-#include "rare/dice.hpp"
 #include "rare/episodes.hpp"
+#include "rare/sequential_draws.hpp"
 #include "rare/tails.hpp"
 
 namespace flatline::rare {

@@ -7,7 +7,7 @@
 
 #include "flatline/qos/cause.hpp"
 #include "flatline/sim/run.hpp"
-#include "rare/cast.hpp"
+#include "rare/fault_sources.hpp"
 
 namespace flatline::rare {
 

@@ -7,7 +7,7 @@
 
 #include "flatline/random/distribution.hpp"
 #include "flatline/world/steering.hpp"
-#include "rare/dice.hpp"
+#include "rare/sequential_draws.hpp"
 
 namespace flatline::rare {
 

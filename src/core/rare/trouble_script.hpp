@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "flatline/world/steering.hpp"
-#include "rare/dice.hpp"
 #include "rare/episodes.hpp"
-#include "rare/mix.hpp"
+#include "rare/proposal_weights.hpp"
+#include "rare/sequential_draws.hpp"
 #include "rare/tails.hpp"
 
 namespace flatline::rare {

@@ -5,7 +5,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/detect/names.hpp"
 #include "flatline/random/distribution.hpp"
-#include "scenario/guesses.hpp"
+#include "scenario/key_suggestions.hpp"
 
 namespace flatline::scenario {
 namespace {

@@ -90,7 +90,7 @@ struct JudgeScratch {
   /// All from `first` to n. The list is the caller's until the next call.
   [[nodiscard]] std::span<std::size_t> list_steps(std::size_t first, std::size_t n);
 
-  /// A heartbeat that may end a mistake of some rows (pair_brief.cpp). Its times count from the
+  /// A heartbeat that may end a mistake of some rows (short_mistakes.cpp). Its times count from the
   /// base of the line before it.
   struct Late {
     detect::NearSlope slope;

@@ -10,7 +10,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/sim/run.hpp"
 #include "flatline/world/fault_list.hpp"
-#include "sim/concerned.hpp"
+#include "sim/affected_pairs.hpp"
 #include "sim/troubles.hpp"
 
 namespace flatline::sim {

@@ -171,7 +171,7 @@ class PairAccount {
   bool note_silence(const Run& run, std::size_t curve, std::size_t t);
   void step(const Run& run, std::size_t curve, std::size_t t);
   [[nodiscard]] bool may_be_brief(const Curve& curve) const;
-  // In pair_brief.cpp.
+  // In short_mistakes.cpp.
   std::size_t first_brief(const Run& run);
   void run_briefly(const Run& run, std::size_t curve, std::size_t first);
   void note_late(const Run& run, const Curve& curve, std::span<std::size_t> steps);

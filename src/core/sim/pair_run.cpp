@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/brief_mistakes.hpp"
 #include "sim/pair_account.hpp"
+#include "sim/silence_tally.hpp"
 
 namespace flatline::sim {
 

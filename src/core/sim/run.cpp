@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <memory>
 
-#include "sim/brief_mistakes.hpp"
 #include "sim/event_engine.hpp"
 #include "sim/sample.hpp"
+#include "sim/silence_tally.hpp"
 #include "sim/stop_flag.hpp"
 #include "sim/stream_engine.hpp"
 

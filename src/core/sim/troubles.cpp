@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "flatline/random/exponential_times.hpp"
-#include "sim/concerned.hpp"
-#include "sim/lasting.hpp"
+#include "sim/affected_pairs.hpp"
+#include "sim/duration_statistics.hpp"
 
 namespace flatline::sim {
 namespace {

@@ -14,7 +14,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/scenario/stored.hpp"
 #include "flatline/sweep/strands.hpp"
-#include "sweep/sent.hpp"
+#include "sweep/message_rate.hpp"
 
 namespace flatline::sweep {
 namespace {

@@ -12,7 +12,7 @@
 
 #include "flatline/world/link.hpp"
 #include "flatline/world/steering.hpp"
-#include "world/linked_draws.hpp"
+#include "world/correlated_draws.hpp"
 
 namespace flatline::world {
 

@@ -10,7 +10,7 @@
 #include "flatline/world/divisor.hpp"
 #include "flatline/world/link.hpp"
 #include "support/catch.hpp"
-#include "world/linked_draws.hpp"
+#include "world/correlated_draws.hpp"
 
 namespace flatline::world {
 namespace {

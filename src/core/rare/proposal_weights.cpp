@@ -1,4 +1,4 @@
-#include "rare/mix.hpp"
+#include "rare/proposal_weights.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "sweep/sent.hpp"
+#include "sweep/message_rate.hpp"
 
 #include <algorithm>
 #include <type_traits>

@@ -1,4 +1,4 @@
-#include "sim/lasting.hpp"
+#include "sim/duration_statistics.hpp"
 
 #include <algorithm>
 #include <boost/math/special_functions/gamma.hpp>

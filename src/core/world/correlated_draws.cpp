@@ -1,4 +1,4 @@
-#include "world/linked_draws.hpp"
+#include "world/correlated_draws.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -1,4 +1,4 @@
-#include "rare/evidence.hpp"
+#include "rare/rate_estimator.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "sim/brief_mistakes.hpp"
+#include "sim/silence_tally.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "rare/cast.hpp"
+#include "rare/fault_sources.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,4 +1,4 @@
-#include "scenario/guesses.hpp"
+#include "scenario/key_suggestions.hpp"
 
 #include <algorithm>
 #include <array>
