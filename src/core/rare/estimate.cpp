@@ -29,7 +29,7 @@ constexpr double kWorkForSmooth = 8e6, kMostWork = 2e9;
 // So many independent false alarms give an interval from 1 to 1.25, and from 1 to 1.8.
 constexpr double kSmooth = 400, kPromised = 60;
 // Fewer cannot show whether a rate lies below the wanted one.
-constexpr double kTelling = 12;
+constexpr double kFewestToBound = 12;
 // No interval is trusted before each kind of trouble has been forced in many ways.
 constexpr double kFewestEpisodes = 4000, kFewestRuns = 24;
 constexpr double kLeastShare = 0.4;  // of these, for each of several classes of senders
@@ -52,9 +52,9 @@ class GroupEstimate {
         classes_(classes),
         episodes_(group.episodes),
         settings_(std::move(settings)),
-        casting_(steady, settings_.front(), episodes_, kRarest * down_to),
+        source_index_(steady, settings_.front(), episodes_, kRarest * down_to),
         down_to_(down_to),
-        dice_(random::StreamFactory(scenario_.seed, 0).stream("senders")),
+        draws_(random::StreamFactory(scenario_.seed, 0).stream("senders")),
         runs_of_class_(classes.size()) {}
 
   // False if it was stopped.
@@ -86,12 +86,13 @@ class GroupEstimate {
  private:
   void add_run(std::size_t of_class) {
     const SenderClass& senders = classes_[of_class];
-    const Cast& cast = casting_.of(senders.senders[dice_.below(senders.senders.size())]);
-    Weighed found =
-        run_episodes(world_, settings_, cast, episodes_, runs_++, casting_.mixes(), urgency_);
-    rows_.resize(found.monthly.size(), Evidence(classes_.size()));
+    const FaultSources& sources =
+        source_index_.of(senders.senders[draws_.below(senders.senders.size())]);
+    WeightedAlarms found = run_episodes(world_, settings_, sources, episodes_, runs_++,
+                                        source_index_.proposals(), urgency_);
+    rows_.resize(found.monthly.size(), RateEstimator(classes_.size()));
     for (std::size_t row = 0; row < rows_.size(); ++row) {
-      const double pairs = static_cast<double>(cast.monitors) / senders.pairs_of_each;
+      const double pairs = static_cast<double>(sources.monitors) / senders.pairs_of_each;
       const double share = senders.share_of_nodes * (row < found.pair_rows ? pairs : 1);
       for (double& monthly : found.monthly[row]) monthly *= share;
       rows_[row].add(of_class, found.monthly[row], share * found.heard[row]);
@@ -100,7 +101,7 @@ class GroupEstimate {
     const double seconds =
         episodes_.length().seconds() + kWorkInWindow * episodes_.window().seconds();
     work_ += seconds / scenario_.push.interval.seconds() *
-                 static_cast<double>(episodes_.count * cast.links.size()) +
+                 static_cast<double>(episodes_.count * sources.links.size()) +
              kWorkOfAlarm * static_cast<double>(found.alarms) + kWorkOfRun;
   }
 
@@ -108,17 +109,17 @@ class GroupEstimate {
   void learn() {
     constexpr double kFirstEpisodes = 1000, kLater = 1.7;
     urgency_.clear();
-    for (const Evidence& row : rows_) {
+    for (const RateEstimator& row : rows_) {
       const double monthly = row.rate().monthly.mean.value_or(0),
-                   worth = std::max(kTelling, row.worth());
+                   alarms = std::max(kFewestToBound, row.effective_count());
       const bool matters = monthly > 0 && row.rate().monthly.hi >= kLowest * down_to_;
-      urgency_.push_back(matters ? 1 / (monthly * monthly * worth) : 0);
+      urgency_.push_back(matters ? 1 / (monthly * monthly * alarms) : 0);
     }
     const double episodes = static_cast<double>(runs_) * static_cast<double>(episodes_.count);
     if (episodes < std::max(kFirstEpisodes, kLater * learnt_at_)) return;
     learnt_at_ = episodes;
-    casting_.mixes().troubles.learn();
-    casting_.mixes().weather.learn();
+    source_index_.proposals().troubles.learn();
+    source_index_.proposals().forcing.learn();
   }
 
   // Of the runs that any interval needs, in the class that has the fewest.
@@ -130,20 +131,22 @@ class GroupEstimate {
   }
 
   // Null if all rows are known.
-  [[nodiscard]] const Evidence* least_known() const {
-    const Evidence* least = nullptr;
-    for (const Evidence& row : rows_) {
-      if (!is_known(row) && (least == nullptr || row.worth() < least->worth())) least = &row;
+  [[nodiscard]] const RateEstimator* least_known() const {
+    const RateEstimator* least = nullptr;
+    for (const RateEstimator& row : rows_) {
+      if (!is_known(row) && (least == nullptr || row.effective_count() < least->effective_count()))
+        least = &row;
     }
     return least;
   }
 
   // About which share of the work that the rows need is done.
   [[nodiscard]] double share_known() const {
-    const Evidence* const least = least_known();
+    const RateEstimator* const least = least_known();
     if (least == nullptr) return 1;
-    const double promised = std::max(least->worth() / kPromised, work_ / kMostWork);
-    return std::min({1.0, promised, std::max(least->worth() / kSmooth, work_ / kWorkForSmooth)});
+    const double promised = std::max(least->effective_count() / kPromised, work_ / kMostWork);
+    return std::min(
+        {1.0, promised, std::max(least->effective_count() / kSmooth, work_ / kWorkForSmooth)});
   }
 
   // The class that needs more runs; nothing if all rows are known.
@@ -152,15 +155,15 @@ class GroupEstimate {
       return static_cast<std::size_t>(
           std::min_element(runs_of_class_.begin(), runs_of_class_.end()) - runs_of_class_.begin());
     }
-    const Evidence* const least = least_known();
+    const RateEstimator* const least = least_known();
     return least != nullptr ? std::optional(least->least_known()) : std::nullopt;
   }
 
-  [[nodiscard]] bool is_known(const Evidence& row) const {
-    const double most = row.rate().monthly.hi.value_or(0), worth = row.worth();
+  [[nodiscard]] bool is_known(const RateEstimator& row) const {
+    const double most = row.rate().monthly.hi.value_or(0), alarms = row.effective_count();
     if (most < kLowest * down_to_) return true;
-    if (work_ < kWorkForSmooth) return worth >= kSmooth;
-    return worth >= kPromised || (worth >= kTelling && most < down_to_);
+    if (work_ < kWorkForSmooth) return alarms >= kSmooth;
+    return alarms >= kPromised || (alarms >= kFewestToBound && most < down_to_);
   }
 
   Scenario scenario_;
@@ -168,10 +171,10 @@ class GroupEstimate {
   const std::vector<SenderClass>& classes_;
   Episodes episodes_;
   std::vector<JudgedSetting> settings_;
-  Casting casting_;
+  FaultSourceIndex source_index_;
   double down_to_;
-  Dice dice_;
-  std::vector<Evidence> rows_;  // of the group's tally
+  SequentialDraws draws_;
+  std::vector<RateEstimator> rows_;  // of the group's tally
   std::vector<double> runs_of_class_;
   std::vector<double> urgency_;  // by row
   std::uint32_t runs_ = 0;

@@ -8,7 +8,7 @@ namespace flatline::rare {
 namespace {
 
 // Steers nothing, and notes what a run asks for.
-struct Roll final : world::Steering {
+struct SourceRecorder final : world::Steering {
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring& trouble) override {
     troubles.emplace(stream, trouble);
@@ -50,8 +50,8 @@ world::Recurring bursts_of(const world::BurstLaw& law, const void* entry) {
 }
 
 // An entry of the scenario is not forced more often because it strikes many of the cast.
-void share_out(std::vector<Cast::Trouble>& troubles) {
-  for (Cast::Trouble& trouble : troubles) {
+void share_out(std::vector<FaultSources::RecurringFault>& troubles) {
+  for (FaultSources::RecurringFault& trouble : troubles) {
     const auto alike = std::count_if(troubles.begin(), troubles.end(), [&](const auto& other) {
       return other.forced == trouble.forced;
     });
@@ -61,50 +61,52 @@ void share_out(std::vector<Cast::Trouble>& troubles) {
 
 }  // namespace
 
-Casting::Casting(const scenario::Scenario& steady, const scenario::JudgedSetting& setting,
-                 const Episodes& episodes, double rarest)
+FaultSourceIndex::FaultSourceIndex(const scenario::Scenario& steady,
+                                   const scenario::JudgedSetting& setting, const Episodes& episodes,
+                                   double rarest)
     : probe_(probe_of(steady)),
       world_(probe_, {}, 0, false),
       setting_(setting),
       episodes_(episodes),
       rarest_(rarest),
-      mixes_(sim::has_several_monitors(steady.push)) {}
+      proposals_(sim::has_several_monitors(steady.push)) {}
 
-const Cast& Casting::of(std::size_t sender) {
-  const auto [at, is_new] = casts_.try_emplace(sender);
-  Cast& cast = at->second;
-  if (!is_new) return cast;
-  Roll roll;
-  sim::run_steered(world_, {setting_}, {0, sender, sender + 1}, &roll);
-  cast.sender = sender;
-  cast.monitors = probe_.push.monitors_of(sender).size();
+const FaultSources& FaultSourceIndex::of(std::size_t sender) {
+  const auto [at, is_new] = by_sender_.try_emplace(sender);
+  FaultSources& sources = at->second;
+  if (!is_new) return sources;
+  SourceRecorder recorder;
+  sim::run_steered(world_, {setting_}, {0, sender, sender + 1}, &recorder);
+  sources.sender = sender;
+  sources.monitors = probe_.push.monitors_of(sender).size();
   // What strikes the sender itself matters far more than the same at a monitor.
-  Roll own;
+  SourceRecorder own;
   world::Truth truth = world_.truth({0, 0});
   truth.steer(&own);
   static_cast<void>(truth.stalls(probe_.push.from[sender]));
   static_cast<void>(truth.overloads(probe_.push.from[sender]));
-  for (const auto& [stream, trouble] : roll.troubles)
-    add_trouble(cast, stream, trouble, Aim::window, own.troubles.contains(stream));
-  for (const auto& [from, to] : roll.links) add_link(cast, from, to, roll.links.size());
-  share_out(cast.troubles);
-  return cast;
+  for (const auto& [stream, trouble] : recorder.troubles)
+    add_trouble(sources, stream, trouble, Placement::window, own.troubles.contains(stream));
+  for (const auto& [from, to] : recorder.links) add_link(sources, from, to, recorder.links.size());
+  share_out(sources.troubles);
+  return sources;
 }
 
-void Casting::add_trouble(Cast& cast, const std::string& stream, const world::Recurring& trouble,
-                          Aim aim, bool is_own) {
-  const std::tuple key(trouble.entry, aim, is_own);
+void FaultSourceIndex::add_trouble(FaultSources& sources, const std::string& stream,
+                                   const world::Recurring& trouble, Placement placement,
+                                   bool is_own) {
+  const std::tuple key(trouble.entry, placement, is_own);
   auto known = std::find_if(troubles_.begin(), troubles_.end(),
                             [&](const auto& one) { return one.first == key; });
   if (known == troubles_.end()) {
-    known = troubles_.emplace(
-        known, key,
-        std::make_unique<ForcedTrouble>(trouble, aim, episodes_, rarest_, mixes_.troubles));
+    known = troubles_.emplace(known, key,
+                              std::make_unique<ForcedTrouble>(trouble, placement, episodes_,
+                                                              rarest_, proposals_.troubles));
   }
-  cast.troubles.push_back({stream, trouble, known->second.get(), 1});
+  sources.troubles.push_back({stream, trouble, known->second.get(), 1});
 }
 
-void Casting::add_link(Cast& cast, NodeId from, NodeId to, std::size_t links) {
+void FaultSourceIndex::add_link(FaultSources& sources, NodeId from, NodeId to, std::size_t links) {
   const world::LinkLaw law = world_.links().law(from, to);
   auto known = std::find_if(links_.begin(), links_.end(), [&](const auto& one) {
     return is_steered_alike(one.first, law) && one.second->links == static_cast<double>(links);
@@ -114,18 +116,20 @@ void Casting::add_link(Cast& cast, NodeId from, NodeId to, std::size_t links) {
         known, law,
         std::make_unique<ForcedLink>(law, links, probe_.push.interval, episodes_, rarest_));
   }
-  Cast::Link& link = cast.links.emplace_back(Cast::Link{from, to, known->second.get(), {}});
+  FaultSources::Link& link =
+      sources.links.emplace_back(FaultSources::Link{from, to, known->second.get(), {}});
   if (!law.bursts) return;
   const std::string& shared = law.bursts->law.shared;
   const world::Cluster& cluster = probe_.world.cluster;
   const std::string stream =
       shared.empty() ? "bursts/" + cluster.name(from) + "/" + cluster.name(to) : "shared/" + shared;
-  const auto same = std::find_if(cast.troubles.begin(), cast.troubles.end(),
-                                 [&](const Cast::Trouble& one) { return one.stream == stream; });
-  link.bursts = static_cast<std::size_t>(same - cast.troubles.begin());
-  if (same != cast.troubles.end()) return;
-  add_trouble(cast, stream, bursts_of(*law.bursts, link.forced),
-              link.forced->chain ? Aim::window_begin : Aim::window, false);
+  const auto same =
+      std::find_if(sources.troubles.begin(), sources.troubles.end(),
+                   [&](const FaultSources::RecurringFault& one) { return one.stream == stream; });
+  link.bursts = static_cast<std::size_t>(same - sources.troubles.begin());
+  if (same != sources.troubles.end()) return;
+  add_trouble(sources, stream, bursts_of(*law.bursts, link.forced),
+              link.forced->chain ? Placement::window_begin : Placement::window, false);
 }
 
 }  // namespace flatline::rare

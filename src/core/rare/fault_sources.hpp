@@ -16,8 +16,8 @@
 
 namespace flatline::rare {
 
-struct Cast {
-  struct Trouble {
+struct FaultSources {
+  struct RecurringFault {
     std::string stream;
     world::Recurring recurring;
     const ForcedTrouble* forced = nullptr;
@@ -30,38 +30,38 @@ struct Cast {
   };
   std::size_t sender = 0;  ///< In push.from.
   std::size_t monitors = 0;
-  std::vector<Trouble> troubles;
+  std::vector<RecurringFault> troubles;
   std::vector<Link> links;
 };
 
 /// Finds the casts of a scenario's senders, and keeps what they share.
-class Casting {
+class FaultSourceIndex {
  public:
   /// `rarest`: false alarms a month that do not matter. `setting` is any of the scenario's.
-  Casting(const scenario::Scenario& steady, const scenario::JudgedSetting& setting,
-          const Episodes& episodes, double rarest);
-  Casting(const Casting&) = delete;
-  Casting& operator=(const Casting&) = delete;
+  FaultSourceIndex(const scenario::Scenario& steady, const scenario::JudgedSetting& setting,
+                   const Episodes& episodes, double rarest);
+  FaultSourceIndex(const FaultSourceIndex&) = delete;
+  FaultSourceIndex& operator=(const FaultSourceIndex&) = delete;
 
   /// The result lives as long as this object.
-  const Cast& of(std::size_t sender);
+  const FaultSources& of(std::size_t sender);
   /// How often the troubles of all casts are forced.
-  Mixes& mixes() { return mixes_; }
+  Proposals& proposals() { return proposals_; }
 
  private:
-  void add_link(Cast& cast, NodeId from, NodeId to, std::size_t links);
-  void add_trouble(Cast& cast, const std::string& stream, const world::Recurring& trouble, Aim aim,
-                   bool is_own);
+  void add_link(FaultSources& sources, NodeId from, NodeId to, std::size_t links);
+  void add_trouble(FaultSources& sources, const std::string& stream,
+                   const world::Recurring& trouble, Placement placement, bool is_own);
 
   scenario::Scenario probe_;
   sim::PreparedWorld world_;
   scenario::JudgedSetting setting_;
   Episodes episodes_;
   double rarest_;
-  Mixes mixes_;
-  std::map<std::size_t, Cast> casts_;
+  Proposals proposals_;
+  std::map<std::size_t, FaultSources> by_sender_;
   // Both lists are short, and are searched by what their entries were made from.
-  std::vector<std::pair<std::tuple<const void*, Aim, bool>, std::unique_ptr<ForcedTrouble>>>
+  std::vector<std::pair<std::tuple<const void*, Placement, bool>, std::unique_ptr<ForcedTrouble>>>
       troubles_;
   std::vector<std::pair<world::LinkLaw, std::unique_ptr<ForcedLink>>> links_;
 };

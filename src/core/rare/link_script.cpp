@@ -10,7 +10,8 @@ namespace {
 
 // These numbers decide how soon an estimate is tight, but not what it converges to.
 constexpr double kTailStep = 8;  // each tail of the delays is so many times as rare
-constexpr double kRunsInQuiet = 1.2, kRunsInStorm = 1.5;  // forced runs that begin in a window
+constexpr double kRunsForOneLink = 1.2,
+                 kRunsForAllLinks = 1.5;  // forced runs that begin in a window
 constexpr double kMostStart = 0.35;
 constexpr double kStartAfterTrouble = 0.5, kFading = 1;
 constexpr double kLateShare = 0.25;  // of forced runs, where the link also loses
@@ -58,8 +59,8 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration ever
       interval(every),
       links(static_cast<double>(all)) {
   const double of_window = interval.seconds() / episodes.window().seconds();
-  start_in_quiet = std::min(kMostStart, kRunsInQuiet / links * of_window);
-  start_in_storm = std::min(kMostStart, kRunsInStorm * of_window);
+  start_for_one_link = std::min(kMostStart, kRunsForOneLink / links * of_window);
+  start_for_all_links = std::min(kMostStart, kRunsForAllLinks * of_window);
   if (law.bursts) {
     const world::GilbertElliott& bursts = law.bursts->law;
     loss = bursts.loss_good;
@@ -85,7 +86,7 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration ever
 
 LinkScript::LinkScript(const ForcedLink& link, Run& run, const std::vector<world::Interval>* bursts,
                        const random::Stream& draws)
-    : link_(&link), run_(&run), dice_(draws) {
+    : link_(&link), run_(&run), draws_(draws) {
   if (bursts == nullptr) return;
   std::vector<SimInstant> changes;
   for (const world::Interval& burst : *bursts)
@@ -104,8 +105,8 @@ SimInstant LinkScript::next_window(SimInstant t) const {
 void LinkScript::begin(std::size_t episode) {
   episode_ = episode;
   last_ = run_->episodes->window_begin(episode);
-  state_ = kAsEver;
-  quiet_ = stormy_ = {};
+  state_ = kUnforced;
+  one_link_ = all_links_ = {};
   troubles_seen_ = 0;
   was_lost_ = false;
   was_in_burst_ =
@@ -150,17 +151,17 @@ void LinkScript::learn(double loss, bool is_lost) {
   chance_of_burst_ = std::min(1.0, chance_of_burst_ * factor);
 }
 
-LinkScript::Next LinkScript::next_from(std::size_t state, Weather weather,
+LinkScript::Next LinkScript::next_from(std::size_t state, LinkForcing forcing,
                                        const Moment& moment) const {
   const bool can_lose = moment.loss > 0;
   Next next;
   next.reach = link_->delays.size();
-  if (state == kAsEver) {
-    const bool is_storm = weather == Weather::stormy;
+  if (state == kUnforced) {
+    const bool forces_all = forcing == LinkForcing::all_links;
     const double by_trouble =
-        std::max(moment.start_of_own, moment.start_of_all / (is_storm ? 1 : link_->links));
+        std::max(moment.start_of_own, moment.start_of_all / (forces_all ? 1 : link_->links));
     const double start =
-        std::max(by_trouble, is_storm ? link_->start_in_storm : link_->start_in_quiet);
+        std::max(by_trouble, forces_all ? link_->start_for_all_links : link_->start_for_one_link);
     next.late = next.reach == 0 ? 0 : can_lose ? start * kLateShare : start;
     next.losing = can_lose ? start - next.late : 0;
     if (link_->chain && by_trouble == 0) next.few = kFewShare * next.losing;
@@ -177,32 +178,32 @@ LinkScript::Next LinkScript::next_from(std::size_t state, Weather weather,
     next.late = next.same = (1 - kLateEnds - next.losing) / 2;
     next.reach = state - kLate + 1;
   }
-  next.as_ever = 1 - next.losing - next.few - next.late - next.same;
+  next.unforced = 1 - next.losing - next.few - next.late - next.same;
   return next;
 }
 
 void LinkScript::change_state(const Next& next) {
   // In the order of the states; the last keeps the state as it is.
   const std::size_t way =
-      dice_.pick(std::array{next.as_ever, next.losing, next.few, next.late, next.same});
-  if (way <= kLate) state_ = way + (way == kLate ? dice_.below(next.reach) : 0);
+      draws_.pick(std::array{next.unforced, next.losing, next.few, next.late, next.same});
+  if (way <= kLate) state_ = way + (way == kLate ? draws_.below(next.reach) : 0);
 }
 
 // Returns how many times as likely the transmission was in this weather as by itself.
-double LinkScript::filter(Belief& belief, Weather weather, const Moment& moment,
+double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& moment,
                           const world::Transmission& seen) const {
   // Only the tails that hold the delay can have made it. Most delays lie in none.
   const Tails& delays = link_->delays;
   std::size_t tails = seen.delay ? 0 : delays.size();
   while (tails < delays.size() && seen.delay->time > delays[tails].above) ++tails;
   const std::size_t used = seen.is_lost || tails > 0 ? kLate + tails : 1;
-  if (used == 1 && belief.used == 1) return next_from(kAsEver, weather, moment).as_ever;
+  if (used == 1 && belief.used == 1) return next_from(kUnforced, forcing, moment).unforced;
   Belief now{{}, used};
   for (std::size_t from = 0; from < belief.used; ++from) {
     const double chance = belief.of[from];
     if (chance == 0) continue;
-    const Next next = next_from(from, weather, moment);
-    now.of[kAsEver] += chance * next.as_ever;
+    const Next next = next_from(from, forcing, moment);
+    now.of[kUnforced] += chance * next.unforced;
     if (seen.is_lost) {
       now.of[kLosing] += chance * next.losing / moment.loss;
       now.of[kLosingFew] += chance * next.few / moment.loss;
@@ -228,19 +229,20 @@ std::optional<world::Transmission> LinkScript::transmit(SimInstant sent, SimInst
   if (sent < run_->episodes->window_begin(episode)) return std::nullopt;
   if (episode != episode_) begin(episode);
   const Moment moment = moment_at(sent, in_burst);
-  const Weather weather = run_->weather[episode];
-  if (weather != Weather::natural) change_state(next_from(state_, weather, moment));
+  const LinkForcing forcing = run_->forcing[episode];
+  if (forcing != LinkForcing::none) change_state(next_from(state_, forcing, moment));
   world::Transmission out;
-  out.is_lost = state_ == kLosing || state_ == kLosingFew || dice_.uniform() < moment.loss;
+  out.is_lost = state_ == kLosing || state_ == kLosingFew || draws_.uniform() < moment.loss;
   if (!out.is_lost)
     out.delay =
-        state_ >= kLate ? link_->delays.draw(state_ - kLate, dice_) : link_->delays.draw(dice_);
+        state_ >= kLate ? link_->delays.draw(state_ - kLate, draws_) : link_->delays.draw(draws_);
   learn(moment.loss, out.is_lost);
 
   Step& step = run_->steps.emplace_back();
   step.sent = sent;
-  step.quiet = filter(quiet_, Weather::quiet, moment, out);
-  if (run_->has_storms) step.stormy = filter(stormy_, Weather::stormy, moment, out);
+  step.one_link = filter(one_link_, LinkForcing::one_link, moment, out);
+  if (run_->may_force_all_links)
+    step.all_links = filter(all_links_, LinkForcing::all_links, moment, out);
   // A very late message must not hold up those of the next episode.
   if (out.delay) out.delay->time = std::min(out.delay->time, run_->episodes->end(episode) - sent);
   return out;

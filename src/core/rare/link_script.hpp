@@ -20,12 +20,12 @@
 namespace flatline::rare {
 
 /// How the links of an episode are steered: not at all, mostly one of them, or all of them.
-enum class Weather : std::uint8_t { natural, quiet, stormy };
+enum class LinkForcing : std::uint8_t { none, one_link, all_links };
 
 /// One transmission: how many times as likely it was in quiet and in stormy weather as by itself.
 struct Step {
   SimInstant sent{};
-  double quiet = 1, stormy = 1;
+  double one_link = 1, all_links = 1;
 };
 
 /// A link, and the delays that are forced.
@@ -46,7 +46,7 @@ struct ForcedLink {
   Tails delays;
   Duration interval{};
   double links = 1;
-  double start_in_quiet = 0, start_in_storm = 0;  ///< The chance that a forced run begins.
+  double start_for_one_link = 0, start_for_all_links = 0;  ///< The chance that a forced run begins.
   bool shares_bursts = false;
 };
 
@@ -55,8 +55,8 @@ class LinkScript final : public world::LinkSteering {
   /// What all links of a run share.
   struct Run {
     const Episodes* episodes = nullptr;
-    std::vector<Weather> weather;  ///< By episode.
-    bool has_storms = false;
+    std::vector<LinkForcing> forcing;  ///< By episode.
+    bool may_force_all_links = false;
     std::vector<Step> steps;  ///< Of all links.
   };
 
@@ -76,7 +76,7 @@ class LinkScript final : public world::LinkSteering {
  private:
   // The hidden states: as ever, losing, losing a few, and one for each tail of the delays. A few
   // losses begin a burst, and many silences begin in the middle of one.
-  static constexpr std::size_t kAsEver = 0, kLosing = 1, kLosingFew = 2, kLate = 3;
+  static constexpr std::size_t kUnforced = 0, kLosing = 1, kLosingFew = 2, kLate = 3;
   // The chance of each state, given the transmissions so far. It is 0 from state `used` on.
   struct Belief {
     std::array<double, kLate + kMostTails> of{1};
@@ -90,7 +90,7 @@ class LinkScript final : public world::LinkSteering {
   };
   // The chances of the next state. `late` is shared out among the first `reach` tails.
   struct Next {
-    double as_ever = 1, losing = 0, few = 0, late = 0, same = 0;
+    double unforced = 1, losing = 0, few = 0, late = 0, same = 0;
     std::size_t reach = 0;
   };
 
@@ -98,22 +98,22 @@ class LinkScript final : public world::LinkSteering {
   double loss_at(SimInstant sent, bool in_burst);
   Moment moment_at(SimInstant sent, bool in_burst);
   void learn(double loss, bool is_lost);
-  [[nodiscard]] Next next_from(std::size_t state, Weather weather, const Moment& moment) const;
+  [[nodiscard]] Next next_from(std::size_t state, LinkForcing forcing, const Moment& moment) const;
   void change_state(const Next& next);
-  double filter(Belief& belief, Weather weather, const Moment& moment,
+  double filter(Belief& belief, LinkForcing forcing, const Moment& moment,
                 const world::Transmission& seen) const;
 
   const ForcedLink* link_;
   Run* run_;
-  Dice dice_;
+  SequentialDraws draws_;
   std::shared_ptr<const std::vector<SimInstant>> changes_;
   std::size_t episode_ = SIZE_MAX;
   SimInstant last_{};
   bool was_in_burst_ = false, was_lost_ = false;
   double troubles_seen_ = 0;    // in this window
   double chance_of_burst_ = 0;  // with a chain: given the transmissions so far
-  std::size_t state_ = kAsEver;
-  Belief quiet_, stormy_;
+  std::size_t state_ = kUnforced;
+  Belief one_link_, all_links_;
 };
 
 }  // namespace flatline::rare

@@ -61,7 +61,7 @@ bool has_no_rare_part(const random::Distribution& law) {
 
 // Steering draws the phase of each trouble anew, but clockwork keeps its place beside other
 // clockwork.
-std::string of_clockwork(const scenario::Scenario& steady) {
+std::string of_periodic_faults(const scenario::Scenario& steady) {
   const protocol::PushSettings& push = steady.push;
   const auto is_constant = [](const random::Distribution* law) {
     return law == nullptr || law->family == random::Family::constant;
@@ -118,7 +118,7 @@ std::string obstacle_in(const scenario::Scenario& scenario) {
   for (const world::LinkRule& rule : scenario.world.links)
     found.push_back(of_link(rule, scenario.push.interval));
   const scenario::Scenario steady = steady_part(scenario);
-  found.push_back(of_clockwork(steady));
+  found.push_back(of_periodic_faults(steady));
   for (const world::RouteChange& change : steady.world.faults.route_changes) {
     if (!has_no_rare_part(change.extra))
       found.emplace_back(

@@ -16,33 +16,34 @@ double sum_of(const std::vector<double>& values) {
 
 }  // namespace
 
-std::size_t Mix::add(std::size_t ways, double weight) {
+std::size_t ProposalWeights::add(std::size_t count, double weight) {
   const std::size_t first = weights_.size();
-  weights_.resize(first + ways, weight / static_cast<double>(std::max<std::size_t>(1, ways)));
+  weights_.resize(first + count, weight / static_cast<double>(std::max<std::size_t>(1, count)));
   first_weights_.insert(first_weights_.end(), weights_.begin() + static_cast<std::ptrdiff_t>(first),
                         weights_.end());
-  blames_.resize(weights_.size());
+  variances_.resize(weights_.size());
   return first;
 }
 
 // The variance is least where each weight is proportional to the blame of its way. The geometric
 // mean of both goes half the way there.
-void Mix::learn() {
+void ProposalWeights::learn() {
   std::vector<double> wanted(weights_.size());
-  for (std::size_t way = 0; way < wanted.size(); ++way)
-    wanted[way] = std::sqrt(weights_[way] * blames_[way]);
-  std::fill(blames_.begin(), blames_.end(), 0);
+  for (std::size_t proposal = 0; proposal < wanted.size(); ++proposal)
+    wanted[proposal] = std::sqrt(weights_[proposal] * variances_[proposal]);
+  std::fill(variances_.begin(), variances_.end(), 0);
   const double sum = sum_of(wanted), all = sum_of(first_weights_);
   if (sum <= 0 || !std::isfinite(sum)) return;
-  for (std::size_t way = 0; way < wanted.size(); ++way)
-    weights_[way] = kKept * first_weights_[way] + (1 - kKept) * all * wanted[way] / sum;
+  for (std::size_t proposal = 0; proposal < wanted.size(); ++proposal)
+    weights_[proposal] =
+        kKept * first_weights_[proposal] + (1 - kKept) * all * wanted[proposal] / sum;
 }
 
-Mixes::Mixes(bool has_storms) {
+Proposals::Proposals(bool may_force_all_links) {
   troubles.add(1, 1.5);
-  weather.add(1, 1);
-  weather.add(1, 1.5);
-  weather.add(1, has_storms ? 1 : 0);
+  forcing.add(1, 1);
+  forcing.add(1, 1.5);
+  forcing.add(1, may_force_all_links ? 1 : 0);
 }
 
 }  // namespace flatline::rare

@@ -9,7 +9,7 @@ namespace {
 // More than the 1.96 of a normal law: the variance is itself estimated, from skewed weights.
 constexpr double kDeviations = 2.2;
 // An episode is not quite a piece of an endless run, so no interval is narrower than about 2 %.
-constexpr double kMostWorth = 10'000;
+constexpr double kMostEffectiveCount = 10'000;
 
 // A quantile of the gamma law with this shape, over the shape (Wilson and Hilferty, 1931).
 double gamma_factor(double shape, double deviations) {
@@ -19,8 +19,8 @@ double gamma_factor(double shape, double deviations) {
 
 }  // namespace
 
-void Evidence::add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly,
-                   double heard) {
+void RateEstimator::add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly,
+                        double heard) {
   Sums& sums = classes_[of_class];
   double all = 0;
   for (std::size_t c = 0; c < qos::kCauses; ++c) {
@@ -33,31 +33,31 @@ void Evidence::add(std::size_t of_class, const std::array<double, qos::kCauses>&
   sums.squares += all * all;
 }
 
-double Evidence::Sums::variance_of_mean() const {
+double RateEstimator::Sums::variance_of_mean() const {
   if (runs < 2) return squares;
   return std::max(0.0, squares - monthly * monthly / runs) / (runs * (runs - 1));
 }
 
-double Evidence::mean() const {
+double RateEstimator::mean() const {
   double sum = 0;
   for (const Sums& sums : classes_) sum += sums.runs > 0 ? sums.monthly / sums.runs : 0;
   return sum;
 }
 
-double Evidence::heard() const {
+double RateEstimator::heard() const {
   double sum = 0;
   for (const Sums& sums : classes_) sum += sums.runs > 0 ? sums.heard / sums.runs : 0;
   return sum;
 }
 
-double Evidence::worth() const {
+double RateEstimator::effective_count() const {
   double variance = 0;
   for (const Sums& sums : classes_) variance += sums.variance_of_mean();
   const double square = mean() * mean();
-  return square > 0 ? square / (variance + square / kMostWorth) : 0;
+  return square > 0 ? square / (variance + square / kMostEffectiveCount) : 0;
 }
 
-std::size_t Evidence::least_known() const {
+std::size_t RateEstimator::least_known() const {
   const auto gain = [](const Sums& sums) { return sums.variance_of_mean() / (sums.runs + 1); };
   const auto most =
       std::max_element(classes_.begin(), classes_.end(),
@@ -66,9 +66,9 @@ std::size_t Evidence::least_known() const {
 }
 
 // The interval is that of a Poisson count with the same mean and variance (Fay and Feuer, 1997).
-Rate Evidence::rate() const {
+Rate RateEstimator::rate() const {
   Rate out;
-  const double count = worth();
+  const double count = effective_count();
   if (count <= 0 || heard() <= 0) return out;
   const double monthly = mean() / heard();
   out.monthly = {monthly, monthly * gamma_factor(count, -kDeviations),

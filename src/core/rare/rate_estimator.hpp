@@ -9,9 +9,9 @@
 
 namespace flatline::rare {
 
-class Evidence {
+class RateEstimator {
  public:
-  explicit Evidence(std::size_t classes) : classes_(classes) {}
+  explicit RateEstimator(std::size_t classes) : classes_(classes) {}
 
   /// Adds a run of a class. `monthly`: its false alarms by cause. `heard`: the share of its time
   /// in which the node had been heard. Both are multiplied by the share of the class.
@@ -21,7 +21,7 @@ class Evidence {
   [[nodiscard]] double heard() const;
 
   /// How many independent false alarms would tell as much; 0 if none was seen.
-  [[nodiscard]] double worth() const;
+  [[nodiscard]] double effective_count() const;
   /// The class whose runs leave the most doubt.
   [[nodiscard]] std::size_t least_known() const;
   /// With its 95 % interval; empty if no false alarm was seen.

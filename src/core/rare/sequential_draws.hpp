@@ -10,9 +10,9 @@
 
 namespace flatline::rare {
 
-class Dice {
+class SequentialDraws {
  public:
-  explicit Dice(const random::Stream& stream) : stream_(stream) {}
+  explicit SequentialDraws(const random::Stream& stream) : stream_(stream) {}
 
   std::uint64_t bits() { return stream_.bits(next_++); }
   /// From 0 to below 1.

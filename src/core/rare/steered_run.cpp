@@ -18,27 +18,27 @@ constexpr double kSecond = 0.1;
 // Veach and Guibas, 1995).
 class SteeredRun final : public world::Steering {
  public:
-  SteeredRun(const Cast& cast, const Episodes& episodes, Mixes& mixes,
+  SteeredRun(const FaultSources& sources, const Episodes& episodes, Proposals& proposals,
              const random::StreamFactory& streams)
-      : cast_(&cast), mixes_(&mixes) {
+      : sources_(&sources), proposals_(&proposals) {
     run_.episodes = &episodes;
-    const double all_weathers = mixes.weather[0] + mixes.weather[1] + mixes.weather[2];
-    for (std::size_t w = 0; w < weathers_.size(); ++w)
-      weathers_[w] = mixes.weather[w] / all_weathers;
-    run_.has_storms = weathers_[2] > 0;
-    for (const Cast::Trouble& trouble : cast.troubles) {
+    const double forcing_sum = proposals.forcing[0] + proposals.forcing[1] + proposals.forcing[2];
+    for (std::size_t w = 0; w < forcing_chances_.size(); ++w)
+      forcing_chances_[w] = proposals.forcing[w] / forcing_sum;
+    run_.may_force_all_links = forcing_chances_[2] > 0;
+    for (const FaultSources::RecurringFault& trouble : sources.troubles) {
       const std::span<const double> tails = tails_of(trouble);
       troubles_.emplace_back(trouble.recurring, *trouble.forced, tails, episodes,
                              streams.stream("steering/" + trouble.stream));
       weights_.push_back(trouble.share * std::accumulate(tails.begin(), tails.end(), 0.0));
       all_weights_ += weights_.back();
     }
-    Dice dice(streams.stream("steering"));
+    SequentialDraws draws(streams.stream("steering"));
     for (std::size_t e = 0; e < episodes.count; ++e) {
-      run_.weather.push_back(static_cast<Weather>(dice.pick(weathers_)));
-      add_troubles(dice);
+      run_.forcing.push_back(static_cast<LinkForcing>(draws.pick(forcing_chances_)));
+      add_troubles(draws);
     }
-    for (const Cast::Link& link : cast.links) {
+    for (const FaultSources::Link& link : sources.links) {
       links_.emplace_back(*link.forced, run_,
                           link.bursts ? &troubles_[*link.bursts].intervals() : nullptr,
                           streams.stream("steering/link/" + std::to_string(links_.size())));
@@ -48,14 +48,14 @@ class SteeredRun final : public world::Steering {
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring&) override {
     for (std::size_t t = 0; t < troubles_.size(); ++t) {
-      if (cast_->troubles[t].stream == stream) return troubles_[t].intervals();
+      if (sources_->troubles[t].stream == stream) return troubles_[t].intervals();
     }
     return {};
   }
 
   world::LinkSteering* link(NodeId from, NodeId to) override {
     for (std::size_t l = 0; l < links_.size(); ++l) {
-      if (cast_->links[l].from == from && cast_->links[l].to == to) return &links_[l];
+      if (sources_->links[l].from == from && sources_->links[l].to == to) return &links_[l];
     }
     return nullptr;
   }
@@ -69,8 +69,8 @@ class SteeredRun final : public world::Steering {
     }
     for (std::size_t i = 1; i < steps.size(); ++i) {
       if (run_.episodes->at(steps[i].sent) != run_.episodes->at(steps[i - 1].sent)) continue;
-      steps[i].quiet *= steps[i - 1].quiet;
-      steps[i].stormy *= steps[i - 1].stormy;
+      steps[i].one_link *= steps[i - 1].one_link;
+      steps[i].all_links *= steps[i - 1].all_links;
     }
   }
 
@@ -83,14 +83,15 @@ class SteeredRun final : public world::Steering {
     const bool has_steps =
         later != run_.steps.begin() && (later - 1)->sent >= run_.episodes->window_begin(episode);
     const Step so_far = has_steps ? *(later - 1) : Step{};
-    const double links = weathers_[0] + weathers_[1] * so_far.quiet + weathers_[2] * so_far.stormy;
-    return 1 / (favour_[episode] * links);
+    const double links = forcing_chances_[0] + forcing_chances_[1] * so_far.one_link +
+                         forcing_chances_[2] * so_far.all_links;
+    return 1 / (likelihood_ratios_[episode] * links);
   }
 
-  void blame(SimInstant t, double doubt) {
+  void add_variance(SimInstant t, double variance) {
     const std::size_t episode = run_.episodes->at(t);
-    mixes_->troubles.blame(ways_[episode], doubt);
-    mixes_->weather.blame(static_cast<std::size_t>(run_.weather[episode]), doubt);
+    proposals_->troubles.add_variance(chosen_[episode], variance);
+    proposals_->forcing.add_variance(static_cast<std::size_t>(run_.forcing[episode]), variance);
   }
 
  private:
@@ -98,67 +99,71 @@ class SteeredRun final : public world::Steering {
     std::size_t trouble = 0, tail = 0;
   };
 
-  [[nodiscard]] std::span<const double> tails_of(const Cast::Trouble& trouble) const {
-    return mixes_->troubles.of(trouble.forced->first_way, trouble.forced->lengths.size());
+  [[nodiscard]] std::span<const double> tails_of(
+      const FaultSources::RecurringFault& trouble) const {
+    return proposals_->troubles.of(trouble.forced->first_proposal, trouble.forced->lengths.size());
   }
 
-  Forced pick_forced(Dice& dice) const {
-    const std::size_t t = dice.pick(weights_, all_weights_);
-    return {t, dice.pick(tails_of(cast_->troubles[t]), weights_[t] / cast_->troubles[t].share)};
+  Forced pick_forced(SequentialDraws& draws) const {
+    const std::size_t t = draws.pick(weights_, all_weights_);
+    return {t,
+            draws.pick(tails_of(sources_->troubles[t]), weights_[t] / sources_->troubles[t].share)};
   }
 
   // Adds an episode to all troubles, and notes how many times as likely steering makes them.
-  void add_troubles(Dice& dice) {
-    const double any = all_weights_ / (all_weights_ + mixes_->troubles[Mixes::kNoTrouble]);
+  void add_troubles(SequentialDraws& draws) {
+    const double any = all_weights_ / (all_weights_ + proposals_->troubles[Proposals::kNoTrouble]);
     std::optional<Forced> first, second;
-    if (dice.uniform() < any) first = pick_forced(dice);
-    if (first && dice.uniform() < kSecond) second = pick_forced(dice);
+    if (draws.uniform() < any) first = pick_forced(draws);
+    if (first && draws.uniform() < kSecond) second = pick_forced(draws);
     double one = 0, two = 0;
     for (std::size_t t = 0; t < troubles_.size(); ++t) {
       std::optional<std::size_t> tail;
       if (second && second->trouble == t) tail = second->tail;
       if (first && first->trouble == t) tail = first->tail;
-      const double favour = troubles_[t].add_episode(tail);
+      const double likelihood_ratio = troubles_[t].add_episode(tail);
       if (weights_[t] == 0) continue;
-      const double own = cast_->troubles[t].share * favour / all_weights_;
+      const double own = sources_->troubles[t].share * likelihood_ratio / all_weights_;
       // A trouble that is picked twice is forced once.
       two += own * (2 * one + weights_[t] / all_weights_);
       one += own;
     }
-    favour_.push_back(1 - any + any * ((1 - kSecond) * one + kSecond * two));
-    ways_.push_back(first ? cast_->troubles[first->trouble].forced->first_way + first->tail
-                          : Mixes::kNoTrouble);
+    likelihood_ratios_.push_back(1 - any + any * ((1 - kSecond) * one + kSecond * two));
+    chosen_.push_back(first
+                          ? sources_->troubles[first->trouble].forced->first_proposal + first->tail
+                          : Proposals::kNoTrouble);
   }
 
-  const Cast* cast_;
-  Mixes* mixes_;
-  std::array<double, 3> weathers_{};  // their chances
+  const FaultSources* sources_;
+  Proposals* proposals_;
+  std::array<double, 3> forcing_chances_{};  // their chances
   std::vector<double> weights_;       // of the troubles
   double all_weights_ = 0;
-  std::vector<std::size_t> ways_;  // by episode: in the mix of troubles
+  std::vector<std::size_t> chosen_;  // by episode: in the mix of troubles
   LinkScript::Run run_;
   std::vector<TroubleScript> troubles_;
   std::deque<LinkScript> links_;
-  std::vector<double> favour_;  // by episode: of its troubles
+  std::vector<double> likelihood_ratios_;  // by episode: of its troubles
 };
 
 }  // namespace
 
-Weighed run_episodes(const sim::PreparedWorld& world,
-                     const std::vector<scenario::JudgedSetting>& settings, const Cast& cast,
-                     const Episodes& episodes, std::uint32_t replication, Mixes& mixes,
-                     const std::vector<double>& urgency) {
-  SteeredRun run(cast, episodes, mixes, {world.scenario().seed, replication});
+WeightedAlarms run_episodes(const sim::PreparedWorld& world,
+                            const std::vector<scenario::JudgedSetting>& settings,
+                            const FaultSources& sources, const Episodes& episodes,
+                            std::uint32_t replication, Proposals& proposals,
+                            const std::vector<double>& urgency) {
+  SteeredRun run(sources, episodes, proposals, {world.scenario().seed, replication});
   const qos::Tally tally =
-      sim::run_steered(world, settings, {replication, cast.sender, cast.sender + 1}, &run);
+      sim::run_steered(world, settings, {replication, sources.sender, sources.sender + 1}, &run);
   run.settle();
   const double months =
       episodes.slot.seconds() * static_cast<double>(episodes.count) / units::kSecondsPerMonth;
-  Weighed out;
+  WeightedAlarms out;
   out.monthly.resize(tally.rows.size());
   out.pair_rows = tally.pair_rows;
   for (std::size_t row = 0; row < tally.rows.size(); ++row) {
-    const double pairs = row < tally.pair_rows ? static_cast<double>(cast.monitors) : 1;
+    const double pairs = row < tally.pair_rows ? static_cast<double>(sources.monitors) : 1;
     // In whole runs of a pair. Rounding drops the moments before a first heartbeat.
     const double unheard = static_cast<double>(tally.rows[row].batches.front().unknown_ns) /
                            static_cast<double>(episodes.whole_run().ns);
@@ -167,7 +172,7 @@ Weighed run_episodes(const sim::PreparedWorld& world,
       const double monthly = run.weight_at(alarm.start) / (months * pairs);
       out.monthly[row][static_cast<std::size_t>(alarm.cause)] += monthly;
       if (monthly > 0 && row < urgency.size())
-        run.blame(alarm.start, monthly * monthly * urgency[row]);
+        run.add_variance(alarm.start, monthly * monthly * urgency[row]);
       ++out.alarms;
     }
   }

@@ -12,7 +12,7 @@
 namespace flatline::rare {
 
 /// What a run found.
-struct Weighed {
+struct WeightedAlarms {
   /// By row of the tally and cause: false alarms a month of one pair or node, without bias.
   std::vector<std::array<double, qos::kCauses>> monthly;
   /// By row: the share of its pairs, or of its node, that the monitors have heard from at all.
@@ -24,9 +24,10 @@ struct Weighed {
 /// Blames the ways that it took: for a row, each false alarm adds its rate squared, times
 /// `urgency[row]` if there is one. REQUIRES: `world` lasts episodes.whole_run() without a warm-up,
 /// and keeps all its mistakes.
-Weighed run_episodes(const sim::PreparedWorld& world,
-                     const std::vector<scenario::JudgedSetting>& settings, const Cast& cast,
-                     const Episodes& episodes, std::uint32_t replication, Mixes& mixes,
-                     const std::vector<double>& urgency);
+WeightedAlarms run_episodes(const sim::PreparedWorld& world,
+                            const std::vector<scenario::JudgedSetting>& settings,
+                            const FaultSources& sources, const Episodes& episodes,
+                            std::uint32_t replication, Proposals& proposals,
+                            const std::vector<double>& urgency);
 
 }  // namespace flatline::rare

@@ -50,20 +50,20 @@ Tails::Tail Tails::with_share(double share) const {
   return above({low});
 }
 
-world::Transmission::Delay Tails::draw(std::size_t tail, Dice& dice) const {
-  const std::size_t part = dice.pick(tails_[tail].chances);
-  const double higher = dice.uniform() * std::min(1.0, tails_[tail].of_part[part]) * kDraws;
+world::Transmission::Delay Tails::draw(std::size_t tail, SequentialDraws& draws) const {
+  const std::size_t part = draws.pick(tails_[tail].chances);
+  const double higher = draws.uniform() * std::min(1.0, tails_[tail].of_part[part]) * kDraws;
   const std::uint64_t bits = UINT64_MAX - static_cast<std::uint64_t>(higher);
   // Rounding must not take the sample out of its tail.
   return {std::max(Duration{parts_[part].law(bits)}, tails_[tail].above + nanoseconds(1)), bits};
 }
 
-world::Transmission::Delay Tails::draw(Dice& dice) const {
-  const std::uint64_t bits = dice.bits();
+world::Transmission::Delay Tails::draw(SequentialDraws& draws) const {
+  const std::uint64_t bits = draws.bits();
   return {{law_(bits)}, bits};
 }
 
-double Tails::favour(Duration length, std::span<const double> weights) const {
+double Tails::likelihood_ratio(Duration length, std::span<const double> weights) const {
   double sum = 0;
   for (std::size_t i = 0; i < tails_.size() && length > tails_[i].above; ++i)
     sum += weights[i] / tails_[i].share;

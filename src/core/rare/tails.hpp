@@ -34,12 +34,12 @@ class Tails {
   [[nodiscard]] std::size_t size() const { return tails_.size(); }
   [[nodiscard]] const Tail& operator[](std::size_t i) const { return tails_[i]; }
 
-  [[nodiscard]] world::Transmission::Delay draw(std::size_t tail, Dice& dice) const;
+  [[nodiscard]] world::Transmission::Delay draw(std::size_t tail, SequentialDraws& draws) const;
   /// A sample of the whole law.
-  [[nodiscard]] world::Transmission::Delay draw(Dice& dice) const;
+  [[nodiscard]] world::Transmission::Delay draw(SequentialDraws& draws) const;
   /// How many times as often `length` is drawn if the tails are picked with these weights, times
   /// their sum.
-  [[nodiscard]] double favour(Duration length, std::span<const double> weights) const;
+  [[nodiscard]] double likelihood_ratio(Duration length, std::span<const double> weights) const;
 
  private:
   struct Part {

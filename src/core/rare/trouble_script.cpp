@@ -20,9 +20,9 @@ constexpr double kCyclesToSettle = 8;
 
 }  // namespace
 
-ForcedTrouble::ForcedTrouble(const world::Recurring& trouble, Aim aimed, const Episodes& episodes,
-                             double rarest, Mix& mix)
-    : aim(aimed), cycle_s(trouble.cycle_s), lengths(trouble.length) {
+ForcedTrouble::ForcedTrouble(const world::Recurring& trouble, Placement where,
+                             const Episodes& episodes, double rarest, ProposalWeights& weights)
+    : placement(where), cycle_s(trouble.cycle_s), lengths(trouble.length) {
   const double lead_s = episodes.lead.seconds();
   for (Tails::Tail tail = lengths.above({}); tail.share > 0;) {
     const double step = tail.above > episodes.lead ? kStepBeyondLead : kStep;
@@ -31,14 +31,14 @@ ForcedTrouble::ForcedTrouble(const world::Recurring& trouble, Aim aimed, const E
     const double alarms = std::max(1.0, next.above.seconds() / lead_s);
     const bool is_last = next.share >= tail.share ||
                          tail.share * units::kSecondsPerMonth / cycle_s * alarms < rarest ||
-                         (aim == Aim::window_begin && next.share < kRarestAtBegin);
+                         (placement == Placement::window_begin && next.share < kRarestAtBegin);
     // What comes in every window by itself need not be forced.
     const bool is_usual = next.share * episodes.window().seconds() > cycle_s;
     if (is_last || !is_usual) lengths.add(std::move(tail));
     if (is_last) break;
     tail = std::move(next);
   }
-  first_way = mix.add(lengths.size(), aim == Aim::window ? 1 : kWeightAtBegin);
+  first_proposal = weights.add(lengths.size(), placement == Placement::window ? 1 : kWeightAtBegin);
 }
 
 TroubleScript::TroubleScript(const world::Recurring& trouble, const ForcedTrouble& forced,
@@ -48,7 +48,7 @@ TroubleScript::TroubleScript(const world::Recurring& trouble, const ForcedTroubl
       forced_(&forced),
       weights_(weights),
       episodes_(&episodes),
-      dice_(draws),
+      draws_(draws),
       natural_(fresh_source()),
       next_natural_(natural_.next()),
       neighbours_(fresh_source()),
@@ -56,15 +56,15 @@ TroubleScript::TroubleScript(const world::Recurring& trouble, const ForcedTroubl
   if (!next_natural_) return;
   on_wake_ = next_natural_->on_wake;
   // The run meets the trouble at a random moment, long after it first struck.
-  const double cycles = kCyclesToSettle * (1 + dice_.uniform());
+  const double cycles = kCyclesToSettle * (1 + draws_.uniform());
   const double settled_s = std::min(cycles * trouble.cycle_s, kLongestTime.seconds());
   ahead_ = Duration{next_natural_->start.ns + static_cast<std::int64_t>(settled_s * 1e9)};
 }
 
 // It begins at a random hour, for rates that follow the hour.
 world::IntervalSource TroubleScript::fresh_source() {
-  const random::StreamFactory streams(dice_.bits(), 0);
-  return trouble_->source(streams, SimInstant{} - dice_.within(kLongestTime / 4));
+  const random::StreamFactory streams(draws_.bits(), 0);
+  return trouble_->source(streams, SimInstant{} - draws_.within(kLongestTime / 4));
 }
 
 TroubleScript::Cycle TroubleScript::next_cycle() {
@@ -82,47 +82,48 @@ TroubleScript::Cycle TroubleScript::next_cycle() {
 }
 
 double TroubleScript::add_episode(std::optional<std::size_t> tail) {
-  const double favour = tail ? add_forced(*tail) : add_natural();
+  const double likelihood_ratio = tail ? add_forced(*tail) : add_natural();
   ++episode_;
-  return favour;
+  return likelihood_ratio;
 }
 
 double TroubleScript::add_natural() {
   const SimInstant end = episodes_->end(episode_);
-  double favour = 0;
+  double likelihood_ratio = 0;
   while (next_natural_ && next_natural_->start - ahead_ < end) {
-    favour += add(next_natural_->start - ahead_, next_natural_->end - next_natural_->start);
+    likelihood_ratio +=
+        add(next_natural_->start - ahead_, next_natural_->end - next_natural_->start);
     if (next_natural_->end - ahead_ > end) break;  // The next episode sees it, too.
     next_natural_ = natural_.next();
   }
-  return favour;
+  return likelihood_ratio;
 }
 
 // One occurrence, with neighbours on both sides as any occurrence has them (a Palm sample).
 double TroubleScript::add_forced(std::size_t tail) {
-  const Duration length = forced_->lengths.draw(tail, dice_).time;
+  const Duration length = forced_->lengths.draw(tail, draws_).time;
   const SimInstant start = forced_start(length);
-  double favour = add(start, length);
+  double likelihood_ratio = add(start, length);
   for (SimInstant later = start; later > episodes_->past_begin(episode_);) {
     const Cycle cycle = next_cycle();
     later = later - cycle.gap - cycle.length;
-    favour += add(later, cycle.length);
+    likelihood_ratio += add(later, cycle.length);
   }
   for (SimInstant earlier = start + length; earlier < episodes_->end(episode_);) {
     const Cycle cycle = next_cycle();
-    favour += add(earlier + cycle.gap, cycle.length);
+    likelihood_ratio += add(earlier + cycle.gap, cycle.length);
     earlier += cycle.gap + cycle.length;
   }
-  return favour;
+  return likelihood_ratio;
 }
 
 SimInstant TroubleScript::forced_start(Duration length) {
   const SimInstant begin = episodes_->window_begin(episode_);
   const Duration window = episodes_->window();
-  if (forced_->aim == Aim::window_begin) return begin - dice_.within(length);
-  const std::size_t place = dice_.pick(kPlaces);
-  if (place == 0) return begin + dice_.within(window);
-  return begin - length + dice_.within(place == 1 ? window : window + length);
+  if (forced_->placement == Placement::window_begin) return begin - draws_.within(length);
+  const std::size_t place = draws_.pick(kPlaces);
+  if (place == 0) return begin + draws_.within(window);
+  return begin - length + draws_.within(place == 1 ? window : window + length);
 }
 
 // Adds what lies within the episode. Returns the density with which this occurrence is forced, over
@@ -136,11 +137,11 @@ double TroubleScript::add(SimInstant start, Duration length) {
   if (over < begin || start >= end || length.ns == 0) return 0;
   const double window_s = episodes_->window().seconds();
   double density = start <= begin && over > begin ? 1 / length.seconds() : 0;
-  if (forced_->aim == Aim::window) {
+  if (forced_->placement == Placement::window) {
     density = (start >= begin ? kPlaces[0] / window_s : 0) +
               (over < end ? kPlaces[1] / window_s : 0) + kPlaces[2] / (window_s + length.seconds());
   }
-  return density * forced_->lengths.favour(length, weights_) * forced_->cycle_s;
+  return density * forced_->lengths.likelihood_ratio(length, weights_) * forced_->cycle_s;
 }
 
 }  // namespace flatline::rare

@@ -16,7 +16,7 @@
 namespace flatline::rare {
 
 /// Where a forced occurrence is put.
-enum class Aim : std::uint8_t {
+enum class Placement : std::uint8_t {
   window,       ///< It begins in the window, ends in it, or covers it.
   window_begin  ///< It is going on when the window begins.
 };
@@ -24,13 +24,13 @@ enum class Aim : std::uint8_t {
 /// A trouble, and the lengths that are forced.
 struct ForcedTrouble {
   /// `rarest`: occurrences a month below which a length does not matter.
-  ForcedTrouble(const world::Recurring& trouble, Aim aim, const Episodes& episodes, double rarest,
-                Mix& mix);
+  ForcedTrouble(const world::Recurring& trouble, Placement placement, const Episodes& episodes,
+                double rarest, ProposalWeights& weights);
 
-  Aim aim;
+  Placement placement;
   double cycle_s;
   Tails lengths;              ///< Empty if the trouble never lasts.
-  std::size_t first_way = 0;  ///< That of its first tail in the mix.
+  std::size_t first_proposal = 0;  ///< That of its first tail in the mix.
 };
 
 class TroubleScript {
@@ -63,7 +63,7 @@ class TroubleScript {
   const ForcedTrouble* forced_;
   std::span<const double> weights_;
   const Episodes* episodes_;
-  Dice dice_;
+  SequentialDraws draws_;
   std::size_t episode_ = 0;
   world::OnWake on_wake_ = world::OnWake::send;
 

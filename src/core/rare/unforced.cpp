@@ -49,8 +49,8 @@ qos::Tally run_clean(Scenario clean, const std::vector<JudgedSetting>& settings,
 }
 
 // Marks the settings whose wait for this sender lies within reach of its usual gaps.
-void mark_restless(const Scenario& clean, const std::vector<JudgedSetting>& settings,
-                   std::size_t sender, std::vector<bool>& is_restless) {
+void mark_marginal(const Scenario& clean, const std::vector<JudgedSetting>& settings,
+                   std::size_t sender, std::vector<bool>& is_marginal) {
   constexpr double kIntervals = 500, kRareDelay = 0.01, kMargin = 1.01;
   const protocol::PushSettings& push = clean.push;
   const world::LinkLaw law =
@@ -78,7 +78,7 @@ void mark_restless(const Scenario& clean, const std::vector<JudgedSetting>& sett
     if (!noticed) continue;
     const double wait_s =
         *noticed + interval_s / 2 - law.delay.mean_seconds() - law.shift.seconds();
-    if (wait_s < kMargin * interval_s + reach_s[row.setting]) is_restless[row.setting] = true;
+    if (wait_s < kMargin * interval_s + reach_s[row.setting]) is_marginal[row.setting] = true;
   }
 }
 
@@ -140,20 +140,20 @@ void add_unforced(const Scenario& steady, const std::vector<SenderClass>& classe
                   const std::vector<JudgedSetting>& settings, double down_to,
                   std::vector<Rate>& rates) {
   const Scenario clean = clean_part(steady);
-  std::vector<bool> is_restless(settings.size());
+  std::vector<bool> is_marginal(settings.size());
   for (const SenderClass& one : classes)
-    mark_restless(clean, settings, one.senders.front(), is_restless);
+    mark_marginal(clean, settings, one.senders.front(), is_marginal);
   const std::vector<Rate> steered = rates;
   for (double heartbeats = kFirstCount;;
        heartbeats = std::min(kLongestCount, heartbeats * kLongerCount)) {
     std::vector<std::size_t> open;
     for (std::size_t s = 0; s < settings.size(); ++s) {
-      if (is_restless[s]) open.push_back(s);
+      if (is_marginal[s]) open.push_back(s);
     }
     if (open.empty()) return;
     const Subset some(steady, settings, open);
     const std::vector<Count> counts = count_alarms(clean, classes, some.settings, heartbeats);
-    is_restless.assign(settings.size(), false);
+    is_marginal.assign(settings.size(), false);
     for (const Subset::Row& row : some.rows) {
       const Count& count = counts[row.own];
       if (heartbeats == kFirstCount && count.alarms >= kPlenty) continue;
@@ -161,7 +161,7 @@ void add_unforced(const Scenario& steady, const std::vector<SenderClass>& classe
       const qos::Estimate& monthly = rates[row.among_all].monthly;
       if (monthly.hi && !is_tight(monthly, down_to) && count.alarms < kPlenty &&
           heartbeats < kLongestCount)
-        is_restless[row.setting] = true;
+        is_marginal[row.setting] = true;
     }
   }
 }
