@@ -122,7 +122,7 @@ std::vector<Work> all_works() {
         {"stream engine, instructions: " + std::string(name_of(set)), stream, timeouts(1), true});
     works.back().instructions = set;
   }
-  for (const Trouble& trouble : troubles(days(1))) {
+  for (const TroubleCase& trouble : troubles(days(1))) {
     works.push_back(
         {std::string("with ") + trouble.name, stream, timeouts(1), trouble.has_calm, trouble.add});
     works.back().settings[0].wall_clock = trouble.wall_clock;

@@ -15,7 +15,7 @@ using namespace flatline;
 using namespace flatline::bench;
 
 struct Model {
-  Trouble trouble;
+  TroubleCase trouble;
   std::vector<double> event, stream;
 };
 
@@ -43,7 +43,7 @@ int main(int argc, char** argv) {
     return 2;
   }
   std::vector<Model> all{{{"plain H1", true, [](scenario::Scenario&) {}}, {}, {}}};
-  for (const Trouble& trouble : troubles(minutes(10))) all.push_back({trouble, {}, {}});
+  for (const TroubleCase& trouble : troubles(minutes(10))) all.push_back({trouble, {}, {}});
   for (int round = 0; round < rounds; ++round) {
     for (Model& model : all) {
       scenario::Scenario scenario = h1(seconds(simulated));

@@ -80,7 +80,7 @@ void add_long_tail(scenario::Scenario& s) {
 
 using S = scenario::Scenario;
 
-std::vector<Trouble> troubles_of_links(Duration every) {
+std::vector<TroubleCase> troubles_of_links(Duration every) {
   return {
       {"Gilbert-Elliott loss", true,
        [=](S& s) {
@@ -114,7 +114,7 @@ std::vector<Trouble> troubles_of_links(Duration every) {
   };
 }
 
-std::vector<Trouble> troubles_of_nodes(Duration every) {
+std::vector<TroubleCase> troubles_of_nodes(Duration every) {
   return {
       {"overload of senders", false,
        [=](S& s) {
@@ -159,7 +159,7 @@ void add_drift(S& s) {
   s.world.clocks.push_back({monitor(s), -20.0, {}, {}, {}});
 }
 
-std::vector<Trouble> troubles_of_clocks(Duration every) {
+std::vector<TroubleCase> troubles_of_clocks(Duration every) {
   return {
       {"clocks that drift", false, add_drift},
       {"clocks that drift and wander", false,
@@ -184,8 +184,8 @@ std::vector<Trouble> troubles_of_clocks(Duration every) {
 
 }  // namespace
 
-std::vector<Trouble> troubles(Duration every) {
-  std::vector<Trouble> out = troubles_of_links(every);
+std::vector<TroubleCase> troubles(Duration every) {
+  std::vector<TroubleCase> out = troubles_of_links(every);
   for (const auto& more : {troubles_of_nodes(every), troubles_of_clocks(every)})
     out.insert(out.end(), more.begin(), more.end());
   return out;

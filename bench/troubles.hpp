@@ -9,7 +9,7 @@
 
 namespace flatline::bench {
 
-struct Trouble {
+struct TroubleCase {
   const char* name;
   bool has_calm;  ///< The stream engine can pass over the time between its strikes.
   std::function<void(scenario::Scenario&)> add;
@@ -17,6 +17,6 @@ struct Trouble {
 };
 
 /// Those that come and go do so on each node or link once in `every`, on average.
-std::vector<Trouble> troubles(Duration every);
+std::vector<TroubleCase> troubles(Duration every);
 
 }  // namespace flatline::bench

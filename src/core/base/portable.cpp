@@ -88,9 +88,9 @@ double log1p(double x) {
 }
 
 double expm1(double x) {
-  constexpr double kOneIsNothing = 40;
+  constexpr double kOneIsNegligible = 40;
   if (std::fabs(x) <= kHalfLn2) return expm1_near_zero(x);
-  if (!(std::fabs(x) < kOneIsNothing)) return exp(x) - 1;
+  if (!(std::fabs(x) < kOneIsNegligible)) return exp(x) - 1;
   const auto [rest, multiple] = reduced(x);
   const double power = power_of_two(multiple);
   return power * expm1_near_zero(rest) + (power - 1);

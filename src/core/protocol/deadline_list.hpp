@@ -13,7 +13,7 @@
 
 namespace flatline::protocol {
 
-class Dues {
+class DeadlineList {
  public:
   /// Returns its place. REQUIRES: `at` is not never().
   std::uint32_t add(std::uint32_t about, LocalInstant at) {
@@ -39,10 +39,11 @@ class Dues {
   template <typename Moved>
   void close_gaps(Moved&& moved) {
     if (all_.size() < kSparse * (waiting_ + kBlock)) return;
-    const std::vector<Due> old = std::move(all_);
+    const std::vector<Deadline> old = std::move(all_);
     clear();
-    for (const Due& due : old) {
-      if (due.at != LocalInstant::never()) moved(due.about, add(due.about, due.at));
+    for (const Deadline& deadline : old) {
+      if (deadline.at != LocalInstant::never())
+        moved(deadline.about, add(deadline.about, deadline.at));
     }
   }
 
@@ -56,8 +57,8 @@ class Dues {
     std::vector<std::uint32_t> found;
     for (std::size_t b = 0; b < bounds_.size(); ++b) {
       if (bounds_[b] > now) continue;
-      for (const Due& due : block(b)) {
-        if (due.at <= now) found.push_back(due.about);
+      for (const Deadline& deadline : block(b)) {
+        if (deadline.at <= now) found.push_back(deadline.about);
       }
     }
     return found;
@@ -73,12 +74,12 @@ class Dues {
  private:
   static constexpr std::size_t kBlock = 32;
   static constexpr std::size_t kSparse = 4;  // places for each wait
-  struct Due {
+  struct Deadline {
     LocalInstant at{};  // never(): a gap
     std::uint32_t about = 0;
   };
 
-  [[nodiscard]] std::span<const Due> block(std::size_t b) const {
+  [[nodiscard]] std::span<const Deadline> block(std::size_t b) const {
     return std::span(all_).subspan(b * kBlock, std::min(kBlock, all_.size() - b * kBlock));
   }
   void clear() {
@@ -99,9 +100,11 @@ class Dues {
   // A wait that ends exactly at the least bound is the first.
   void tighten_least_bound() {
     const auto least = std::min_element(bounds_.begin(), bounds_.end());
-    const std::span<const Due> dues = block(static_cast<std::size_t>(least - bounds_.begin()));
-    const Due& soonest = *std::min_element(dues.begin(), dues.end(),
-                                           [](const Due& a, const Due& b) { return a.at < b.at; });
+    const std::span<const Deadline> deadlines =
+        block(static_cast<std::size_t>(least - bounds_.begin()));
+    const Deadline& soonest =
+        *std::min_element(deadlines.begin(), deadlines.end(),
+                          [](const Deadline& a, const Deadline& b) { return a.at < b.at; });
     is_exact_ = soonest.at == *least;
     *least = soonest.at;
     if (!is_exact_) return;
@@ -112,7 +115,7 @@ class Dues {
   LocalInstant first_ = LocalInstant::never();  // no wait ends sooner
   std::uint32_t first_place_ = 0, waiting_ = 0;
   bool is_exact_ = true;  // the wait at first_place_ ends at first_
-  std::vector<Due> all_;
+  std::vector<Deadline> all_;
   std::vector<LocalInstant> bounds_;  // no wait of that block ends sooner
 };
 

@@ -83,7 +83,7 @@ class GossipMember : public Member {
 
   GossipTeam* team_;
   LocalInstant next_round_{};
-  Stray stray_;
+  TimerJitter stray_;
   std::vector<std::uint64_t> counters_;
   std::vector<LocalInstant> grown_;  // when the counter last did
   std::vector<Belief> beliefs_;

@@ -186,7 +186,7 @@ class CassandraMember final : public NodeProgram {
   std::uint32_t self_ = 0, others_ = 0;
   std::vector<std::uint32_t> seeds_;  // others than this
   OwnDraws draws_;
-  Stray stray_;
+  TimerJitter stray_;
 
   Title title_;
   std::vector<std::byte> letter_;

@@ -80,7 +80,7 @@ class AskingNode final : public NodeProgram {
     std::int64_t tries = 0;   // of this check
     bool waits = false;       // for an answer
     std::uint32_t incarnation = 0;
-    Stray stray = {};
+    TimerJitter stray = {};
     Duration strayed = {};  // what jitter added to the wait for this check
   };
   struct Due {

@@ -37,20 +37,23 @@ class Suspicions {
   [[nodiscard]] Suspicion* find(std::uint32_t about) { return all_.find(about); }
   void expect(std::uint32_t about) const { all_.expect(about); }
   /// Begins to fetch what noting a due touches.
-  void expect_due() const { dues_.expect(); }
-  void expect_due(const Suspicion& suspicion) const { dues_.expect(suspicion.place); }
+  void expect_due() const { deadlines_.expect(); }
+  void expect_due(const Suspicion& suspicion) const { deadlines_.expect(suspicion.place); }
   /// REQUIRES: there is none of that member.
   Suspicion& add(Suspicion suspicion, LocalInstant due) {
-    dues_.close_gaps([&](std::uint32_t about, std::uint32_t place) { find(about)->place = place; });
-    suspicion.place = dues_.add(suspicion.about, due);
+    deadlines_.close_gaps(
+        [&](std::uint32_t about, std::uint32_t place) { find(about)->place = place; });
+    suspicion.place = deadlines_.add(suspicion.about, due);
     return all_.add(suspicion, *rows_);
   }
-  void set_due(const Suspicion& suspicion, LocalInstant due) { dues_.move(suspicion.place, due); }
+  void set_due(const Suspicion& suspicion, LocalInstant due) {
+    deadlines_.move(suspicion.place, due);
+  }
   void drop(std::uint32_t about) {
     Suspicion* const suspicion = find(about);
     if (suspicion == nullptr) return;
     if (suspicion->sharers > kFirstSharers) later_sharers_.erase(*later_sharers_.find(about));
-    dues_.remove(suspicion->place);
+    deadlines_.remove(suspicion->place);
     all_.erase(*suspicion);
   }
 
@@ -74,10 +77,10 @@ class Suspicions {
   }
 
   /// When the first is due; never() if there is none.
-  [[nodiscard]] LocalInstant first_due() { return dues_.first(); }
+  [[nodiscard]] LocalInstant first_due() { return deadlines_.first(); }
   /// The members whose suspicion is due at `now`. The one that was first suspected comes first.
   [[nodiscard]] std::vector<std::uint32_t> overdue(LocalInstant now) const {
-    return dues_.ended(now);
+    return deadlines_.ended(now);
   }
 
  private:
@@ -87,7 +90,7 @@ class Suspicions {
     std::vector<std::uint32_t> members;
   };
 
-  Dues dues_;
+  DeadlineList deadlines_;
   PairMap<Suspicion> all_;
   Rows* rows_;
   NumberMap<Sharers> later_sharers_;

@@ -209,7 +209,7 @@ class alignas(64) SwimMember : public Member {
   LocalInstant next_period_{};
   std::uint32_t number_ = 0;        // of the last probe
   std::uint32_t target_ = kNobody;  // whose answer is missing
-  Stray stray_;
+  TimerJitter stray_;
 };
 
 }  // namespace

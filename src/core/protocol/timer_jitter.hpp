@@ -9,7 +9,7 @@
 namespace flatline::protocol {
 
 /// What jitter adds to the gaps between the ticks of one timer.
-class Stray {
+class TimerJitter {
  public:
   /// The next gap is `interval` plus this, and above 0. On a grid, the sum of all calls stays
   /// within the jitter, so the ticks do not drift.

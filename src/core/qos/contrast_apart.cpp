@@ -43,14 +43,14 @@ struct Series {
 
 // Whether neighbours resemble each other more than chance lets them: one standard error of a
 // correlation that is zero.
-bool hang_together(const Series& a, const Series& b) {
+bool are_autocorrelated(const Series& a, const Series& b) {
   const double squares = a.squares() + b.squares();
   const auto batches = static_cast<double>(a.events.size() + b.events.size());
   return squares > 0 && (a.products() + b.products()) / squares > 1 / std::sqrt(batches);
 }
 
 // Whole numbers that follow each other as if by chance, the same ones each time (splitmix64).
-class Sequence {
+class SplitMix {
  public:
   std::size_t below(std::size_t end) {
     std::uint64_t z = (state_ += 0x9e3779b97f4a7c15ULL);
@@ -65,18 +65,18 @@ class Sequence {
 
 // Whether more than `tail` of all ways to share out the batches give the shorter side as many
 // events as it has, or more; or as few, or fewer.
-bool is_common(const Series& shorter, const Series& longer, bool has_more, double tail) {
+bool may_be_chance(const Series& shorter, const Series& longer, bool has_more, double tail) {
   constexpr double kWaysInTail = 50;
   std::vector<double> all = shorter.events;
   all.insert(all.end(), longer.events.begin(), longer.events.end());
   const double seen = shorter.total();
   const auto ways = static_cast<std::size_t>(std::ceil(kWaysInTail / tail));
-  Sequence sequence;
+  SplitMix generator;
   std::size_t as_far = 1;  // the way that it is
   for (std::size_t way = 0; way < ways; ++way) {
     double sum = 0;
     for (std::size_t i = 0; i < shorter.events.size(); ++i) {
-      std::swap(all[i], all[i + sequence.below(all.size() - i)]);
+      std::swap(all[i], all[i + generator.below(all.size() - i)]);
       sum += all[i];
     }
     as_far += (has_more ? sum >= seen : sum <= seen) ? 1 : 0;
@@ -112,12 +112,12 @@ RateRatio ratio_of_rates_apart(const EventsOverTime& a, const EventsOverTime& b,
   const double watched_a = exposure(a), watched_b = exposure(b);
   if (events_a + events_b <= 0 || watched_a <= 0 || watched_b <= 0) return {};
   const auto fewest = [&] { return std::min(in_a.events.size(), in_b.events.size()); };
-  while (fewest() >= 2 * kFewestBatches && hang_together(in_a, in_b)) {
+  while (fewest() >= 2 * kFewestBatches && are_autocorrelated(in_a, in_b)) {
     in_a = in_a.in_twos();
     in_b = in_b.in_twos();
   }
   const std::optional<double> known = in_all ? lump_of(in_all->first, in_all->second) : 1;
-  const bool too_short = !known || fewest() < kFewestBatches || hang_together(in_a, in_b);
+  const bool too_short = !known || fewest() < kFewestBatches || are_autocorrelated(in_a, in_b);
   const double exposures = watched_a / watched_b;
   const double lump =
       std::max(known.value_or(1), cluster_size(in_a, in_b, reach.level) * (1 + reach.per_record));
@@ -127,7 +127,8 @@ RateRatio ratio_of_rates_apart(const EventsOverTime& a, const EventsOverTime& b,
   const bool a_is_shorter = in_a.events.size() <= in_b.events.size();
   const Series& shorter = a_is_shorter ? in_a : in_b;
   const Series& longer = a_is_shorter ? in_b : in_a;
-  if (too_short || is_common(shorter, longer, b_has_more != a_is_shorter, (1 - reach.level) / 2))
+  if (too_short ||
+      may_be_chance(shorter, longer, b_has_more != a_is_shorter, (1 - reach.level) / 2))
     include_one(out);
   return out;
 }

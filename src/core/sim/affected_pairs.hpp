@@ -10,11 +10,11 @@
 namespace flatline::sim {
 
 // Counts what nodes have a part in: monitored pairs, or the nodes that are monitored.
-class Concerned {
+class AffectedPairs {
  public:
   using Nodes = std::vector<NodeId>;
   enum class What : std::uint8_t { pairs, nodes };
-  Concerned(const scenario::Scenario& scenario, What what)
+  AffectedPairs(const scenario::Scenario& scenario, What what)
       : nodes_(what == What::nodes),
         push_(&scenario.push),
         senders_(role(scenario, scenario.push.from)),

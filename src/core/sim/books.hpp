@@ -12,7 +12,7 @@
 
 namespace flatline::sim {
 
-class BriefMistakes;
+class SilenceTally;
 
 class Books {
  public:
@@ -38,8 +38,8 @@ class Books {
   [[nodiscard]] bool times_detection() const { return times_detection_; }
 
   /// Where the mistakes of many rows may be noted together; null if each row books its own.
-  [[nodiscard]] BriefMistakes* brief_mistakes() const { return brief_mistakes_; }
-  void note_in(BriefMistakes& brief) { brief_mistakes_ = &brief; }
+  [[nodiscard]] SilenceTally* silence_tally() const { return silence_tally_; }
+  void note_in(SilenceTally& silences) { silence_tally_ = &silences; }
 
   /// Time is measured from 0 to here.
   [[nodiscard]] SimInstant end() const { return {end_}; }
@@ -85,7 +85,7 @@ class Books {
   std::int64_t batch_begin_ = 0, batch_end_ = 0;
   std::size_t batch_ = 0;
   RunSpans spans_;
-  BriefMistakes* brief_mistakes_ = nullptr;
+  SilenceTally* silence_tally_ = nullptr;
 };
 
 }  // namespace flatline::sim

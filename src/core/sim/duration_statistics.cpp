@@ -17,7 +17,7 @@ double upper_normal(double z) {
 
 }  // namespace
 
-Lasting::Lasting(const Distribution& law)
+DurationStatistics::DurationStatistics(const Distribution& law)
     : family_(law.family),
       value_(law.value.seconds()),
       second_(law.second.seconds()),
@@ -37,17 +37,17 @@ Lasting::Lasting(const Distribution& law)
     for (const Distribution::Component& each : law.mixture) all += each.weight;
     std::vector<Component> components;
     for (const Distribution::Component& each : law.mixture)
-      components.push_back({each.weight / all, Lasting(each.of)});
+      components.push_back({each.weight / all, DurationStatistics(each.of)});
     mixture_ = std::make_shared<const std::vector<Component>>(std::move(components));
   }
 }
 
-double Lasting::longer(double seconds) const {
+double DurationStatistics::longer(double seconds) const {
   if (std::isinf(seconds)) return 0;
   return seconds < floor_ ? 1 : longer_without_floor(seconds - floor_);
 }
 
-double Lasting::longer_without_floor(double x) const {
+double DurationStatistics::longer_without_floor(double x) const {
   switch (family_) {
     case Family::constant:
       return x < value_ ? 1 : 0;
@@ -78,11 +78,11 @@ double Lasting::longer_without_floor(double x) const {
   return share;
 }
 
-double Lasting::mean_s() const {
+double DurationStatistics::mean_s() const {
   return std::min(kLongestTime.seconds(), mean_without_floor() + floor_);
 }
 
-double Lasting::mean_without_floor() const {
+double DurationStatistics::mean_without_floor() const {
   switch (family_) {
     case Family::constant:
     case Family::exponential:
@@ -112,7 +112,7 @@ double Lasting::mean_without_floor() const {
   return mean;
 }
 
-double Lasting::exceeded_s(double share) const {
+double DurationStatistics::exceeded_s(double share) const {
   constexpr int kHalvings = 50;
   double below = 1e-9, above = kLongestTime.seconds();
   for (int i = 0; i < kHalvings; ++i) {
@@ -122,7 +122,7 @@ double Lasting::exceeded_s(double share) const {
   return above;
 }
 
-double Lasting::mean_of_longest_s(double share) const {
+double DurationStatistics::mean_of_longest_s(double share) const {
   if (share >= 1) return mean_s();
   // Where they begin, and the area below the curve from there on, in steps that grow with it.
   constexpr double kStep = 1.05, kNothing = 1e-4;

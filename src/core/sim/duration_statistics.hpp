@@ -9,9 +9,9 @@
 namespace flatline::sim {
 
 /// Cheap to copy.
-class Lasting {
+class DurationStatistics {
  public:
-  explicit Lasting(const random::Distribution& law);
+  explicit DurationStatistics(const random::Distribution& law);
 
   /// The share of durations that are longer.
   [[nodiscard]] double longer(double seconds) const;
@@ -33,9 +33,9 @@ class Lasting {
   std::shared_ptr<const std::vector<Component>> mixture_;
 };
 
-struct Lasting::Component {
+struct DurationStatistics::Component {
   double weight = 0;  ///< Of all: 1.
-  Lasting of;
+  DurationStatistics of;
 };
 
 }  // namespace flatline::sim

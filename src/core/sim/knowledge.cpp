@@ -16,12 +16,12 @@
 namespace flatline::sim {
 namespace {
 
-using Nodes = Concerned::Nodes;
+using Nodes = AffectedPairs::Nodes;
 
 // The most of them that anything said so far can strike all at once.
 class Together {
  public:
-  Together(const scenario::Scenario& scenario, Concerned::What what)
+  Together(const scenario::Scenario& scenario, AffectedPairs::What what)
       : scenario_(scenario), watched_(scenario, what) {}
 
   [[nodiscard]] double most() const { return most_; }
@@ -69,7 +69,7 @@ class Together {
   }
 
   const scenario::Scenario& scenario_;
-  Concerned watched_;
+  AffectedPairs watched_;
   double most_ = 1;
 };
 
@@ -90,18 +90,18 @@ std::string roughly(double time_s) {
 }  // namespace
 
 qos::Knowledge knowledge_of(const scenario::Scenario& scenario) {
-  const auto together = [&](Concerned::What what) {
+  const auto together = [&](AffectedPairs::What what) {
     Together all(scenario, what);
     // One that is held dead is so by all others.
-    if (scenario.team && what == Concerned::What::pairs)
+    if (scenario.team && what == AffectedPairs::What::pairs)
       all.add(static_cast<double>(scenario.team->members.size()) - 1);
     all.add_faults();
     all.add_links();
     return all.most();
   };
   qos::Knowledge knowledge;
-  knowledge.together = together(Concerned::What::pairs);
-  knowledge.nodes_together = together(Concerned::What::nodes);
+  knowledge.together = together(AffectedPairs::What::pairs);
+  knowledge.nodes_together = together(AffectedPairs::What::nodes);
   if (scenario.evidence) knowledge.record = scenario.evidence->worth;
   for (NamedTrouble& each : troubles_of(scenario))
     knowledge.troubles.push_back(std::move(each.trouble));

@@ -170,13 +170,13 @@ class PairAccount {
   }
   bool note_silence(const Run& run, std::size_t curve, std::size_t t);
   void step(const Run& run, std::size_t curve, std::size_t t);
-  [[nodiscard]] bool may_be_brief(const Curve& curve) const;
+  [[nodiscard]] bool has_short_mistakes(const Curve& curve) const;
   // In short_mistakes.cpp.
-  std::size_t first_brief(const Run& run);
-  void run_briefly(const Run& run, std::size_t curve, std::size_t first);
+  std::size_t first_short(const Run& run);
+  void book_short_mistakes(const Run& run, std::size_t curve, std::size_t first);
   void note_late(const Run& run, const Curve& curve, std::span<std::size_t> steps);
-  std::size_t book_brief(const Run& run, const Curve& curve, std::size_t k,
-                         std::span<std::size_t> places, bool only_losses);
+  std::size_t book_short_row(const Run& run, const Curve& curve, std::size_t k,
+                             std::span<std::size_t> places, bool only_losses);
 
   Books* books_;
   Listener* listener_;

@@ -89,7 +89,7 @@ void PairAccount::run_curve(const Run& run, std::size_t c) {
   room.clear_steps(n);
   experiments_.begin_curve(curve, run, newest_seq_);
   const bool trusts = judge_.mark_steps(curve, n);
-  const std::size_t end = trusts && may_be_brief(curve) ? first_brief(run) : n + 1;
+  const std::size_t end = trusts && has_short_mistakes(curve) ? first_short(run) : n + 1;
   std::size_t t = 1;
   for (; t <= n && (t < end || common.from != 0); ++t) {
     if (common.from == 0) {
@@ -102,16 +102,16 @@ void PairAccount::run_curve(const Run& run, std::size_t c) {
     common.line = room.line(curve.line, t - 1);
     if (!note_silence(run, c, t)) step(run, c, t);
   }
-  if (t <= n) run_briefly(run, c, t);
+  if (t <= n) book_short_mistakes(run, c, t);
   room.write(curve.line, n, n + 1);
   common.line = room.line(curve.line, n);
 }
 
-// Whether run_briefly() may take the curve. note_silence() is quicker for many rows without a
-// slope.
-bool PairAccount::may_be_brief(const Curve& curve) const {
+// Whether book_short_mistakes() may take the curve. note_silence() is quicker for many rows without
+// a slope.
+bool PairAccount::has_short_mistakes(const Curve& curve) const {
   constexpr std::size_t kManyRows = 32;
-  return books_->brief_mistakes() != nullptr && listener_ == nullptr && curve.check_every.ns == 0 &&
+  return books_->silence_tally() != nullptr && listener_ == nullptr && curve.check_every.ns == 0 &&
          !curve.slow_to_trust &&
          (curve.sloped || curve.rows.size() < kManyRows || !experiments_.has_sample());
 }
@@ -120,7 +120,7 @@ bool PairAccount::may_be_brief(const Curve& curve) const {
 bool PairAccount::note_silence(const Run& run, std::size_t c, std::size_t t) {
   const Curve& curve = judge_.panel().curves()[c];
   const CurveVerdict& common = verdicts_.curves[c];
-  if (books_->brief_mistakes() == nullptr || !curve.shared || curve.sloped || common.from != 0)
+  if (books_->silence_tally() == nullptr || !curve.shared || curve.sloped || common.from != 0)
     return false;
   const SimInstant now = run.at[t - 1];
   const Heard heard = heard_before(run, t);
@@ -133,7 +133,7 @@ bool PairAccount::note_silence(const Run& run, std::size_t c, std::size_t t) {
   if (now >= books_->batch_end() || next_due <= now || next_due == SimInstant::never() ||
       judge_.due_of(verdicts_, c, curve.rows.size() - 1) >= judge_.next_stall(heard.taken_in))
     return false;
-  books_->brief_mistakes()->add(
+  books_->silence_tally()->add(
       {c,
        batch,
        {common.line.base.ns},

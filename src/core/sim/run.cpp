@@ -165,9 +165,9 @@ qos::Tally run_stream(Stage& stage, const Block& block, const std::atomic<bool>*
   const protocol::PushSettings& push = world.scenario().push;
   qos::Tally tally = stage.make_tally();
   Books books(world.batches(), block.replication, tally, true, world.times_detection());
-  BriefMistakes brief(stage.panel, tally);
+  SilenceTally silences(stage.panel, tally);
   // A view of several monitors must hear of each mistake.
-  if (stage.panel.shared() == 0) books.note_in(brief);
+  if (stage.panel.shared() == 0) books.note_in(silences);
   std::vector<WatchedNode> nodes;
   std::size_t pairs = 0;
   for (std::size_t i = block.first; i < block.last; ++i) {
@@ -184,7 +184,7 @@ qos::Tally run_stream(Stage& stage, const Block& block, const std::atomic<bool>*
     if (!run_nodes(nodes, stage, stop)) break;
     pairs = 0;
   }
-  brief.share_out();
+  silences.share_out();
   return tally;
 }
 

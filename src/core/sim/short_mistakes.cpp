@@ -40,7 +40,7 @@ struct Sifted {
 
 // The first heartbeat from which on all silences of the run are measured and lie in one batch;
 // beyond the run if there is none. A stall of the monitor may lie before the first heartbeat.
-std::size_t PairAccount::first_brief(const Run& run) {
+std::size_t PairAccount::first_short(const Run& run) {
   const std::size_t n = run.at.size();
   if (!books_->measured(run.at.back())) return n + 1;
   static_cast<void>(books_->batch_of(run.at.back()));
@@ -51,7 +51,7 @@ std::size_t PairAccount::first_brief(const Run& run) {
 }
 
 // What step() would book for the marked heartbeats from `first` on, and book_run() for the others.
-void PairAccount::run_briefly(const Run& run, std::size_t c, std::size_t first) {
+void PairAccount::book_short_mistakes(const Run& run, std::size_t c, std::size_t first) {
   const Curve& curve = judge_.panel().curves()[c];
   JudgeScratch& room = judge_.room();
   std::span<std::size_t> places = room.list_steps(first, run.at.size());
@@ -60,7 +60,7 @@ void PairAccount::run_briefly(const Run& run, std::size_t c, std::size_t first) 
     const bool only_losses = log_.has_only_losses() && !overloads_.any(run.sent[0], run.at.back());
     note_late(run, curve, places);
     for (std::size_t k = 0; k < curve.rows.size() && !places.empty(); ++k)
-      places = places.first(book_brief(run, curve, k, places, only_losses));
+      places = places.first(book_short_row(run, curve, k, places, only_losses));
   }
   experiments_.book_trusted(c, run, newest_seq_, first);
 }
@@ -94,8 +94,8 @@ void PairAccount::note_late(const Run& run, const Curve& curve, std::span<std::s
 }
 
 // Books the mistakes of row k, keeps their places, and returns how many they are.
-std::size_t PairAccount::book_brief(const Run& run, const Curve& curve, std::size_t k,
-                                    std::span<std::size_t> places, bool only_losses) {
+std::size_t PairAccount::book_short_row(const Run& run, const Curve& curve, std::size_t k,
+                                        std::span<std::size_t> places, bool only_losses) {
   const JudgeScratch& room = judge_.room();
   const Sifted sums = sift(room.late.data(), places, {curve.shift[k]}, curve.factor[k]);
   const auto mistakes = static_cast<std::int64_t>(sums.mistakes);

@@ -4,10 +4,10 @@
 
 namespace flatline::sim {
 
-BriefMistakes::BriefMistakes(const Panel& panel, qos::Tally& tally)
+SilenceTally::SilenceTally(const Panel& panel, qos::Tally& tally)
     : panel_(&panel), tally_(&tally), noted_(panel.curves().size()) {}
 
-std::size_t BriefMistakes::count(const Silence& silence) {
+std::size_t SilenceTally::count(const Silence& silence) {
   const std::vector<std::int64_t>& shift = panel_->curves()[silence.curve].shift;
   Noted& noted = noted_[silence.curve];
   if (noted.last.empty()) {
@@ -31,8 +31,8 @@ std::size_t BriefMistakes::count(const Silence& silence) {
   return note(silence.mistake.end, &Last::before_end);
 }
 
-void BriefMistakes::blame(const Silence& silence, std::size_t first, std::size_t end,
-                          qos::Cause cause) {
+void SilenceTally::blame(const Silence& silence, std::size_t first, std::size_t end,
+                         qos::Cause cause) {
   Noted& noted = noted_[silence.curve];
   ++noted.more[first][static_cast<std::size_t>(cause)];
   --noted.more[end][static_cast<std::size_t>(cause)];
@@ -51,13 +51,13 @@ void BriefMistakes::blame(const Silence& silence, std::size_t first, std::size_t
   }
 }
 
-void BriefMistakes::share_out() {
+void SilenceTally::share_out() {
   for (std::size_t c = 0; c < noted_.size(); ++c) {
     if (!noted_[c].last.empty()) share_out(panel_->curves()[c], noted_[c]);
   }
 }
 
-void BriefMistakes::share_out(const Curve& curve, const Noted& noted) {
+void SilenceTally::share_out(const Curve& curve, const Noted& noted) {
   for (std::size_t b = 0; b < noted.last.size(); ++b) {
     Sum errs, is_early;
     // A silence counts for its last row and for all before it.

@@ -12,10 +12,10 @@
 
 namespace flatline::sim {
 
-class BriefMistakes {
+class SilenceTally {
  public:
   /// REQUIRES: both outlive this.
-  BriefMistakes(const Panel& panel, qos::Tally& tally);
+  SilenceTally(const Panel& panel, qos::Tally& tally);
 
   /// A silence in which each row of a curve is due at `base` plus its shift. It lies in one batch.
   struct Silence {

@@ -13,16 +13,16 @@ namespace flatline::sim {
 namespace {
 
 using random::Distribution;
-using What = Concerned::What;
+using What = AffectedPairs::What;
 
 // How often a trouble comes.
-struct Coming {
+struct Recurrence {
   Duration mean_time_between{};
   const world::Variation& variation;
 };
 
 // Whom it strikes: so many places, each by itself.
-struct Struck {
+struct AffectedCounts {
   double places = 0;
   double pairs = 0, nodes = 0;  // of all places
 
@@ -47,9 +47,9 @@ double season_of(const world::Diurnal& law, double duration_s) {
                  (turn * duration_s);
 }
 
-class Troubles {
+class TroubleCollector {
  public:
-  explicit Troubles(const scenario::Scenario& scenario)
+  explicit TroubleCollector(const scenario::Scenario& scenario)
       : scenario_(scenario), pairs_(scenario, What::pairs), nodes_(scenario, What::nodes) {}
 
   std::vector<NamedTrouble> take() {
@@ -67,10 +67,11 @@ class Troubles {
     for (const auto& each : faults.random_crashes) {
       // Whoever is back before he was missed may still be missed before he is heard.
       const double silent_s =
-          interval_s + (each.slow_start ? Lasting(*each.slow_start).mean_s() : 0);
+          interval_s + (each.slow_start ? DurationStatistics(*each.slow_start).mean_s() : 0);
       qos::Trouble* const trouble =
           add("crashes", {each.mean_time_between, each.variation}, each.down,
-              struck(each.target, false), [down = Lasting(each.down), silent_s](double noticed_s) {
+              affected(each.target, false),
+              [down = DurationStatistics(each.down), silent_s](double noticed_s) {
                 return down.longer(noticed_s - silent_s) - down.longer(noticed_s);
               });
       if (trouble == nullptr) continue;
@@ -81,35 +82,36 @@ class Troubles {
     }
     for (const auto& each : faults.random_stalls)
       add_silence("stalls", {each.mean_time_between, each.variation}, each.length,
-                  struck(each.target, monitors_err));
+                  affected(each.target, monitors_err));
     for (const auto& each : faults.random_partitions)
       add_silence("partitions", {each.mean_time_between, each.variation}, each.length,
-                  struck(each.sides));
+                  affected(each.sides));
     for (const auto& each : faults.hold_ups) {
       if (!each.strikes.at)
-        add_silence("hold-ups of links", coming(each.strikes), each.strikes.length,
-                    struck(each.sides));
+        add_silence("hold-ups of links", recurrence(each.strikes), each.strikes.length,
+                    affected(each.sides));
     }
     for (const auto& each : faults.route_changes) {
       if (each.strikes.at) continue;
-      qos::Trouble* const trouble =
-          add("changes of routes", coming(each.strikes), each.strikes.length, struck(each.sides),
-              [extra = Lasting(each.extra), interval_s](double noticed_s) {
-                return extra.longer(noticed_s - interval_s);
-              });
-      if (trouble != nullptr) trouble->memory_s = Lasting(each.strikes.length).mean_s();
+      qos::Trouble* const trouble = add(
+          "changes of routes", recurrence(each.strikes), each.strikes.length, affected(each.sides),
+          [extra = DurationStatistics(each.extra), interval_s](double noticed_s) {
+            return extra.longer(noticed_s - interval_s);
+          });
+      if (trouble != nullptr) trouble->memory_s = DurationStatistics(each.strikes.length).mean_s();
     }
     for (const auto& each : faults.overloads) {
       if (each.strikes.at) continue;
-      qos::Trouble* const trouble = add(
-          "times of overload", coming(each.strikes), each.strikes.length, struck(each.target, true),
-          [length = Lasting(each.strikes.length), growth = each.growth, interval_s](
-              double noticed_s) { return length.longer((noticed_s - interval_s) / growth); });
-      if (trouble != nullptr) trouble->memory_s = Lasting(each.strikes.length).mean_s();
+      qos::Trouble* const trouble =
+          add("times of overload", recurrence(each.strikes), each.strikes.length,
+              affected(each.target, true),
+              [length = DurationStatistics(each.strikes.length), growth = each.growth, interval_s](
+                  double noticed_s) { return length.longer((noticed_s - interval_s) / growth); });
+      if (trouble != nullptr) trouble->memory_s = DurationStatistics(each.strikes.length).mean_s();
     }
   }
 
-  static Coming coming(const world::Strikes& strikes) {
+  static Recurrence recurrence(const world::Strikes& strikes) {
     return {strikes.mean_time_between, strikes.variation};
   }
 
@@ -119,45 +121,49 @@ class Troubles {
     constexpr int kFewCycles = 10;
     const double duration_s = scenario_.duration.seconds();
     if (gap.family == random::Family::exponential || duration_s >= kFewCycles * cycle_s) return;
-    const Lasting lasting(gap);
+    const DurationStatistics statistics(gap);
     const double begin_s = scenario_.warm_up.value_or(Duration{}).seconds();
     double strikes = 0;
     for (int before = 0; before * cycle_s < begin_s + duration_s && before < kFewCycles; ++before)
-      strikes += lasting.longer(begin_s - before * cycle_s) -
-                 lasting.longer(begin_s + duration_s - before * cycle_s);
+      strikes += statistics.longer(begin_s - before * cycle_s) -
+                 statistics.longer(begin_s + duration_s - before * cycle_s);
     out.trouble.season = std::min(1.0, strikes * cycle_s / duration_s);
     if (out.trouble.season < 1.0 / 2) out.out_of_reach_s = cycle_s;
   }
 
   // Nothing is heard while it lasts.
-  void add_silence(const char* what, const Coming& coming, const Distribution& length,
-                   const Struck& struck) {
-    add(what, coming, length, struck,
-        [length = Lasting(length)](double noticed_s) { return length.longer(noticed_s); });
+  void add_silence(const char* what, const Recurrence& recurrence, const Distribution& length,
+                   const AffectedCounts& affected) {
+    add(what, recurrence, length, affected,
+        [length = DurationStatistics(length)](double noticed_s) {
+          return length.longer(noticed_s);
+        });
   }
 
   // Null if it strikes nobody who is watched. Valid until the next one is added.
-  qos::Trouble* add(const char* what, const Coming& coming, const Distribution& length,
-                    const Struck& struck, std::function<double(double)> alarms) {
-    if (struck.places <= 0) return nullptr;
+  qos::Trouble* add(const char* what, const Recurrence& recurrence, const Distribution& length,
+                    const AffectedCounts& affected, std::function<double(double)> alarms) {
+    if (affected.places <= 0) return nullptr;
     NamedTrouble& out = all_.emplace_back();
     out.what = what;
     qos::Trouble& trouble = out.trouble;
-    const Lasting lasting(length);
-    const double length_s = lasting.mean_s();
-    const double between_s = coming.variation.between ? Lasting(*coming.variation.between).mean_s()
-                                                      : coming.mean_time_between.seconds();
-    out.cycle_s = (between_s + length_s) / struck.places;
+    const DurationStatistics statistics(length);
+    const double length_s = statistics.mean_s();
+    const double between_s = recurrence.variation.between
+                                 ? DurationStatistics(*recurrence.variation.between).mean_s()
+                                 : recurrence.mean_time_between.seconds();
+    out.cycle_s = (between_s + length_s) / affected.places;
     trouble.times = run_s() / out.cycle_s;
-    trouble.longest_s = lasting.mean_of_longest_s(qos::kMayBeMissed / trouble.times);
-    trouble.exceeded_s = [lasting](double share) { return lasting.exceeded_s(share); };
-    trouble.pairs = struck.pairs / struck.places;
-    trouble.nodes = struck.nodes / struck.places;
+    trouble.longest_s = statistics.mean_of_longest_s(qos::kMayBeMissed / trouble.times);
+    trouble.exceeded_s = [statistics](double share) { return statistics.exceeded_s(share); };
+    trouble.pairs = affected.pairs / affected.places;
+    trouble.nodes = affected.nodes / affected.places;
     trouble.alarms = std::move(alarms);
-    if (const auto& gap = coming.variation.between) begin_with_gap(out, *gap, between_s + length_s);
-    if (const auto& bursty = coming.variation.bursty)
+    if (const auto& gap = recurrence.variation.between)
+      begin_with_gap(out, *gap, between_s + length_s);
+    if (const auto& bursty = recurrence.variation.bursty)
       trouble.memory_s = memory_of_states(bursty->calm_mean.seconds(), bursty->busy_mean.seconds());
-    if (const auto& diurnal = coming.variation.diurnal) {
+    if (const auto& diurnal = recurrence.variation.diurnal) {
       out.period_s = diurnal->period.seconds();
       trouble.season = season_of(*diurnal, scenario_.duration.seconds());
     }
@@ -165,7 +171,7 @@ class Troubles {
   }
 
   void add_bursts_of_loss() {
-    std::map<std::string, std::pair<const world::Loss*, Struck>> shared;
+    std::map<std::string, std::pair<const world::Loss*, AffectedCounts>> shared;
     const auto add_rule = [&](const world::LinkRule& rule, double pairs, double nodes) {
       if (!rule.loss || !rule.loss->bursts || pairs <= 0) return;
       const std::string& name = rule.loss->bursts->shared;
@@ -174,11 +180,11 @@ class Troubles {
         add_bursts(*rule.loss->bursts, {pairs, pairs, pairs});
         return;
       }
-      auto& [loss, struck] = shared[name];
+      auto& [loss, affected] = shared[name];
       loss = &*rule.loss;
-      struck.places = 1;
-      struck.pairs += pairs;
-      struck.nodes += nodes;
+      affected.places = 1;
+      affected.pairs += pairs;
+      affected.nodes += nodes;
     };
     const auto& push = scenario_.push;
     add_rule(scenario_.world.default_link, pairs_.between(push.from, push.to),
@@ -191,23 +197,26 @@ class Troubles {
     for (const auto& [name, burst] : shared) add_bursts(*burst.first->bursts, burst.second);
   }
 
-  void add_bursts(const world::GilbertElliott& law, const Struck& struck) {
-    const double good_s = law.laws ? Lasting(law.laws->good).mean_s() : law.good_mean.seconds();
-    const double bad_s = law.laws ? Lasting(law.laws->bad).mean_s() : law.bad_mean.seconds();
+  void add_bursts(const world::GilbertElliott& law, const AffectedCounts& affected) {
+    const double good_s =
+        law.laws ? DurationStatistics(law.laws->good).mean_s() : law.good_mean.seconds();
+    const double bad_s =
+        law.laws ? DurationStatistics(law.laws->bad).mean_s() : law.bad_mean.seconds();
     if (good_s <= 0 || bad_s <= 0) return;
     const double interval_s = scenario_.push.interval.seconds();
     NamedTrouble& out = all_.emplace_back();
     out.what = "bursts of loss";
-    out.cycle_s = (good_s + bad_s) / struck.places;
+    out.cycle_s = (good_s + bad_s) / affected.places;
     qos::Trouble& trouble = out.trouble;
     trouble.times = run_s() / out.cycle_s;
-    trouble.pairs = struck.pairs / struck.places;
-    trouble.nodes = struck.nodes / struck.places;
-    const Lasting lasting(law.laws ? law.laws->bad : random::exponential_law(law.bad_mean));
-    trouble.longest_s = lasting.mean_of_longest_s(qos::kMayBeMissed / trouble.times);
+    trouble.pairs = affected.pairs / affected.places;
+    trouble.nodes = affected.nodes / affected.places;
+    const DurationStatistics statistics(law.laws ? law.laws->bad
+                                                 : random::exponential_law(law.bad_mean));
+    trouble.longest_s = statistics.mean_of_longest_s(qos::kMayBeMissed / trouble.times);
     // A longer one makes no longer silence, unless all is lost.
     if (law.loss_bad >= 1)
-      trouble.exceeded_s = [lasting](double share) { return lasting.exceeded_s(share); };
+      trouble.exceeded_s = [statistics](double share) { return statistics.exceeded_s(share); };
     trouble.memory_s = memory_of_states(good_s, bad_s);
     if (law.laws) begin_with_gap(out, law.laws->good, good_s + bad_s);
     // So many losses in a row make a false alarm; the heartbeat before them arrives.
@@ -221,8 +230,8 @@ class Troubles {
   [[nodiscard]] double run_s() const {
     return scenario_.duration.seconds() * scenario_.replications;
   }
-  [[nodiscard]] Struck struck(const world::FaultTarget& target, bool monitors_err) const {
-    Struck out;
+  [[nodiscard]] AffectedCounts affected(const world::FaultTarget& target, bool monitors_err) const {
+    AffectedCounts out;
     const auto add = [&](const std::vector<NodeId>& place) {
       out.add(pairs_.watched(place) + (monitors_err ? pairs_.watching(place) : 0),
               nodes_.watched(place) + (monitors_err ? nodes_.watching(place) : 0));
@@ -231,21 +240,21 @@ class Troubles {
     for (const auto& place : target.places) add(place.nodes);
     return out;
   }
-  [[nodiscard]] Struck struck(const world::PartitionSides& sides) const {
-    Struck out;
+  [[nodiscard]] AffectedCounts affected(const world::PartitionSides& sides) const {
+    AffectedCounts out;
     out.add(pairs_.between(sides), nodes_.between(sides));
     return out;
   }
 
   const scenario::Scenario& scenario_;
-  Concerned pairs_, nodes_;
+  AffectedPairs pairs_, nodes_;
   std::vector<NamedTrouble> all_;
 };
 
 }  // namespace
 
 std::vector<NamedTrouble> troubles_of(const scenario::Scenario& scenario) {
-  return Troubles(scenario).take();
+  return TroubleCollector(scenario).take();
 }
 
 }  // namespace flatline::sim

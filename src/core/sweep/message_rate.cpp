@@ -13,46 +13,46 @@ double number_of(const std::vector<NodeId>& nodes) {
 }
 
 // Each member sends one message in a round, unless its protocol is listed below.
-double a_round(const protocol::TeamSettings& team) {
+double messages_per_round(const protocol::TeamSettings& team) {
   return number_of(team.members);
 }
 
-double a_round(const protocol::GossipSettings& gossip) {
+double messages_per_round(const protocol::GossipSettings& gossip) {
   return number_of(gossip.members) * static_cast<double>(gossip.fan_out);
 }
 
-double a_round(const protocol::SwimSettings& swim) {
+double messages_per_round(const protocol::SwimSettings& swim) {
   return kWithAnswer * number_of(swim.members);
 }
 
-double a_round(const protocol::MemberlistSettings& memberlist) {
+double messages_per_round(const protocol::MemberlistSettings& memberlist) {
   return kWithAnswer * number_of(memberlist.members);
 }
 
 // One leads.
-double a_round(const protocol::RaftSettings& raft) {
+double messages_per_round(const protocol::RaftSettings& raft) {
   return kWithAnswer * (number_of(raft.members) - 1);
 }
 
-double a_round(const protocol::VrrpSettings& vrrp) {
+double messages_per_round(const protocol::VrrpSettings& vrrp) {
   return number_of(vrrp.members) - 1;
 }
 
-double a_round(const protocol::LeaseSettings& lease) {
+double messages_per_round(const protocol::LeaseSettings& lease) {
   return kWithAnswer * number_of(lease.holders) * number_of(lease.grantors);
 }
 
-double a_round(const protocol::ControllerSettings& controller) {
+double messages_per_round(const protocol::ControllerSettings& controller) {
   return number_of(controller.watched);
 }
 
 // The leader asks the other servers twice in a tick.
-double a_round(const protocol::SessionSettings& session) {
+double messages_per_round(const protocol::SessionSettings& session) {
   const double ticks = session.pace().seconds() / session.tick.seconds();
   return kWithAnswer * (number_of(session.watched) + 2 * ticks * (number_of(session.servers) - 1));
 }
 
-double a_round(const protocol::QuorumSettings& quorum) {
+double messages_per_round(const protocol::QuorumSettings& quorum) {
   using Product = protocol::QuorumSettings::Product;
   const double monitors = number_of(quorum.monitors), others = number_of(quorum.members) - 1;
   double asked = number_of(quorum.of);
@@ -69,7 +69,7 @@ double sent_per_second(const scenario::Scenario& scenario) {
   const auto sent = [](const auto& settings) {
     if constexpr (std::is_base_of_v<protocol::TeamSettings,
                                     std::remove_cvref_t<decltype(settings)>>) {
-      return a_round(settings) / settings.pace().seconds();
+      return messages_per_round(settings) / settings.pace().seconds();
     } else {
       return 0.0;
     }

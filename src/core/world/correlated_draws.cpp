@@ -53,7 +53,7 @@ void take_exp(double* x, std::size_t n) {
 
 }  // namespace
 
-const LinkedDraws::Weights& LinkedDraws::after(Duration gap) {
+const CorrelatedDraws::Weights& CorrelatedDraws::after(Duration gap) {
   if (gap != gap_) {
     gap_ = gap;
     weights_.keep = plain_exp(exponent_of(static_cast<double>(gap.ns), tau_ns_));
@@ -62,19 +62,19 @@ const LinkedDraws::Weights& LinkedDraws::after(Duration gap) {
   return weights_;
 }
 
-std::uint64_t LinkedDraws::next(SimInstant t, std::uint64_t fresh) {
-  const double news = normal_from(fresh);
+std::uint64_t CorrelatedDraws::next(SimInstant t, std::uint64_t fresh) {
+  const double innovation = normal_from(fresh);
   if (!last_) {
-    score_ = news;
+    score_ = innovation;
   } else {
     const Weights& weights = after(t - *last_);
-    score_ = weights.keep * score_ + weights.renew * news;
+    score_ = weights.keep * score_ + weights.renew * innovation;
   }
   last_ = t;
   return normal_rank(score_);
 }
 
-void LinkedDraws::next_run(std::span<const SimInstant> sent, std::span<std::uint64_t> bits) {
+void CorrelatedDraws::next_run(std::span<const SimInstant> sent, std::span<std::uint64_t> bits) {
   // The first has its gap, if any, to a message before the run.
   bits[0] = next(sent[0], bits[0]);
   const std::size_t n = sent.size() - 1;

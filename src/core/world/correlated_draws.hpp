@@ -10,9 +10,9 @@
 
 namespace flatline::world {
 
-class LinkedDraws {
+class CorrelatedDraws {
  public:
-  explicit LinkedDraws(Duration correlation_time)
+  explicit CorrelatedDraws(Duration correlation_time)
       : tau_ns_(static_cast<double>(correlation_time.ns)) {}
   /// The draw of a message offered at `t`; `fresh` are its own 64 bits. REQUIRES: `t` never goes
   /// back.

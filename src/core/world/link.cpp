@@ -47,7 +47,7 @@ Link::Link(LinkLaw law, const random::StreamFactory& streams, const std::string&
   extras_->steering = conditions.steering;
   extras_->hold_ups = TimelineView(std::move(conditions.hold_ups));
   if (law.correlation_time.ns > 0)
-    extras_->linked = std::make_unique<LinkedDraws>(law.correlation_time);
+    extras_->correlated = std::make_unique<CorrelatedDraws>(law.correlation_time);
   if (law.record) {
     extras_->recorded =
         std::make_unique<RecordReader>(*std::move(law.record), streams, name + "/stretches");

@@ -66,10 +66,10 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
   if (decided && decided->delay) {
     bits = decided->delay->bits;
     // The draw of a part of a mixture does not give that delay in the whole mixture.
-    if (!extras.linked) steered_by = decided->delay->time - Duration{delay_(bits)};
+    if (!extras.correlated) steered_by = decided->delay->time - Duration{delay_(bits)};
     extra += steered_by;
   }
-  if (extras.linked) bits = extras.linked->next(t, bits);
+  if (extras.correlated) bits = extras.correlated->next(t, bits);
   if (extras.recorded) {
     const std::size_t place = extras.recorded->place_at(t);
     const RecordedPlaces& record = *extras.recorded->record().places;

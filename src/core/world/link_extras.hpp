@@ -59,7 +59,7 @@ struct Connection {
 };
 
 struct Link::Extras {
-  std::unique_ptr<LinkedDraws> linked;
+  std::unique_ptr<CorrelatedDraws> correlated;
   std::unique_ptr<RecordReader> recorded;
   std::shared_ptr<Bottleneck> queue;
   struct Detours {

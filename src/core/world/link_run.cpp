@@ -80,10 +80,10 @@ void Link::Part::draw_delays() {
   const bool is_recorded = extras->recorded && !extras->recorded->record().places->draws.empty();
   if (extras->recorded) read_record(*extras->recorded);
   if (is_recorded) return;
-  if (!extras->linked) return draw_plain_delays();
+  if (!extras->correlated) return draw_plain_delays();
   ForPart<std::uint64_t> bits;
   link_.delay_draws_.fill(first_, used(bits));
-  extras->linked->next_run(sent_, used(bits));
+  extras->correlated->next_run(sent_, used(bits));
   link_.delay_.fill(used(bits), used(delay_ns_));
 }
 

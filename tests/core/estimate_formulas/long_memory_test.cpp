@@ -213,7 +213,7 @@ TEST_CASE("what a law says of durations agrees with what is drawn from it") {
         test::law(Family::normal, test::s(2), 0, {}, test::s(2)),
         test::law(Family::lognormal, test::s(2), 0.8), test::law(Family::gamma, test::s(2), 0.7),
         test::law(Family::weibull, test::s(2), 1.5), test::law(Family::pareto, test::s(2), 3.5)}) {
-    const sim::Lasting lasting(law);
+    const sim::DurationStatistics lasting(law);
     const random::Sampler sampler = random::compile(law).value();
     constexpr int kDraws = 20'000;
     constexpr double kLimit = 4.5;

@@ -11,9 +11,9 @@ namespace flatline::qos {
 namespace {
 
 // Splitmix64: a fixed sequence on every machine.
-class Luck {
+class FixedDraws {
  public:
-  explicit Luck(std::uint64_t seed) : state_(seed * 2 + 1) {}
+  explicit FixedDraws(std::uint64_t seed) : state_(seed * 2 + 1) {}
   double uniform() {
     std::uint64_t z = (state_ += 0x9e3779b97f4a7c15ULL);
     z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9ULL;
@@ -27,7 +27,7 @@ class Luck {
 };
 
 // Troubles that begin by themselves, and make false alarms for as long as they last. In days.
-struct Troubles {
+struct AlarmSource {
   double every = 1;    ///< Mean time from the end of one to the beginning of the next.
   double length = 0;   ///< Mean; 0: one false alarm.
   double each = 0;     ///< Mean time between two false alarms of one trouble.
@@ -35,23 +35,23 @@ struct Troubles {
 };
 
 // False alarms of a side that was watched for `days`, in stretches of this length.
-std::vector<std::int64_t> alarms(Luck& luck, const std::vector<Troubles>& world, double days,
-                                 double stretch) {
+std::vector<std::int64_t> alarms(FixedDraws& draws, const std::vector<AlarmSource>& world,
+                                 double days, double stretch) {
   std::vector<std::int64_t> out(static_cast<std::size_t>(std::floor(days / stretch + 1e-9)), 0);
   const auto add = [&](double at, double nodes) {
     const auto i = static_cast<std::size_t>(at / stretch);
     if (i < out.size()) out[i] += static_cast<std::int64_t>(nodes);
   };
-  for (const Troubles& kind : world) {
-    const bool begins_in_one = luck.uniform() < kind.length / (kind.length + kind.every);
-    for (double at = begins_in_one ? 0 : luck.exponential(kind.every); at < days;
-         at += luck.exponential(kind.every)) {
+  for (const AlarmSource& kind : world) {
+    const bool begins_in_one = draws.uniform() < kind.length / (kind.length + kind.every);
+    for (double at = begins_in_one ? 0 : draws.exponential(kind.every); at < days;
+         at += draws.exponential(kind.every)) {
       if (kind.length == 0) {
         add(at, kind.at_once);
         continue;
       }
-      const double end = std::min(days, at + luck.exponential(kind.length));
-      for (at += luck.exponential(kind.each); at < end; at += luck.exponential(kind.each))
+      const double end = std::min(days, at + draws.exponential(kind.length));
+      for (at += draws.exponential(kind.each); at < end; at += draws.exponential(kind.each))
         add(at, kind.at_once);
       at = end;
     }
@@ -72,7 +72,7 @@ bool differ(const RateRatio& found) {
 
 TEST_CASE(
     "of equal settings at most 7 % are called different, whatever they met and for how long") {
-  const std::vector<std::vector<Troubles>> worlds{
+  const std::vector<std::vector<AlarmSource>> worlds{
       {{0.3}},                               // single false alarms
       {{0.5}, {45, 0, 0, 100}},              // a switch that a hundred nodes share
       {{30, 1 / 24.0, 1 / 7000.0}},          // a bad hour a month
@@ -88,9 +88,9 @@ TEST_CASE(
                                          std::pair(30.0, 4.0), std::pair(7.0, 7.3)}) {
       const double stretch = std::min(days_a, days_b) / kStretches;
       for (int seed = 0; seed < kSeeds; ++seed) {
-        Luck luck(static_cast<std::uint64_t>(seed) * 1000);
-        const auto a = alarms(luck, world, days_a, stretch);
-        here += differ(compared(a, alarms(luck, world, days_b, stretch))) ? 1 : 0;
+        FixedDraws draws(static_cast<std::uint64_t>(seed) * 1000);
+        const auto a = alarms(draws, world, days_a, stretch);
+        here += differ(compared(a, alarms(draws, world, days_b, stretch))) ? 1 : 0;
         ++pairs;
       }
     }
@@ -107,10 +107,10 @@ TEST_CASE("a third more false alarms are seen, also by a side that was watched l
   constexpr int kSeeds = 100;
   int equally_long = 0, longer = 0;
   for (int seed = 0; seed < kSeeds; ++seed) {
-    Luck luck(static_cast<std::uint64_t>(seed));
-    const auto a = alarms(luck, {{1 / 300.0}}, 1, 0.05);
-    equally_long += *compared(a, alarms(luck, {{1 / 400.0}}, 1, 0.05)).ratio.lo > 1 ? 1 : 0;
-    longer += *compared(a, alarms(luck, {{1 / 400.0}}, 10, 0.05)).ratio.lo > 1 ? 1 : 0;
+    FixedDraws draws(static_cast<std::uint64_t>(seed));
+    const auto a = alarms(draws, {{1 / 300.0}}, 1, 0.05);
+    equally_long += *compared(a, alarms(draws, {{1 / 400.0}}, 1, 0.05)).ratio.lo > 1 ? 1 : 0;
+    longer += *compared(a, alarms(draws, {{1 / 400.0}}, 10, 0.05)).ratio.lo > 1 ? 1 : 0;
   }
   // The difference of 0.29 is 3.8 standard errors, or 4.8.
   CHECK(equally_long >= 85);

@@ -257,7 +257,7 @@ TEST_CASE("correlated draws of a run have all the bits of single ones") {
       const Duration tau{std::int64_t{1} << choose.below(50)};
       // Up to where nothing of the score is left, not even as the smallest double.
       const std::int64_t longest = 1 + std::min(tau.ns, hours(1).ns) * choose.of({1, 40, 900});
-      LinkedDraws together(tau), single(tau);
+      CorrelatedDraws together(tau), single(tau);
       std::vector<SimInstant> sent;
       std::vector<std::uint64_t> bits, expected;
       for (SimInstant t{}; sent.size() < 200; t += Duration{choose.below(longest)}) {
