@@ -1,7 +1,7 @@
 #pragma once
-// The sweep of grid.json as everybody would write it first: std::priority_queue, std::mt19937_64,
-// std:: distributions, double seconds and a std::deque of gaps. It is not slower than it must be:
-// all settings of an interval share one world and one window, and need no timers.
+// A straightforward implementation of the sweep of grid.json: std::priority_queue, std::mt19937_64,
+// std:: distributions, double seconds and a std::deque of gaps. It is a fair baseline: all settings
+// of an interval share one world and one window, and need no timers.
 
 #include <cstdint>
 

@@ -20,7 +20,7 @@ class TemporaryFolder {
 
 struct ProcessCost {
   double cpu_seconds = 0;  ///< In the program and in the kernel.
-  /// At least what this process holds at the moment, because the child begins as its copy.
+  /// At least the memory of the calling process, because the child starts as a copy of it.
   double peak_megabytes = 0;
 };
 

@@ -9,7 +9,7 @@
 namespace flatline::bench {
 namespace {
 
-// The obvious C++ needs no 20 days to show its pace. These are 4 million heartbeats.
+// The baseline shows its speed without running all 20 days. This time gives 4 million heartbeats.
 constexpr double kObviousSeconds = 36'000;
 constexpr double kObviousHeartbeats = 1e7;
 
@@ -32,7 +32,8 @@ void print_grid(const std::string& name, double ns, double ratio, const GridResu
 }  // namespace
 
 Sweeps::Sweeps(const std::string& filter)
-    : grids_{{"the grid, phi_exponential", Phi::exponential}, {"the grid, phi_normal", Phi::normal}},
+    : grids_{{"the grid, phi_exponential", Phi::exponential},
+             {"the grid, phi_normal", Phi::normal}},
       cells_{{"10,000 cells", [] { return cost_of_cells(FLATLINE_PROGRAM); }},
              {"the page of 200,000 rows", [] { return cost_of_page(FLATLINE_PROGRAM); }, true}} {
   const auto is_left_out = [&](const auto& line) {

@@ -1,6 +1,6 @@
 #pragma once
-// What people run: whole sweeps by the flatline program. Each is held against the obvious C++ with
-// one timeout, from the same round.
+// Times whole sweeps by the flatline program. Each is compared with the straightforward C++
+// baseline for one timeout, timed in the same round.
 
 #include <functional>
 #include <string>
@@ -15,7 +15,7 @@ class Sweeps {
   /// Takes the lines that have `filter` in their name.
   explicit Sweeps(const std::string& filter);
 
-  /// `obvious_ns` is what a heartbeat of the obvious C++ has just cost.
+  /// `obvious_ns`: the cost of one heartbeat in the baseline, as measured in this round.
   void run_round(double obvious_ns);
   void print_grids() const;
   void print_cells() const;

@@ -56,7 +56,7 @@ void add_record(scenario::Scenario& s) {
 }
 
 // As `flatline fit` writes it for a busy host: a value for each heartbeat, and stalls of both ends.
-// Those that a stall has held arrive in any order.
+// Heartbeats that a stall has held back arrive in any order.
 void add_fitted_record(scenario::Scenario& s) {
   add_record(s);
   world::LinkRule& link = s.world.default_link;

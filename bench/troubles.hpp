@@ -11,12 +11,12 @@ namespace flatline::bench {
 
 struct TroubleCase {
   const char* name;
-  bool has_calm;  ///< The stream engine can pass over the time between its strikes.
+  bool has_calm;  ///< The stream engine can skip the time between two occurrences.
   std::function<void(scenario::Scenario&)> add;
-  bool wall_clock = false;  ///< Only a detector that reads the wall clock feels it.
+  bool wall_clock = false;  ///< Only a detector that reads the wall clock is affected.
 };
 
-/// Those that come and go do so on each node or link once in `every`, on average.
+/// All cases. A recurring trouble strikes each node or link once in `every`, on average.
 std::vector<TroubleCase> troubles(Duration every);
 
 }  // namespace flatline::bench

@@ -20,7 +20,7 @@ struct TimeUnit {
 constexpr std::int64_t kMicro = 1'000, kMilli = 1'000'000, kSecond = 1'000'000'000;
 constexpr std::int64_t kMinute = 60 * kSecond, kHour = 60 * kMinute, kDay = 24 * kHour;
 
-// As durations are written, largest first.
+// The units for output, largest first.
 constexpr std::array<TimeUnit, 7> kWritten{{{"d", kDay},
                                             {"h", kHour},
                                             {"m", kMinute},
@@ -29,7 +29,7 @@ constexpr std::array<TimeUnit, 7> kWritten{{{"d", kDay},
                                             {"us", kMicro},
                                             {"ns", 1}}};
 
-// As they are read. A full name may have an "s" behind it.
+// The units for input. A full name may end in a plural "s".
 constexpr std::array kNames{TimeUnit{"year", 365 * kDay},
                             TimeUnit{"yr", 365 * kDay},
                             TimeUnit{"y", 365 * kDay},
@@ -84,7 +84,8 @@ bool begins_number(std::string_view rest) {
   return is_digit(0) || (rest.starts_with('.') && is_digit(1));
 }
 
-// The unit at the beginning, up to the next blank or number; "sec." is short for a word.
+// Removes the unit from the front of `rest`, up to the next blank or number. Drops the point of an
+// abbreviation such as "sec.".
 std::string_view take_unit(std::string_view& rest) {
   std::size_t end = 0;
   while (end < rest.size() && blank_length(rest.substr(end)) == 0 &&
@@ -96,7 +97,7 @@ std::string_view take_unit(std::string_view& rest) {
   return word;
 }
 
-// What stands between two parts: "1 hour and 30 minutes".
+// Skips the blanks and the "and" between two parts: "1 hour and 30 minutes".
 void skip_between(std::string_view& rest) {
   constexpr std::string_view kAnd = "and";
   skip_blanks(rest);
@@ -135,7 +136,8 @@ Problem unknown_unit(std::string_view text, std::string_view number, std::string
   return problem;
 }
 
-// "00:01:30" as "00h01m30s". Two numbers may be minutes and seconds, or hours and minutes.
+// Reads "00:01:30" as "00h01m30s". Two numbers alone are refused: they may be minutes and seconds,
+// or hours and minutes.
 Result<Duration> parse_clock(std::string_view text) {
   std::vector<std::string> parts(1);
   for (const char c : text) {
@@ -159,7 +161,7 @@ Result<Duration> parse_clock(std::string_view text) {
   return parse_duration(parts[0] + "h" + parts[1] + "m" + parts[2] + "s");
 }
 
-// "PT1M30S" of ISO 8601 as "1m30s". M is a month before the T, and a minute behind it.
+// "PT1M30S" of ISO 8601 as "1m30s". M is a month before the T, and a minute after it.
 std::optional<std::string> without_iso(std::string_view text) {
   constexpr std::string_view kDates = "ymwd", kTimes = "hms", kNumbers = "0123456789.,";
   if (text.size() < 3 || small_letter(text.front()) != 'p') return std::nullopt;
@@ -219,7 +221,7 @@ Result<Duration> parse_duration(std::string_view text) {
     skip_blanks(rest);
     const std::string_view word = take_unit(rest);
     if (word.empty()) return without_unit(text, digits);
-    // Behind hours, M can only be minutes.
+    // After hours, M can only mean minutes.
     const auto unit = unit_named(previous == kHour && word == "M" ? "min" : word);
     if (!unit) return unknown_unit(text, digits, word);
     if (previous != 0 && unit->ns >= previous)

@@ -19,7 +19,8 @@ bool is_signed_amount(std::string_view text) {
 
 }  // namespace
 
-// Apostrophes in front do not count, so that a reader can tell the guard from those of the text.
+// Leading apostrophes are skipped. So text such as '=x gets a guard too, and a reader can always
+// tell the guard from the text's own apostrophes.
 bool needs_guard(std::string_view text) {
   while (text.starts_with('\'')) text.remove_prefix(1);
   if (text.empty()) return false;

@@ -90,8 +90,8 @@ bool ends_clause(const Words& words, std::size_t i) {
          std::string_view(".,;:?)`").find(word.back()) != std::string_view::npos;
 }
 
-// The last word of the command that begins at `first`. It ends with its clause, or where plain
-// words follow that are too many or too late to be subcommands.
+// The last word of the command that begins at `first`. A command ends with its clause, or before
+// plain words that cannot be subcommands: more than kMostPlain in a row, or any after an option.
 std::size_t end_of_command(const Words& words, std::size_t first) {
   constexpr std::size_t kMostPlain = 3;  // flatline explain system etcd
   std::size_t last = first;
@@ -146,7 +146,7 @@ void tie_loosely(Words& words) {
 void tie_commands(Words& words) {
   for (std::size_t i = 0; i < words.size(); ++i) {
     if (!begins_command(words, i)) continue;
-    // A synopsis is not for pasting.
+    // A line of usage may be broken, because nobody pastes it.
     if (i > 0 && lower_case(words[i - 1].text) == "usage:") continue;
     for (const std::size_t last = end_of_command(words, i); i < last;) words[++i].tie = Tie::firm;
   }

@@ -38,7 +38,7 @@ double expm1_near_zero(double r) {
   return r + w * (even + r * odd);
 }
 
-/// x less a multiple of ln 2, and the multiple.
+/// x as multiple * ln 2 + rest.
 struct Reduced {
   double rest;
   int multiple;
@@ -58,7 +58,8 @@ double power_of_two(int n) {
 double log(double x) {
   if (!(x > 0)) return x == 0 ? -kInfinity : kNone;
   if (x == kInfinity) return x;
-  // As std::frexp has them: a call costs as much as half of the series.
+  // Takes exponent and mantissa from the bits, because a call of std::frexp costs half as much as
+  // the series.
   const auto bits = std::bit_cast<std::uint64_t>(x);
   int exponent = static_cast<int>(bits >> 52) - 1022;
   double mantissa = std::bit_cast<double>((bits & 0x000fffffffffffff) | 0x3fe0000000000000);
@@ -83,7 +84,7 @@ double exp(double x) {
 double log1p(double x) {
   const double sum = 1 + x;
   if (sum == 1 || sum == kInfinity) return x;
-  // What rounding the sum did to x, it does to the logarithm as well, nearly in proportion.
+  // The factor corrects the rounding error of 1 + x.
   return log(sum) * (x / (sum - 1));
 }
 

@@ -9,7 +9,7 @@ unsigned byte_at(std::string_view text, std::size_t at) {
   return at < text.size() ? static_cast<unsigned char>(text[at]) : 0U;
 }
 
-// Of the UTF-8 character that `text` begins with; 1 for a byte that begins none.
+// The length of the first UTF-8 character of `text`; 1 if the bytes are not valid.
 std::size_t character_length(std::string_view text) {
   const unsigned first = byte_at(text, 0);
   const std::size_t length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc2 ? 2 : 1;

@@ -19,20 +19,21 @@ std::size_t digits_of(std::string_view text) {
   return count;
 }
 
-// A mark that only stands between thousands: 10 000, 10'000, 10_000.
+// The length of a leading mark that can only separate thousands: 10 000, 10'000, 10_000.
 std::size_t group_mark_length(std::string_view text) {
   if (text.starts_with('\'') || text.starts_with('_')) return 1;
   constexpr std::string_view kApostrophe = "\xe2\x80\x99";
   return text.starts_with(kApostrophe) ? kApostrophe.size() : blank_length(text);
 }
 
-// Digits, and the mark before them: '.', ',', or '_' for all that only group.
+// A run of digits and the mark before it: '.', ',', or '_' for any mark that only separates
+// thousands.
 struct Run {
   char mark;
   std::string_view digits;
 };
 
-// A number with the marks that stand in it.
+// Splits the number at the start of `text` into runs of digits, and sets `length` to its size.
 std::vector<Run> runs_of(std::string_view text, std::size_t& length) {
   std::vector<Run> runs{{'\0', text.substr(0, digits_of(text))}};
   length = runs.back().digits.size();
@@ -77,7 +78,8 @@ bool has_two_readings(const std::vector<Run>& runs) {
 }  // namespace
 
 std::size_t blank_length(std::string_view text) {
-  // Not to be broken, narrow and not to be broken, thin, as wide as a digit, half and quarter wide.
+  // After space and tab: the no-break, narrow no-break, thin, figure, en, four-per-em and hair
+  // spaces.
   constexpr std::array<std::string_view, 9> kBlanks{" ",
                                                     "\t",
                                                     "\xc2\xa0",

@@ -18,17 +18,17 @@ struct TypedNumber {
   };
   __int128 units = 0;
   __int128 scale = 1;
-  std::size_t length = 0;  ///< Characters that it takes.
+  std::size_t length = 0;  ///< The bytes of the text that the number takes.
   Flaw flaw = Flaw::none;
 };
 
-/// What "1,500" is where nothing else tells: a count of events is whole.
+/// How to read "1,500". In a count the comma groups thousands, because a count is a whole number.
 enum class Comma { may_be_decimal, groups };
 
 TypedNumber typed_number(std::string_view text, Comma comma = Comma::may_be_decimal);
 
-/// How many characters the blank at the beginning takes, be it narrow or not to be broken; 0 if
-/// there is none.
+/// The length in bytes of the blank that `text` begins with, also of a narrow or no-break space; 0
+/// if there is none.
 std::size_t blank_length(std::string_view text);
 
 }  // namespace flatline

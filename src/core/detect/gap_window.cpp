@@ -1,7 +1,7 @@
-// The windows of the phi detectors over runs of heartbeats, in vector lanes. The notes of a run of
-// n beats hold the sum before it and the n sums after its beats. GapMoments adds a centre and n
-// words: the sums of squared distances from that centre, or without one the scaled spreads as
-// doubles.
+// Slides the windows of the phi detectors over a run of heartbeats, with vector instructions. The
+// notes of a run of n beats hold the window's sum before the run, and its sum after each beat.
+// GapMoments appends a centre and n words. Each word is the sum of squared distances from the
+// centre. If there is no centre, each word is the scaled spread as a double.
 
 #include "detect/gap_window.hpp"
 
@@ -26,18 +26,19 @@ void make_room(RunNotes& notes, std::size_t words) {
   if (notes.size() < words) notes.resize(words);
 }
 
-// Beats whose steps stay in the nearest cache.
+// The work on this many beats fits the L1 cache.
 constexpr std::size_t kTile = 128;
-// A spread below this is the sum of two doubles.
+// A spread below this limit splits exactly into two doubles.
 constexpr Wide kSplitsBelow = Wide{1} << 104;
 // Within these limits write_squares() is exact.
 constexpr std::uint64_t kMostFactor = std::uint64_t{1} << 31;
 constexpr std::int64_t kMostChange = std::int64_t{1} << 62;
 constexpr Wide kMostSquares = Wide{3} * kMostChange;
-// Within these, spread_about() and GapMoments::work_out() are.
+// Within these limits spread_about() and GapMoments::work_out() are exact.
 constexpr std::int64_t kMostGaps = std::int64_t{1} << 20, kMostSum = std::int64_t{1} << 49;
 
-// nearest_double() in steps that all vector lanes have. REQUIRES: the number is below kSplitsBelow.
+// nearest_double() with operations that every vector instruction set has. REQUIRES: the number is
+// below kSplitsBelow.
 double from_words(std::uint64_t low, std::uint64_t high) {
   const auto exactly = [](std::uint64_t bits) {
     return std::bit_cast<double>(bits | std::bit_cast<std::uint64_t>(0x1p52)) - 0x1p52;
@@ -65,7 +66,7 @@ Spreads write_spreads(std::span<const LocalInstant> at, LocalInstant last, std::
     // Two words, because g++ keeps a sum of 128 bits in memory.
     auto low = static_cast<std::uint64_t>(spread);
     auto high = static_cast<std::uint64_t>(spread >> 64);
-    std::int64_t least = INT64_MAX, most = 0;  // bits, which have the order of their doubles
+    std::int64_t least = INT64_MAX, most = 0;  // bits of doubles, which compare as the doubles do
     // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): each tile fills what it reads.
     alignas(64) std::array<std::int64_t, kTile> first, second;
     for (std::size_t begin = 0; begin < at.size(); begin += kTile) {
@@ -99,9 +100,9 @@ Spreads write_spreads(std::span<const LocalInstant> at, LocalInstant last, std::
   });
 }
 
-// A gap g replaces a gap o. So the sum of squared distances from a centre c grows by
-// (g - o) * (g + o - 2c). Among short and even gaps that sum fits one word. Returns how far it
-// falls and rises from `squares`; nothing if a word may have been too small.
+// A gap g replaces a gap o. So the sum of squared distances from a centre c grows by (g - o) * (g +
+// o - 2c). If the gaps are short and even, that sum fits 64 bits. Returns its lowest and highest
+// change from `squares`, or nothing if it may have overflowed.
 std::optional<Extremes> write_squares(std::span<const LocalInstant> at, LocalInstant last,
                                       std::int64_t centre, std::uint64_t squares,
                                       std::int64_t* notes) {
@@ -173,8 +174,8 @@ std::optional<std::array<GapMoments::View, 2>> GapMoments::slide_noting(const Be
   if (!gaps_.full()) return std::nullopt;
   const LocalInstant last = gaps_.last();
   const std::int64_t n = gaps_.count(), span = (beats.at.back() - last).ns;
-  // No window of the run has more squares. Within these limits a spread is rounded only once
-  // (scaled_spread()), and the factors of what it gains fit 63 bits.
+  // `fits` bounds the sum of squares of every window in the run. Within these limits a spread is
+  // rounded only once (scaled_spread()), and the factors of its change fit 63 bits.
   const auto fits = [&](std::int64_t gap) {
     return squares_ + Wide{span} * gap < kSplitsBelow / n;
   };
@@ -214,7 +215,8 @@ std::optional<std::array<GapMoments::View, 2>> GapMoments::slide_noting(const Be
 
 void GapMoments::work_out(Tile& tile, std::size_t size, std::int64_t centre) const {
   lanes::run([of = &tile, size, centre, n = gaps_.count(), by = divisor()] {
-    // The half keeps the product further from a whole number than its rounding reaches.
+    // Divides by n, rounding down. Adding 0.5 keeps the product so far from a whole number that its
+    // rounding error cannot cross one.
     const auto over_n = [inverse = 1 / static_cast<double>(n)](std::int64_t x) {
       return static_cast<std::int64_t>((static_cast<double>(x) + 0.5) * inverse);
     };

@@ -1,5 +1,5 @@
 #pragma once
-// The members that one member of memberlist holds dead, and since when.
+// The members that one member of memberlist considers dead, and since when.
 
 #include <cstdint>
 
@@ -18,11 +18,12 @@ class DeadMembers {
  public:
   using Rows = PairMap<Dead>::Rows;
 
-  /// REQUIRES: it is not among them; always the same `rows`, which outlive this.
+  /// REQUIRES: the member is not in the list. Every call passes the same `rows`, which outlive this
+  /// object.
   void add(std::uint32_t about, LocalInstant now, Rows& rows) {
     all_.add({about, false, now}, rows);
   }
-  /// REQUIRES: it is among them.
+  /// REQUIRES: the member is in the list.
   void remove(std::uint32_t about) {
     Dead& dead = *all_.find(about);
     if (dead.reaped) --reaped_;
@@ -35,7 +36,7 @@ class DeadMembers {
     return dead != nullptr && dead->since >= from;
   }
 
-  /// Those who died before then no longer count as members.
+  /// Members that died before `before` no longer count towards the size of the cluster.
   void reap(LocalInstant before) {
     all_.for_each([&](Dead& dead) {
       if (dead.reaped || dead.since >= before) return;

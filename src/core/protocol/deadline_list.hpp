@@ -1,6 +1,6 @@
 #pragma once
-// A list of when many waits end, in the order in which they began. A change writes to one known
-// place, so it does not wait for memory as a heap would.
+// Many deadlines, in the order in which they were added. A change writes to one known position, so
+// it avoids the cache misses of a heap.
 
 #include <algorithm>
 #include <cstddef>
@@ -15,7 +15,7 @@ namespace flatline::protocol {
 
 class DeadlineList {
  public:
-  /// Returns its place. REQUIRES: `at` is not never().
+  /// Returns the position of the deadline. REQUIRES: `at` is not never().
   std::uint32_t add(std::uint32_t about, LocalInstant at) {
     const auto place = static_cast<std::uint32_t>(all_.size());
     all_.push_back({at, about});
@@ -35,7 +35,8 @@ class DeadlineList {
     if (--waiting_ == 0) clear();
   }
 
-  /// Closes the gaps if they are most of the places, and calls moved(about, place) for each wait.
+  /// Compacts the list if most positions are empty, and then calls moved(about, place) for each
+  /// deadline.
   template <typename Moved>
   void close_gaps(Moved&& moved) {
     if (all_.size() < kSparse * (waiting_ + kBlock)) return;
@@ -47,12 +48,12 @@ class DeadlineList {
     }
   }
 
-  /// When the first ends; never() if there is none.
+  /// The earliest deadline; never() if there is none.
   [[nodiscard]] LocalInstant first() {
     while (!is_exact_) tighten_least_bound();
     return first_;
   }
-  /// Those that have ended by `now`, in the order in which they began.
+  /// The members whose deadlines have passed by `now`, in the order in which they were added.
   [[nodiscard]] std::vector<std::uint32_t> ended(LocalInstant now) const {
     std::vector<std::uint32_t> found;
     for (std::size_t b = 0; b < bounds_.size(); ++b) {
@@ -64,7 +65,7 @@ class DeadlineList {
     return found;
   }
 
-  /// Begins to fetch what adding and moving touch.
+  /// Prefetches the memory that add() and move() touch.
   void expect() const {
     prefetch_all(std::span(bounds_));
     prefetch(all_.data() + all_.size());
@@ -73,9 +74,10 @@ class DeadlineList {
 
  private:
   static constexpr std::size_t kBlock = 32;
-  static constexpr std::size_t kSparse = 4;  // places for each wait
+  // Positions per deadline at which the list is compacted.
+  static constexpr std::size_t kSparse = 4;
   struct Deadline {
-    LocalInstant at{};  // never(): a gap
+    LocalInstant at{};  // never(): the position is empty
     std::uint32_t about = 0;
   };
 
@@ -97,7 +99,8 @@ class DeadlineList {
     first_place_ = place;
     is_exact_ = true;
   }
-  // A wait that ends exactly at the least bound is the first.
+  // Makes the lowest bound of a block exact. If it was exact already, that block has the earliest
+  // deadline.
   void tighten_least_bound() {
     const auto least = std::min_element(bounds_.begin(), bounds_.end());
     const std::span<const Deadline> deadlines =
@@ -112,11 +115,11 @@ class DeadlineList {
     first_place_ = static_cast<std::uint32_t>(&soonest - all_.data());
   }
 
-  LocalInstant first_ = LocalInstant::never();  // no wait ends sooner
+  LocalInstant first_ = LocalInstant::never();  // a lower bound on all deadlines
   std::uint32_t first_place_ = 0, waiting_ = 0;
-  bool is_exact_ = true;  // the wait at first_place_ ends at first_
+  bool is_exact_ = true;  // the deadline at first_place_ equals first_
   std::vector<Deadline> all_;
-  std::vector<LocalInstant> bounds_;  // no wait of that block ends sooner
+  std::vector<LocalInstant> bounds_;  // by block: a lower bound on its deadlines
 };
 
 }  // namespace flatline::protocol

@@ -1,5 +1,5 @@
-// The API server only keeps a record, and changes it for whoever has read its newest version. Each
-// candidate decides by its own clock whether the record has stood still for the whole ttl.
+// The API server only stores a record, and accepts an update that is based on its newest version.
+// Each candidate decides by its own clock whether the record has been unchanged for the whole ttl.
 
 #include "protocol/lease_client_go.hpp"
 
@@ -23,7 +23,7 @@ struct Record {
   std::uint32_t holder = kNoHolder, transitions = 0;
 };
 
-// A request, and its answer with the record that the server has afterwards.
+// A request or its answer. An answer carries the server's record after the request.
 struct Call {
   enum class Kind : std::uint32_t { get, update, conflict };
   Record record;
@@ -107,7 +107,8 @@ class Candidate final : public NodeProgram {
   [[nodiscard]] bool is_mine(const Context& context) const {
     return seen_.holder == number(context) && seen_.identity == identity_;
   }
-  // The record holds whole seconds. What counts is when the try began, not when the answer came.
+  // Whether the lease is still valid. The record stores the ttl in whole seconds. The check uses
+  // the time at which the attempt began, not the time of the answer.
   [[nodiscard]] bool is_valid() const {
     const Duration second = seconds(1);
     return tried_at_ < seen_at_ + second * (settings_->ttl.ns / second.ns);
@@ -124,7 +125,8 @@ class Candidate final : public NodeProgram {
 
   void begin_try(Context& context) {
     tried_at_ = context.now();
-    // The deadline runs from the first try of a renewal. So a pause between two costs none of it.
+    // The renew deadline starts with the first attempt of a renewal. So a pause between two
+    // renewals does not use it up.
     if (leads_ && !deadline_) {
       tick_ = tried_at_;
       deadline_ = tried_at_ + settings_->holding();
@@ -159,7 +161,7 @@ class Candidate final : public NodeProgram {
       const Duration jitter = time_below(draws_.next(context), pace + pace / 5);
       return context.set_timer(kTry, context.now() + pace + jitter);
     }
-    // A tick that came during the try has waited for its end.
+    // A tick that fell within the attempt fires as soon as the attempt ends.
     const bool has_waited = tick_ + pace <= context.now();
     tick_ = has_waited ? next_tick(tick_, pace, context.now()) - pace : tick_ + pace;
     context.set_timer(kTry, std::max(tick_, context.now()));
@@ -192,8 +194,8 @@ class Candidate final : public NodeProgram {
     context.cancel_timer(kPatience);
   }
 
-  // The process exits, also if it has read long ago that another one leads. It is started again at
-  // once, and is a stranger to its own record.
+  // At the renew deadline the process exits, even if it already knows of another leader. It
+  // restarts at once with a new identity, so it treats its old record as another holder's.
   bool has_given_up(Context& context) {
     if (!deadline_ || context.now() < *deadline_) return false;
     say_acted(context, context.self(), true);

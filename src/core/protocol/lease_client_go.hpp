@@ -1,5 +1,5 @@
 #pragma once
-// The leader election of Kubernetes' client-go: a lease that nobody grants.
+// The leader election of Kubernetes' client-go: candidates compete to update one lease record.
 
 #include <cstdint>
 #include <memory>

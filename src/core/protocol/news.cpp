@@ -9,7 +9,8 @@
 
 namespace flatline::protocol {
 
-// A stack for each number of times, so that writing a letter touches only what it carries.
+// Holds many items of news. Items that were passed on equally often share a stack, so writing a
+// letter touches only the items that it carries.
 class News::Many {
  public:
   explicit Many(Store& store) : store_(&store) {}
@@ -23,7 +24,7 @@ class News::Many {
 
   [[nodiscard]] std::size_t size() const { return latest_.size(); }
 
-  /// It comes first among those that were passed on as often.
+  /// The new item comes first among the items that were passed on `times` times.
   void add(const Item& item, std::uint32_t times) {
     const std::uint32_t number = numbers_++;
     if (number % kBits == 0) replaced_.push_back(0);
@@ -64,15 +65,15 @@ class News::Many {
   }
 
  private:
-  static constexpr std::size_t kSparse = 4;  // numbers given for each that is still in use
+  static constexpr std::size_t kSparse = 4;  // renumber above this many numbers per live item
   static constexpr std::uint32_t kBits = 64;
   using Piece = Store::Piece;
   using Chunk = Store::Chunk;
   using Latest = Store::Latest;
-  // The last is passed on first. All chunks but the top are full, and none is empty.
+  // The top piece is passed on first. All chunks but the top one are full, and none is empty.
   struct Stack {
     Chunk* top = nullptr;
-    Chunk* second = nullptr;  // known here, so that both are fetched together
+    Chunk* second = nullptr;  // top->below, so that both can be prefetched together
     std::uint32_t in_top = Chunk::kPieces;
   };
 
@@ -85,7 +86,7 @@ class News::Many {
   static void expect_end(const Stack& stack) {
     if (stack.top != nullptr) prefetch(stack.top->pieces.data() + stack.in_top);
   }
-  // What the next letters take, if that is so many pieces.
+  // Prefetches the `count` pieces that the next letters will take.
   void expect_tops(std::size_t count) const {
     const auto expect_last = [&](const Chunk& chunk, std::size_t pieces) {
       const std::size_t taken = std::min(count, pieces);
@@ -95,7 +96,7 @@ class News::Many {
     for (std::size_t times = least_times_; times < stacks_.size(); ++times) {
       const Stack& stack = stacks_[times];
       if (stack.top == nullptr) continue;
-      // What is taken from the stack below goes here.
+      // Pieces from the previous stack will be pushed here.
       if (count == 0) return prefetch_all(std::span(stack.top->pieces).subspan(stack.in_top));
       expect_last(*stack.top, stack.in_top);
       if (stack.second == nullptr) continue;
@@ -124,7 +125,7 @@ class News::Many {
     stack = {stack.second, stack.second != nullptr ? stack.second->below : nullptr, Chunk::kPieces};
     store_->chunks_.give_back(top);
   }
-  // Empties it, and calls use(piece) for each that counts, from the top down.
+  // Empties the stack from the top, and calls use(piece) for each piece that was not replaced.
   template <typename Use>
   void drain(Stack& stack, Use&& use) {
     for (; stack.top != nullptr; drop_top(stack)) {
@@ -140,7 +141,7 @@ class News::Many {
     while (free_end != room.data() && stack.top != nullptr) {
       const Piece* const bottom = stack.top->pieces.data();
       const Piece* end = bottom + stack.in_top;
-      // Without a branch, because nothing foretells which are replaced.
+      // No branch here, because the processor cannot predict which pieces were replaced.
       do {
         const bool stays = !is_replaced(*--end, replaced);
         free_end[-1] = *end;
@@ -156,7 +157,7 @@ class News::Many {
     expect_letters(count);
     fetched_ -= static_cast<std::uint32_t>(count);
     std::array<Piece, Letter::kMostItems>& passed = store_->passed_;
-    // What is taken from a stack goes onto the next one, after that one has given its share.
+    // Pieces taken from one stack move to the next, after the next stack has given its own pieces.
     std::span<const Piece> moving;
     std::size_t left = count;
     for (std::size_t times = least_times_; left > 0 || !moving.empty(); ++times) {
@@ -170,7 +171,8 @@ class News::Many {
     letter.add_backwards<Piece>({passed.data(), count});
   }
 
-  // Where news comes faster than it is passed on, the bottom of a stack is never reached.
+  // Drops the replaced pieces and numbers the rest anew. Otherwise replaced pieces would pile up at
+  // the bottom of a stack when news comes faster than it is passed on.
   void renumber() {
     numbers_ = 0;
     std::vector<Piece> kept;
@@ -185,10 +187,11 @@ class News::Many {
   }
 
   Store* store_;
-  std::uint32_t numbers_ = 0;      // given so far
+  std::uint32_t numbers_ = 0;      // numbers handed out so far
   std::uint32_t least_times_ = 0;  // the stacks below are empty
-  std::uint32_t fetched_ = 0;      // so many of the next pieces are on their way from memory
-  // A bit for each number; such a piece stays in its stack until it is met.
+  std::uint32_t fetched_ = 0;      // this many of the next pieces are prefetched
+  // One bit for each number, set if newer news has replaced that piece. The piece stays in its
+  // stack until it is popped.
   std::vector<std::uint64_t> replaced_;
   PairMap<Latest> latest_;
   boost::container::small_vector<Stack, 17> stacks_;  // by times
@@ -225,7 +228,8 @@ void News::write_many(Letter& letter, std::size_t room, std::uint32_t limit) {
   if (many_->size() == 0) many_.reset();
 }
 
-// Only the last of those that were passed on can have overtaken others.
+// Sorts the list again after its first `passed` items were passed on. Only those with the highest
+// count can be out of order.
 void News::restore_order(std::size_t passed) {
   const std::uint32_t most = few_[passed - 1].times;
   const auto is_before = [&](const Kept& kept) { return kept.times < most; };

@@ -1,5 +1,5 @@
 #pragma once
-// How long a suspicion of memberlist lasts. The formulas take logarithms, so each result is kept.
+// How long a suspicion of memberlist lasts. The formulas take logarithms, so each result is cached.
 
 #include <cstdint>
 #include <span>
@@ -15,8 +15,8 @@ class SuspicionTimes {
   SuspicionTimes(const MemberlistSettings& settings, std::uint32_t most_members)
       : settings_(&settings), most_(most_members) {}
 
-  /// By the number of confirmations, up to the last that shortens it. Valid until the next call.
-  /// REQUIRES: no more than the most members.
+  /// The timeouts in a cluster of this size, indexed by the number of confirmations, up to the last
+  /// one that shortens the timeout. Valid until the next call. REQUIRES: members <= most_members.
   [[nodiscard]] std::span<const Duration> among(std::uint32_t members) {
     const std::uint32_t gone = most_ - members;
     if (gone >= by_gone_.size() || by_gone_[gone].empty()) [[unlikely]]
@@ -42,7 +42,7 @@ class SuspicionTimes {
   }
 
   const MemberlistSettings* settings_;
-  std::uint32_t most_;                          // members, while none is forgotten
+  std::uint32_t most_;                          // the size of the full cluster
   std::vector<std::vector<Duration>> by_gone_;  // by the number of forgotten members
 };
 

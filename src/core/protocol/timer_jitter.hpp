@@ -11,8 +11,8 @@ namespace flatline::protocol {
 /// What jitter adds to the gaps between the ticks of one timer.
 class TimerJitter {
  public:
-  /// The next gap is `interval` plus this, and above 0. On a grid, the sum of all calls stays
-  /// within the jitter, so the ticks do not drift.
+  /// Returns what to add to `interval` for the next gap, which stays above 0. With jitter on a
+  /// grid, the sum of all results stays within the jitter, so the ticks do not drift.
   Duration next(const Jitter& jitter, Duration interval, std::uint64_t bits) {
     const Duration reach{
         static_cast<std::int64_t>(jitter.ratio * static_cast<double>(interval.ns))};

@@ -1,5 +1,6 @@
 #pragma once
-// What both ways to compare rates share.
+// Helpers for both comparisons of rates: of settings that met the same troubles, and of settings
+// that met different ones.
 
 #include "flatline/qos/contrast.hpp"
 
@@ -7,16 +8,17 @@ namespace flatline::qos {
 
 double normal_quantile(double p);
 
-/// The rate of B over that of A, from the share that B has of all events. `exposures`: that of A
-/// over that of B. `lump`: so many events count as one.
+/// The rate of B divided by the rate of A, from B's share of all events. `exposures`: A's exposure
+/// divided by B's. `lump`: the overdispersion, that is, how many events count as one independent
+/// event.
 RateRatio binomial_ratio(double events_a, double events_b, double exposures, double lump,
                          double level);
 
-/// So many events count as one, by the intervals of both rates. Nothing if a side had events, but
-/// no interval.
+/// The overdispersion that the intervals of both rates imply. Empty if a side has events but no
+/// interval.
 std::optional<double> lump_of(const EventsInAll& a, const EventsInAll& b);
 
-/// Widens the interval until it holds 1: the difference may be chance.
+/// Widens the interval until it contains 1, because the difference may be chance.
 void include_one(RateRatio& ratio);
 
 }  // namespace flatline::qos

@@ -1,4 +1,5 @@
-// Two settings that met troubles of their own: how much of their difference is chance.
+// Compares the rates of two settings that met different troubles, and tells whether the difference
+// may be chance.
 
 #include <algorithm>
 #include <cmath>
@@ -12,7 +13,7 @@
 namespace flatline::qos {
 namespace {
 
-// With fewer batches on a side their spread is hardly known.
+// Fewer batches on a side give no usable estimate of the variance.
 constexpr std::size_t kFewestBatches = 5;
 
 struct Series {
@@ -25,14 +26,15 @@ struct Series {
     for (const double n : events) sum += (n - mean()) * (n - mean());
     return sum;
   }
-  /// What neighbours have in common.
+  /// The sum of the products of neighbouring deviations: the autocovariance at lag 1, not
+  /// normalised.
   [[nodiscard]] double products() const {
     double sum = 0;
     for (std::size_t i = 1; i < events.size(); ++i)
       sum += (events[i - 1] - mean()) * (events[i] - mean());
     return sum;
   }
-  /// Two batches as one each, without one that is left over.
+  /// Merges the batches in pairs. An odd last batch is dropped.
   [[nodiscard]] Series in_twos() const {
     Series out;
     for (std::size_t i = 0; i + 1 < events.size(); i += 2)
@@ -41,15 +43,14 @@ struct Series {
   }
 };
 
-// Whether neighbours resemble each other more than chance lets them: one standard error of a
-// correlation that is zero.
+// Whether the autocorrelation at lag 1 is more than one standard error above zero.
 bool are_autocorrelated(const Series& a, const Series& b) {
   const double squares = a.squares() + b.squares();
   const auto batches = static_cast<double>(a.events.size() + b.events.size());
   return squares > 0 && (a.products() + b.products()) / squares > 1 / std::sqrt(batches);
 }
 
-// Whole numbers that follow each other as if by chance, the same ones each time (splitmix64).
+// The generator splitmix64 with a fixed seed, so that results are reproducible.
 class SplitMix {
  public:
   std::size_t below(std::size_t end) {
@@ -63,8 +64,8 @@ class SplitMix {
   std::uint64_t state_ = 1;
 };
 
-// Whether more than `tail` of all ways to share out the batches give the shorter side as many
-// events as it has, or more; or as few, or fewer.
+// A one-sided permutation test. Returns whether more than `tail` of the random assignments of
+// batches give the shorter side a total at least as extreme as its own.
 bool may_be_chance(const Series& shorter, const Series& longer, bool has_more, double tail) {
   constexpr double kWaysInTail = 50;
   std::vector<double> all = shorter.events;
@@ -72,7 +73,7 @@ bool may_be_chance(const Series& shorter, const Series& longer, bool has_more, d
   const double seen = shorter.total();
   const auto ways = static_cast<std::size_t>(std::ceil(kWaysInTail / tail));
   SplitMix generator;
-  std::size_t as_far = 1;  // the way that it is
+  std::size_t as_far = 1;  // counts the observed assignment
   for (std::size_t way = 0; way < ways; ++way) {
     double sum = 0;
     for (std::size_t i = 0; i < shorter.events.size(); ++i) {
@@ -85,7 +86,7 @@ bool may_be_chance(const Series& shorter, const Series& longer, bool has_more, d
   return false;
 }
 
-// The variance of a batch over its mean, of both sides together.
+// The index of dispersion (variance over mean) of the batches, pooled over both sides.
 double cluster_size(const Series& a, const Series& b, double level) {
   const auto of_side = [](const Series& side) {
     const auto batches = static_cast<double>(side.events.size());

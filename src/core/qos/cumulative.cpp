@@ -8,11 +8,11 @@ namespace {
 
 constexpr std::int64_t kNoEdge = std::numeric_limits<std::int64_t>::max();
 
-// The weight below `x`, which lies from `a` on and before `b`.
+// The weight below `x`, by linear interpolation. REQUIRES: a.edge <= x < b.edge.
 Wide below_between(const EdgePoint& a, const EdgePoint& b, std::int64_t x) {
   const double share = static_cast<double>(x - a.edge) / static_cast<double>(b.edge - a.edge);
   const Wide between = b.below - a.below;
-  // The processor converts 64 bits by itself, which is many times quicker.
+  // Converting 64 bits takes one instruction, which is many times faster than converting 128.
   if (between >> 62 == 0) {
     return a.below + static_cast<std::int64_t>(
                          static_cast<double>(static_cast<std::int64_t>(between)) * share);
@@ -28,7 +28,7 @@ Wide below_at(const Points& points, std::size_t above, std::int64_t x) {
   return below_between(points[above - 1], points[above], x);
 }
 
-// The same where point `at` may also lie at `x`.
+// As below_at(), but point `at` may lie exactly at `x`.
 template <typename Points>
 Wide below_up_to(const Points& points, std::size_t at, std::int64_t x) {
   return at < points.size() && points[at].edge == x ? points[at].below : below_at(points, at, x);
@@ -45,13 +45,15 @@ std::int64_t edge_at(const Points& points, std::size_t at) {
   return at < points.size() ? points[at].edge : kNoEdge;
 }
 
-// Only ended_at() can break the order, and only at the end. Such sums are computed in full.
+// Whether the edges ascend. Only ended_at() can break their order, and only at the last point. A
+// sum with such a part is computed in full, not on demand.
 template <typename Points>
 bool ascends(const Points& points) {
   return points.size() < 2 || points[points.size() - 2].edge < points[points.size() - 1].edge;
 }
 
-// The first of [low, high) that passes, or `high`. REQUIRES: all after it pass too.
+// Binary search: the first index in [low, high) that passes, or `high`. REQUIRES: all later indices
+// pass too.
 template <typename Passes>
 std::size_t first_by_halving(std::size_t low, std::size_t high, const Passes& passes) {
   while (low < high) {
@@ -65,7 +67,7 @@ std::size_t first_by_halving(std::size_t low, std::size_t high, const Passes& pa
   return low;
 }
 
-// The same, and quicker if it lies near `low`.
+// The same by galloping search, which is faster if the result lies near `low`.
 template <typename Passes>
 std::size_t first_near(std::size_t low, std::size_t high, const Passes& passes) {
   for (std::size_t step = 1; step <= high - low; step *= 2) {
@@ -90,8 +92,8 @@ DetectionPoints points_of(FilledBins bins) {
     points[each.bin - first + 1].edge += each.count;
     points[each.bin - first + 1].below += each.offsets;
   }
-  // An interval that is open at the end of a bin covers it from its offset on. One that ends there
-  // covers it up to its offset, which was booked as negative.
+  // An interval that begins in a bin covers the bin from its offset on. An interval that ends in a
+  // bin covers the bin up to its offset, which was booked with a negative sign.
   std::int64_t open = 0;
   points[0].edge = DetectionHistogram::edge_of(first);
   for (std::size_t i = 1; i < points.size(); ++i) {
@@ -100,7 +102,7 @@ DetectionPoints points_of(FilledBins bins) {
     points[i] = {edge,
                  points[i - 1].below + Wide{open} * (edge - points[i - 1].edge) - points[i].below};
   }
-  // One point with everything below it is enough.
+  // Drop trailing points that add no weight.
   while (points.size() > 2 && points[points.size() - 2].below == points.back().below)
     points.pop_back();
   return points;
@@ -235,8 +237,8 @@ RowSum::At RowSum::previous(At at) const {
   return {at.own - (own >= shared ? 1 : 0), at.shared - (shared >= own ? 1 : 0)};
 }
 
-// It finds the first own point that reaches the weight, and then looks at the shared points in the
-// bin before that.
+// Finds the first point of `own_` that reaches the weight, and then searches the shared points in
+// the bin before that.
 RowSum::At RowSum::reaching(Wide weight, At from) const {
   std::size_t low = from.shared, high = shared_.size();
   if (own_.empty())

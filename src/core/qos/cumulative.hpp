@@ -1,7 +1,7 @@
 #pragma once
 // Cumulative distributions of detection times. Each is exact at its own edges and linear between
-// them, and a sum has the edges of both parts. A row looks at few of those points, so the classes
-// here compute a point only when somebody asks for it.
+// them, and a sum has the edges of both parts. A row needs few of those points, so the classes here
+// compute each point on demand.
 
 #include <cstddef>
 #include <cstdint>
@@ -20,7 +20,7 @@ using DetectionPoints = std::vector<EdgePoint>;
 using FilledBins = std::span<const DetectionHistogram::Filled>;
 
 inline double number(Wide wide) {
-  // The processor converts 64 bits by itself, which is many times quicker.
+  // Converting 64 bits takes one instruction, which is many times faster than converting 128.
   const auto narrow = static_cast<std::int64_t>(wide);
   return narrow == wide ? static_cast<double>(narrow) : static_cast<double>(wide);
 }
@@ -29,10 +29,11 @@ inline double number(Wide wide) {
 /// may be those of several histograms, in any order.
 DetectionPoints points_of(FilledBins bins);
 
-/// The last bin ends beyond the longest time that was booked; nothing lies there.
+/// Moves the last edge down to `longest`, the longest booked time, because the last bin is empty
+/// above it.
 DetectionPoints ended_at(DetectionPoints points, std::int64_t longest);
 
-/// A distribution that many rows share, as one of them sees it: `shift` later.
+/// A view of a distribution that many rows share, shifted in time for one of them.
 class Shifted {
  public:
   Shifted() = default;
@@ -78,7 +79,8 @@ class BatchSum {
   [[nodiscard]] DetectionPoints points() const;
 
  private:
-  // At any edge from the end of this bin to the next filled one, count * edge - starts lies below.
+  // For each edge between this bin and the next filled bin, the weight below the edge is count *
+  // edge - starts.
   struct Knot {
     std::size_t bin = 0;
     std::int64_t count = 0;
@@ -88,7 +90,7 @@ class BatchSum {
   [[nodiscard]] Around own_around(std::int64_t time) const;
 
   std::vector<Knot> knots_;
-  std::size_t last_bin_ = 0;  // at whose lower edge everything lies below
+  std::size_t last_bin_ = 0;  // the first bin whose lower edge has all weight below it
   EdgePoint last_;
   Shifted shared_;
 };
@@ -96,7 +98,7 @@ class BatchSum {
 /// The sum of a row's own distribution and a shared one, to walk through and to search by weight.
 class RowSum {
  public:
-  /// A point of the sum: so many points of each part lie before it.
+  /// A position in the sum: the number of points of each part that lie before it.
   struct At {
     std::size_t own = 0, shared = 0;
     bool operator==(const At&) const = default;

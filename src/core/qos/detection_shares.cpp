@@ -9,7 +9,7 @@
 namespace flatline::qos {
 namespace {
 
-constexpr double kAllWholeNumbers = 0x1p53;  // are doubles up to here
+constexpr double kAllWholeNumbers = 0x1p53;  // doubles hold every whole number up to here
 
 // The least whole number whose double is at least `value`. REQUIRES: 0 < value < 2^126.
 Wide least_reaching(double value) {
@@ -49,8 +49,8 @@ DetectionShares::DetectionShares(const RowTally& row, RowDetection times,
   }
 }
 
-// A point wherever the share has moved by one part in `points`, with the point before a step:
-// thinned by weight, so that a steep curve keeps its shape.
+// Keeps a point whenever the share has grown by 1 / `points`, and also the point just before it.
+// Thinning by weight keeps the shape of a steep curve.
 std::vector<DetectionPoint> DetectionShares::thinned(std::size_t points) const {
   std::vector<DetectionPoint> out;
   if (total_ == 0) return out;
@@ -96,8 +96,8 @@ Estimate DetectionShares::quantile_estimate(double q, const Reach& reach,
   }
   const Estimate share = ratio(within, all, {0.0, 1.0}, reach);
   if (!share.lo || !share.hi) return {found.seconds, {}, {}};
-  // The share at the quantile is q by construction; what the batches tell is how far it strays.
-  // Where an end of the interval is cut off at 0 or 1, the other one tells more.
+  // The share at the quantile is q by construction, so the batches only give its margin of error.
+  // If 0 or 1 cuts off one end of the interval, the other end gives the margin.
   const double stray =
       std::max({0.0, *share.hi - *share.mean, *share.mean - *share.lo}) + unseen.share;
   Estimate out{found.seconds, std::min(found.bin_begin, quantile(std::max(0.0, q - stray)).seconds),
@@ -129,8 +129,9 @@ double DetectionShares::density(RowSum::At above) const {
   return number(b.below - a.below) / number(b.edge - a.edge);
 }
 
-// The times of a timeout end all at once: where hardly any lie behind the bin, the density of the
-// bin before goes on up to some point, and that of the bin after begins there.
+// The detection times of a timeout end abruptly. So if the next bin is nearly empty, the density
+// within this bin is modelled as a step: first the density of the previous bin, then that of the
+// next. Otherwise it is uniform.
 double DetectionShares::share_of_bin(RowSum::At above, double weight) const {
   const RowSum& points = times_.all;
   const EdgePoint a = points[points.previous(above)], b = points[above];

@@ -12,13 +12,14 @@ namespace flatline::qos {
 
 inline constexpr double kNs = 1e-9;
 
-/// What a run may not have shown of detection times.
+/// Long detection times that a run may have missed.
 struct Unseen {
-  double share = 0;  ///< Of all crashes.
-  /// So many times the longest that was seen may be one that only a share of `rest` exceeds.
+  double share = 0;  ///< The share of all crashes that they may make up.
+  /// The time that a share `rest` of the crashes exceeds may be this multiple of the longest time
+  /// seen.
   std::function<double(double rest)> longer;
 
-  /// How long crashes of that share may take, if the longest seen took so long.
+  /// An upper estimate of the missed times, given the longest time seen.
   [[nodiscard]] double most(double longest_s) const;
 };
 
@@ -31,11 +32,11 @@ class DetectionShares {
   [[nodiscard]] const RowDetection& times() const { return times_; }
   /// See Measurer::distribution().
   [[nodiscard]] std::vector<DetectionPoint> thinned(std::size_t points) const;
-  /// Times that are each as likely as the others; none without crashes.
+  /// Five quantiles that each stand for a fifth of the crashes. Empty without crashes.
   [[nodiscard]] std::vector<double> typical_times() const;
 
-  /// The quantile with the interval that the batches' own shares at that point imply. It holds the
-  /// whole bin that the quantile lies in, for nothing is known of how the times lie within one.
+  /// The quantile, with an interval from the variation of the batches' shares at that time. The
+  /// interval contains the whole bin of the quantile, because the times within a bin are unknown.
   [[nodiscard]] Estimate quantile_estimate(double q, const Reach& reach,
                                            const Unseen& unseen) const;
 
@@ -54,7 +55,8 @@ class DetectionShares {
   [[nodiscard]] double weight_within(std::size_t batch, double seconds) const;
   // The weight per nanosecond between point `above` and the one before it.
   [[nodiscard]] double density(RowSum::At above) const;
-  // The share of the bin that ends at point `above` in which so much of its weight lies.
+  // The fraction of a bin's width that holds the first `weight` of the bin. The bin ends at point
+  // `above`.
   [[nodiscard]] double share_of_bin(RowSum::At above, double weight) const;
   // The detection time that a share q of the crashes stay within; exact at bin edges.
   [[nodiscard]] Quantile quantile(double q) const;

@@ -7,15 +7,15 @@
 namespace flatline::qos {
 namespace {
 
-// Troubles that make a smaller part of the false alarms say nothing of how these come.
+// A trouble that causes a smaller share of the false alarms does not count for their correlation.
 constexpr double kMatters = 0.05;
 
-// The mean of a window is correlated over its length as if it forgot in half of that.
+// The correlation time of a moving average is half its window.
 double memory_of(double window_s) {
   return window_s / 2;
 }
 
-// The variance of a sum over `x` memories, as a part of what it grows to for each of them.
+// The variance of a sum over `x` correlation times, divided by its linear asymptote for large `x`.
 double settled(double x) {
   constexpr double kShort = 1e-4;
   return x < kShort ? x / 2 : 1 + std::expm1(-x) / x;
@@ -62,7 +62,7 @@ Unusual Outlook::unusual(double watched_s, double window_s) const {
   Unusual out;
   if (watched_s <= 0) return out;
   for (const Trouble& trouble : *troubles_) {
-    // The longest of them matter most, and come seldom.
+    // The longest occurrences matter most, and they are rare.
     const double share = told_s(trouble, window_s) / watched_s;
     out.lacking += share * std::max(std::min(trouble.times, kMayBeMissed),
                                     trouble.times * (1 - trouble.season));
@@ -77,7 +77,8 @@ double Outlook::longer_than_seen(double rest, double watched_s, double window_s)
   for (const Trouble& trouble : *troubles_) {
     if (!trouble.leaves_a_trace) continue;
     const double each = told_s(trouble, window_s) / watched_s;
-    // So many of them fill the rest of the time, on average. Whoever sees more has seen enough.
+    // The number of occurrences that fill the share `rest` of the time. A run is unlikely to miss
+    // kMayBeMissed or more of them.
     const double filling = rest / each;
     if (each <= 0 || filling >= kMayBeMissed) continue;
     if (trouble.times <= kMayBeMissed) return std::numeric_limits<double>::infinity();

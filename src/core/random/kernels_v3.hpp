@@ -19,7 +19,7 @@ FLATLINE_V3_PART __m256i all(std::uint64_t word) {
   return _mm256_set1_epi64x(static_cast<long long>(word));
 }
 
-// As in Kernels; they are in searches_v3.cpp.
+// The members of Kernels with the same names. searches_v3.cpp defines them.
 FLATLINE_V3 std::uint64_t bits_below(const Stream& stream, std::uint64_t first,
                                      std::uint64_t threshold, std::uint64_t* words, std::size_t n);
 FLATLINE_V3 std::uint64_t groups_until(const Stream& stream, std::uint64_t first, std::uint64_t n,

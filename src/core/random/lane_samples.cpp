@@ -10,7 +10,7 @@ namespace {
 
 void draw_lanes(const Stream& stream, std::uint64_t first, std::size_t rows, std::uint64_t* out) {
   lanes::run([=] {
-    // Each lane reads a stream of its own, which begins further on.
+    // Each lane reads the same stream from its own offset.
     std::array<std::uint64_t, kSampleLanes> keys{};
     for (std::size_t lane = 0; lane < kSampleLanes; ++lane)
       keys[lane] = stream.k0() + (first + lane * rows) * kWeyl;

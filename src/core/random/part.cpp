@@ -10,7 +10,7 @@ namespace {
 constexpr double kDraws = 18446744073709551616.0;  // 2^64
 constexpr std::uint64_t kLast = ~std::uint64_t{0};
 
-// The draw of which a share of `above` lies higher.
+// The draw that a share `above` of all draws exceeds.
 std::uint64_t draw_with(double above) {
   const double higher = above * kDraws;
   return higher >= kDraws ? 0 : kLast - static_cast<std::uint64_t>(higher);
@@ -36,7 +36,8 @@ std::vector<Distribution::Component> plain_parts(const Distribution& law) {
 
 double share_above(const Sampler& law, Duration length) {
   if (law.max_ns() <= length.ns) return 0;
-  // Samples do not decrease with the draw: the first draw that gives more is searched.
+  // Samples never decrease as the draw grows, so a binary search finds the first draw with a longer
+  // sample.
   std::uint64_t low = 0, high = kLast;
   while (low < high) {
     const std::uint64_t middle = low + (high - low) / 2;

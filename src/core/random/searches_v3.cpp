@@ -1,7 +1,7 @@
-// Searches and sums over the draws of calm time, for x86-64-v3. AVX2 cannot multiply words of 64
-// bits, so these compute only what decides the answer, and go back to whole draws where that leaves
-// a doubt. Where it pays, a step takes eight draws in wide registers and a ninth in plain ones,
-// whose multiplier would otherwise be idle.
+// Searches and sums over the draws of calm time, for x86-64-v3. AVX2 cannot multiply 64-bit words.
+// So these kernels compute only the bits that decide the answer, and fall back to whole draws in
+// doubtful cases. Where it pays, a step computes eight draws in vector registers and a ninth in
+// scalar registers, whose multiplier would otherwise be idle.
 
 #include "random/kernels.hpp"
 
@@ -33,19 +33,19 @@ FLATLINE_V3_PART __m256i halves(__m256i a, __m256i b) {
       _mm256_shuffle_ps(_mm256_castsi256_ps(a), _mm256_castsi256_ps(b), kWhich));
 }
 
-/// Eight words of 64 bits.
+/// Eight words of 64 bits, split into their lower and upper halves.
 struct Halves {
   __m256i lower, upper;
 };
 
-/// What the halves add crosswise to the upper half of a product.
+/// The two cross terms of a 64-bit product, which add to its upper half.
 FLATLINE_V3_PART __m256i crossed(Halves z, std::uint64_t factor) {
   return _mm256_add_epi32(_mm256_mullo_epi32(z.lower, all_32(factor >> 32)),
                           _mm256_mullo_epi32(z.upper, all_32(factor)));
 }
 
-/// Draws in order, eight at a time, up to their second multiplication. Three such steps are under
-/// way at once, so that no instruction waits for the one before it.
+/// Computes consecutive draws, eight at a time, up to their second multiplication. Three stages are
+/// pipelined, so that no instruction waits for the one before it.
 class WideDraws {
  public:
   FLATLINE_V3_PART WideDraws(const Stream& stream, std::uint64_t first) : key_(all(stream.k1())) {
@@ -103,7 +103,7 @@ class WideDraws {
   Halves product_{};
 };
 
-/// Draws in plain registers, in order.
+/// Computes consecutive draws in scalar registers.
 class PlainDraws {
  public:
   FLATLINE_V3_PART PlainDraws(const Stream& stream, std::uint64_t first)
@@ -111,10 +111,10 @@ class PlainDraws {
     // This hides the constants, so that the compiler shifts with shrx, which needs no copy.
     __asm__("" : "+r"(first_shift_), "+r"(second_shift_));
   }
-  /// Only kSettledBits are those of the draw.
+  /// The next draw without its last mixing step. Only the bits in kSettledBits are final.
   FLATLINE_V3_PART std::uint64_t next_settled() {
     counter_ += kWeyl;
-    __asm__("" : "+r"(counter_));  // Else the compiler moves these into wide registers too.
+    __asm__("" : "+r"(counter_));  // Keeps the compiler from vectorising these draws.
     const std::uint64_t z = (counter_ >> first_shift_ ^ counter_ ^ key_) * kFirstFactor;
     return (z >> second_shift_ ^ z) * kSecondFactor;
   }
@@ -127,13 +127,13 @@ class PlainDraws {
   std::uint64_t counter_, key_, first_shift_ = 30, second_shift_ = 27;
 };
 
-/// Tells from the rough top 16 bits of draws which are below a threshold. Those bits are up to 3
-/// too small and may wrap around, so a draw may be below if its top lies between -3 and the
-/// threshold's, and surely is if it lies between 0 and 4 less than that. Both ranges have nearly
-/// the same middle, so one distance from it, modulo 2^16, answers both questions.
+/// Finds the draws below a threshold from their approximate top 16 bits. Those bits are up to 3 too
+/// small, and may wrap around. Let T be the top of the threshold. A draw may be below the threshold
+/// if its top lies in [-3, T], and surely is if its top lies in [0, T - 4]. Both ranges have nearly
+/// the same middle, so one distance from that middle, modulo 2^16, answers both questions.
 class Sieve {
  public:
-  /// Above this the reach has no room in a signed number.
+  /// Above this threshold the reach overflows a signed 16-bit number.
   static constexpr std::uint64_t kLargestThreshold = std::uint64_t{0xfff0} << 48;
 
   FLATLINE_V3_PART explicit Sieve(std::uint64_t threshold)
@@ -172,11 +172,11 @@ class Sieve {
 
 /// Sums uniform_below() in doubles. A draw becomes a number from 1 to 2, less half a unit of the
 /// result, and adding its product to 2^52 rounds that to a whole number. The number has only 52 of
-/// the draw's bits, so one sum takes a factor that is a little too small and one a factor that is a
-/// little too large: where they agree, both are right.
+/// the draw's bits. So one sum uses a factor that is slightly too small, and another a factor that
+/// is slightly too large. If both sums agree, they are exact.
 class RoundedSums {
  public:
-  /// The sums stay below 2^53, and seldom disagree.
+  /// Up to this many steps, the sums stay below 2^53 and seldom disagree.
   static constexpr std::uint64_t kMostSteps = 512;
 
   /// REQUIRES: 0 < count < 2^32.
@@ -229,7 +229,8 @@ FLATLINE_V3_PART std::uint64_t checked(std::uint64_t word, const Stream& stream,
   return word;
 }
 
-// The plain registers search the last ninth of the groups, until they find something.
+// The vector registers search the first eight ninths of the groups. Meanwhile the scalar registers
+// search the last ninth, up to their first hit.
 FLATLINE_V3_PART std::uint64_t few_groups_until(const Stream& stream, std::uint64_t first,
                                                 std::uint64_t n, std::uint64_t least) {
   const __m256i below = all_32((least >> 32) - WideDraws::kRoughness - 1);
@@ -268,7 +269,7 @@ FLATLINE_V3 std::uint64_t bits_below(const Stream& stream, std::uint64_t first,
     return kPortableKernels.bits_below(stream, first, threshold, words, n);
   WideDraws wide(stream, first);
   const Sieve sieve(threshold);
-  // The draws come first and in a loop of their own, which leaves them enough registers.
+  // The draws have a loop of their own, so that they do not run out of registers.
   constexpr std::size_t kAtOnce = 16;  // words
   __m256i beyond[2 * kAtOnce];
   std::uint64_t set = 0;
@@ -290,7 +291,7 @@ FLATLINE_V3 std::uint64_t bits_below(const Stream& stream, std::uint64_t first,
 FLATLINE_V3 std::uint64_t groups_until(const Stream& stream, std::uint64_t first, std::uint64_t n,
                                        std::uint64_t least) {
   if (least >> 32 <= WideDraws::kRoughness) return 0;
-  // What the plain registers search far ahead is in vain if the others find something.
+  // Small steps, because the scalar search ahead is wasted if the vector search finds a hit.
   constexpr std::uint64_t kAtOnce = 8 * kNine;
   for (std::uint64_t done = 0; done < n; done += kAtOnce) {
     const std::uint64_t groups = std::min(kAtOnce, n - done);

@@ -4,9 +4,10 @@
 //   | rest | past | lead | slot |
 //                 |-- window --|
 //
-// In the rest nothing strikes, so that the last episode wears off. In the past troubles come as
-// they do by themselves, and detectors fill their memory. In the window troubles are forced. Only
-// false alarms that begin in the slot count; the lead is as long as a silence needs to make one.
+// No trouble strikes during the rest, so the effects of the previous episode wear off. During the
+// past, troubles come unforced and the detectors fill their windows. During the window, troubles
+// are forced. Only false alarms that begin in the slot count. The lead before it is as long as a
+// silence needs to cause a false alarm.
 
 #include <algorithm>
 #include <cstddef>
@@ -16,14 +17,15 @@
 
 namespace flatline::rare {
 
-/// So many seconds, but far less than the longest time, so that sums of some stay times.
+/// Converts seconds to a duration. The result stays far below kLongestTime, so a sum of a few
+/// cannot overflow.
 inline Duration time_of(double seconds) {
   return {static_cast<std::int64_t>(std::min(seconds, (kLongestTime / 64).seconds()) * 1e9)};
 }
 
 struct Episodes {
   Duration rest{}, past{}, lead{}, slot{};
-  std::size_t count = 0;  ///< Of one run.
+  std::size_t count = 0;  ///< Episodes in one run.
 
   [[nodiscard]] Duration window() const { return lead + slot; }
   [[nodiscard]] Duration length() const { return rest + past + window(); }

@@ -17,32 +17,34 @@ namespace {
 using scenario::JudgedSetting;
 using scenario::Scenario;
 
-// In parts of the wanted rate: steering reaches troubles that are kRarest, so rates are given down
-// to kLowest. Of a row below that, the estimate says only that it lies below.
+// Both are fractions of the target rate. Steering forces troubles as rare as kRarest, so rates are
+// reported down to kLowest. A row below kLowest gets only that upper bound.
 constexpr double kRarest = 1e-3, kLowest = 0.1;
 
 // Work is counted in heartbeats, so that it is the same on every machine. A heartbeat in a window
 // and a false alarm cost as much as several heartbeats.
 constexpr double kWorkInWindow = 10, kWorkOfAlarm = 4, kWorkOfRun = 2000;
-// A group goes on for a smooth curve while that is cheap, and for its promise for about a minute.
+// Up to kWorkForSmooth, a group aims at kSmooth, which gives a smooth curve. After that it aims at
+// kPromised, up to kMostWork (about a minute).
 constexpr double kWorkForSmooth = 8e6, kMostWork = 2e9;
-// So many independent false alarms give an interval from 1 to 1.25, and from 1 to 1.8.
+// Effective counts of false alarms at which the ends of an interval differ by a factor of 1.25 and
+// of 1.8.
 constexpr double kSmooth = 400, kPromised = 60;
-// Fewer cannot show whether a rate lies below the wanted one.
+// A smaller effective count cannot show that a rate lies below the target rate.
 constexpr double kFewestToBound = 12;
 // No interval is trusted before each kind of trouble has been forced in many ways.
 constexpr double kFewestEpisodes = 4000, kFewestRuns = 24;
-constexpr double kLeastShare = 0.4;  // of these, for each of several classes of senders
+constexpr double kLeastShare = 0.4;  // of these minimums, for each class of senders
 
 Scenario scenario_for(Scenario steady, const Group& group) {
   steady.duration = group.episodes.whole_run();
   steady.replications = qos::BatchPlan::kBatches;  // Each run then has one batch.
-  // Neither the ordinary run nor another group has these draws.
+  // A new seed keeps the draws independent of the ordinary run and of other groups.
   steady.seed = random::rehash(steady.seed + static_cast<std::uint64_t>(steady.duration.ns));
   return steady;
 }
 
-// Runs the episodes of one group until its rows are known.
+// Runs the episodes of one group until the rates of its rows are precise enough.
 class GroupEstimate {
  public:
   GroupEstimate(const Scenario& steady, const std::vector<SenderClass>& classes, const Group& group,
@@ -57,9 +59,9 @@ class GroupEstimate {
         draws_(random::StreamFactory(scenario_.seed, 0).stream("senders")),
         runs_of_class_(classes.size()) {}
 
-  // False if it was stopped.
+  // Returns false if `go_on` stopped it.
   bool run(const GoOn& go_on) {
-    constexpr double kGrowth = 0.2;  // of the runs, from one look to the next
+    constexpr double kGrowth = 0.2;  // share of runs added between two checks of the precision
     double done = 0;
     while (work_ < kMostWork) {
       const std::optional<std::size_t> wanted = class_wanted();
@@ -105,7 +107,7 @@ class GroupEstimate {
              kWorkOfAlarm * static_cast<double>(found.alarms) + kWorkOfRun;
   }
 
-  // Rows that are known least steer the next runs most.
+  // Adapts the proposals. The rows with the least precise rates have the most influence.
   void learn() {
     constexpr double kFirstEpisodes = 1000, kLater = 1.7;
     urgency_.clear();
@@ -122,7 +124,7 @@ class GroupEstimate {
     source_index_.proposals().forcing.learn();
   }
 
-  // Of the runs that any interval needs, in the class that has the fewest.
+  // The share of the minimum number of runs that is done, in the class with the fewest runs.
   [[nodiscard]] double share_tried() const {
     const double share = std::max(kLeastShare, 1 / static_cast<double>(classes_.size()));
     const double wanted =
@@ -130,7 +132,7 @@ class GroupEstimate {
     return *std::min_element(runs_of_class_.begin(), runs_of_class_.end()) / wanted;
   }
 
-  // Null if all rows are known.
+  // The least precise row; null if all rows are precise enough.
   [[nodiscard]] const RateEstimator* least_known() const {
     const RateEstimator* least = nullptr;
     for (const RateEstimator& row : rows_) {
@@ -140,7 +142,7 @@ class GroupEstimate {
     return least;
   }
 
-  // About which share of the work that the rows need is done.
+  // Roughly the share of the work that is done, judged by the least precise row.
   [[nodiscard]] double share_known() const {
     const RateEstimator* const least = least_known();
     if (least == nullptr) return 1;
@@ -149,7 +151,7 @@ class GroupEstimate {
         {1.0, promised, std::max(least->effective_count() / kSmooth, work_ / kWorkForSmooth)});
   }
 
-  // The class that needs more runs; nothing if all rows are known.
+  // The class that needs more runs; nothing if all rows are precise enough.
   [[nodiscard]] std::optional<std::size_t> class_wanted() const {
     if (share_tried() < 1) {
       return static_cast<std::size_t>(
@@ -174,11 +176,11 @@ class GroupEstimate {
   FaultSourceIndex source_index_;
   double down_to_;
   SequentialDraws draws_;
-  std::vector<RateEstimator> rows_;  // of the group's tally
+  std::vector<RateEstimator> rows_;  // by row of the group's tally
   std::vector<double> runs_of_class_;
   std::vector<double> urgency_;  // by row
   std::uint32_t runs_ = 0;
-  double learnt_at_ = 0;  // episodes
+  double learnt_at_ = 0;  // episodes so far when the proposals last adapted
   double work_ = 0;
 };
 

@@ -7,7 +7,7 @@
 namespace flatline::rare {
 namespace {
 
-// Steers nothing, and notes what a run asks for.
+// Steers nothing. It only records the troubles and links that a run asks about.
 struct SourceRecorder final : world::Steering {
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring& trouble) override {
@@ -23,7 +23,8 @@ struct SourceRecorder final : world::Steering {
   std::set<std::pair<NodeId, NodeId>> links;
 };
 
-// Long enough for every link to be used: a node that is asked only answers what arrives.
+// A short run that still uses every link. With pull, a reply needs a request that has arrived, so
+// the run is longer.
 scenario::Scenario probe_of(scenario::Scenario scenario) {
   scenario.duration = time_of(scenario.push.interval.seconds() * (scenario.push.asks ? 100 : 1));
   scenario.replications = qos::BatchPlan::kBatches;
@@ -49,7 +50,8 @@ world::Recurring bursts_of(const world::BurstLaw& law, const void* entry) {
   return {entry, law.bad, law.good.mean_seconds() + law.bad.mean_seconds(), source};
 }
 
-// An entry of the scenario is not forced more often because it strikes many of the cast.
+// Splits the weight of a scenario's fault among the nodes that it strikes, so that it is not forced
+// more often than other faults.
 void share_out(std::vector<FaultSources::RecurringFault>& troubles) {
   for (FaultSources::RecurringFault& trouble : troubles) {
     const auto alike = std::count_if(troubles.begin(), troubles.end(), [&](const auto& other) {
@@ -79,7 +81,8 @@ const FaultSources& FaultSourceIndex::of(std::size_t sender) {
   sim::run_steered(world_, {setting_}, {0, sender, sender + 1}, &recorder);
   sources.sender = sender;
   sources.monitors = probe_.push.monitors_of(sender).size();
-  // What strikes the sender itself matters far more than the same at a monitor.
+  // A fault at the sender matters far more than the same fault at a monitor, so it gets its own
+  // proposals.
   SourceRecorder own;
   world::Truth truth = world_.truth({0, 0});
   truth.steer(&own);

@@ -1,5 +1,5 @@
 #pragma once
-// Everything that can make the monitors of one watched node err: its troubles and its links.
+// The sources of false alarms about one watched node: its recurring faults and its links.
 
 #include <cstddef>
 #include <map>
@@ -21,23 +21,25 @@ struct FaultSources {
     std::string stream;
     world::Recurring recurring;
     const ForcedTrouble* forced = nullptr;
-    double share = 1;  ///< Of the weight of `forced`, which may strike several of the cast.
+    double share = 1;  ///< Its part of the weight of `forced`, which several faults may share.
   };
   struct Link {
     NodeId from{}, to{};
     const ForcedLink* forced = nullptr;
-    std::optional<std::size_t> bursts;  ///< Their place among the troubles.
+    std::optional<std::size_t> bursts;  ///< Index of the link's loss bursts in `troubles`.
   };
-  std::size_t sender = 0;  ///< In push.from.
+  std::size_t sender = 0;  ///< Index in push.from.
   std::size_t monitors = 0;
   std::vector<RecurringFault> troubles;
   std::vector<Link> links;
 };
 
-/// Finds the casts of a scenario's senders, and keeps what they share.
+/// Finds the fault sources of each sender, and owns the forced troubles and links that senders
+/// share.
 class FaultSourceIndex {
  public:
-  /// `rarest`: false alarms a month that do not matter. `setting` is any of the scenario's.
+  /// `rarest`: a rate of false alarms per month that is negligible. `setting`: any setting of the
+  /// scenario.
   FaultSourceIndex(const scenario::Scenario& steady, const scenario::JudgedSetting& setting,
                    const Episodes& episodes, double rarest);
   FaultSourceIndex(const FaultSourceIndex&) = delete;
@@ -45,7 +47,7 @@ class FaultSourceIndex {
 
   /// The result lives as long as this object.
   const FaultSources& of(std::size_t sender);
-  /// How often the troubles of all casts are forced.
+  /// The weights of the proposals, which all senders share.
   Proposals& proposals() { return proposals_; }
 
  private:
@@ -60,7 +62,7 @@ class FaultSourceIndex {
   double rarest_;
   Proposals proposals_;
   std::map<std::size_t, FaultSources> by_sender_;
-  // Both lists are short, and are searched by what their entries were made from.
+  // Both lists are short, so a linear search by key will do.
   std::vector<std::pair<std::tuple<const void*, Placement, bool>, std::unique_ptr<ForcedTrouble>>>
       troubles_;
   std::vector<std::pair<world::LinkLaw, std::unique_ptr<ForcedLink>>> links_;

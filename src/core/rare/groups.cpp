@@ -13,10 +13,10 @@ namespace {
 using scenario::JudgedSetting;
 using scenario::Scenario;
 
-constexpr std::uint32_t kSilences = 4;  // that each class is tried with
+constexpr std::uint32_t kSilences = 4;  // silences tried on each class of senders
 // A silence is made longer until every setting has noticed it. In intervals.
 constexpr double kFirstSilence = 256, kLongestSilence = 1 << 20, kLongerSilence = 16;
-constexpr double kSpread = 3;  // of the leads in a group, and of the pasts
+constexpr double kSpread = 3;  // largest ratio of leads, or of pasts, within a group
 constexpr double kHeartbeatsOfRun = 50'000, kMostAlarmsOfRun = 4e6;
 constexpr double kShortestRun = 4, kLongestRun = 200;  // in episodes
 
@@ -26,7 +26,7 @@ void for_each_rule(const world::Model& model, const Use& use) {
   for (const world::LinkRule& rule : model.links) use(rule);
 }
 
-// Hardly any sample is longer.
+// A length that only one sample in 10,000 exceeds, in seconds.
 double longest_s(const random::Distribution& law) {
   constexpr double kHardlyEver = 1e-4;
   return Tails(random::compile(law).value()).with_share(kHardlyEver).above.seconds();
@@ -99,15 +99,16 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
   return out;
 }
 
-// The number of the first step, each kSpread times the one before, that is at least `ratio`.
+// Puts `ratio` into a bucket on a logarithmic scale. Each bucket ends kSpread times as high as the
+// one before.
 int step_of(double ratio) {
   int step = 0;
   for (double size = 2 * kSpread; size < ratio; size *= kSpread) ++step;
   return step;
 }
 
-// Stalls a sender for good, and raises the patience of each setting to what it shows. Returns
-// whether all rows have noticed.
+// Stalls a sender until the run ends, and raises each setting's `patience` to the time that it took
+// to suspect the sender. Returns whether all rows suspected it.
 bool try_silence(const Scenario& steady, std::size_t sender, std::uint32_t number, Duration length,
                  const std::vector<JudgedSetting>& settings, std::vector<Duration>& patience) {
   double memory = 0;
@@ -165,7 +166,7 @@ std::vector<Duration> patience_of(const Scenario& steady, const std::vector<Send
 
 std::vector<Group> groups_of(const Scenario& steady, const std::vector<SenderClass>& classes,
                              const std::vector<JudgedSetting>& settings) {
-  // The tried silences do not show the longest wait that can be.
+  // A margin, because the few trial silences may miss the longest wait.
   constexpr double kMargin = 1.25, kMarginInIntervals = 2;
   struct Needs {
     std::vector<std::size_t> settings;

@@ -1,5 +1,6 @@
 #pragma once
-// Settings that wait about equally long and remember about equally much share their episodes.
+// Groups of settings that share their episodes, because their timeouts and their windows are about
+// equally long.
 
 #include <cstddef>
 #include <vector>
@@ -10,19 +11,19 @@
 
 namespace flatline::rare {
 
-/// A world keeps all its mistakes if it may keep so many.
+/// A limit on the listed mistakes that is so high that a run lists all of them.
 inline constexpr std::size_t kAllMistakes = std::size_t{1} << 30;
 
 struct Group {
-  std::vector<std::size_t> settings;  ///< Their places among all.
+  std::vector<std::size_t> settings;  ///< Indices into the list of all settings.
   Episodes episodes;
 };
 
-/// How much longer than a silence some trouble may take to make a false alarm, in seconds.
+/// How much later than a plain silence a trouble may cause its false alarm, in seconds.
 double lingering_s(const scenario::Scenario& scenario);
 
-/// For each setting the longest time from the beginning of a silence to a false alarm. It is
-/// measured, so that it holds for every detector.
+/// For each setting, the longest time from the start of a silence to the false alarm. The time is
+/// measured in short simulations, so this works for every detector.
 std::vector<Duration> patience_of(const scenario::Scenario& steady,
                                   const std::vector<SenderClass>& classes,
                                   const std::vector<scenario::JudgedSetting>& settings);

@@ -8,17 +8,17 @@
 namespace flatline::rare {
 namespace {
 
-// These numbers decide how soon an estimate is tight, but not what it converges to.
-constexpr double kTailStep = 8;  // each tail of the delays is so many times as rare
+// These constants affect how fast the estimate converges, but not its limit.
+constexpr double kTailStep = 8;  // each tail of the delays is this much rarer than the last
 constexpr double kRunsForOneLink = 1.2,
-                 kRunsForAllLinks = 1.5;  // forced runs that begin in a window
+                 kRunsForAllLinks = 1.5;  // The mean number of forced runs that begin in a window.
 constexpr double kMostStart = 0.35;
 constexpr double kStartAfterTrouble = 0.5, kFading = 1;
-constexpr double kLateShare = 0.25;  // of forced runs, where the link also loses
-constexpr double kLogOfRun = 30;     // a run of losses is e^-30 times as likely on average
+constexpr double kLateShare = 0.25;  // share of forced runs that delay, on a link with loss
+constexpr double kLogOfRun = 30;     // a mean forced run has an unforced probability of e^-30
 constexpr double kLeastStop = 0.002, kMostStop = 0.5;
 constexpr double kLateEnds = 0.25, kLateToLosing = 0.1;
-constexpr double kFewShare = 0.45, kFewEnd = 0.4;  // of runs of losses, where bursts come
+constexpr double kFewShare = 0.45, kFewEnd = 0.4;  // share of short runs, and their chance to end
 constexpr double kLikelyBurst = 0.05;
 constexpr double kSilence = 1.6;  // intervals without a transmission
 
@@ -40,7 +40,8 @@ double rough_log(double x) {
   return 0.693 * (exponent + 2 * (fraction - 1));
 }
 
-// Correlated delays are steered by their draws, which any law that rises with the draw can rank.
+// Correlated delays are steered through their uniform draws, not their values. So a uniform
+// distribution stands in for the real one.
 random::Sampler ranked(const world::LinkLaw& law) {
   if (law.correlation_time.ns == 0 || law.delay.min_ns() == law.delay.max_ns()) return law.delay;
   random::Distribution ranks;
@@ -66,7 +67,7 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration ever
     loss = bursts.loss_good;
     loss_in_burst = bursts.loss_bad;
     shares_bursts = !bursts.shared.empty() && all > 1;
-    // Retransmissions ask for the state out of order.
+    // TCP is excluded, because retransmissions ask for the chain's state out of order.
     if (!bursts.laws && !shares_bursts && law.transport != world::Transport::tcp) {
       const double good_s = bursts.good_mean.seconds(), bad_s = bursts.bad_mean.seconds();
       chain = Chain{bad_s / (good_s + bad_s), 1 / good_s + 1 / bad_s};
@@ -77,7 +78,7 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration ever
     Tails::Tail tail = delays.with_share(share / kTailStep);
     if (tail.share <= 0 || tail.share >= share * 0.999) break;
     share = tail.share;
-    // A message that is later than the whole window is as good as lost.
+    // A message that is later than the whole window acts like a lost one.
     const bool is_last = law.correlation_time.ns == 0 && tail.above > episodes.window() + interval;
     delays.add(std::move(tail));
     if (is_last) break;
@@ -183,16 +184,17 @@ LinkScript::Next LinkScript::next_from(std::size_t state, LinkForcing forcing,
 }
 
 void LinkScript::change_state(const Next& next) {
-  // In the order of the states; the last keeps the state as it is.
+  // The chances are in the order of the states. The last is the chance to stay in the same tail.
   const std::size_t way =
       draws_.pick(std::array{next.unforced, next.losing, next.few, next.late, next.same});
   if (way <= kLate) state_ = way + (way == kLate ? draws_.below(next.reach) : 0);
 }
 
-// Returns how many times as likely the transmission was in this weather as by itself.
+// One step of the forward filter. Returns the likelihood ratio of the transmission: its probability
+// under this forcing, divided by its unforced probability.
 double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& moment,
                           const world::Transmission& seen) const {
-  // Only the tails that hold the delay can have made it. Most delays lie in none.
+  // Only a tail that contains the delay can have produced it. Most delays lie in no tail.
   const Tails& delays = link_->delays;
   std::size_t tails = seen.delay ? 0 : delays.size();
   while (tails < delays.size() && seen.delay->time > delays[tails].above) ++tails;

@@ -1,9 +1,9 @@
 #pragma once
 // What happens to the messages of one link in the windows of a steered run.
 //
-// A hidden state decides: the link behaves as ever, loses everything, or delays everything into one
-// of the tails of its law. The state changes at random from message to message. A forward filter
-// over that state gives the chance of the messages so far, whichever states made them.
+// A hidden Markov chain steers the link. In each state the link is unforced, loses every message,
+// or draws every delay from one tail of its distribution. The state may change before each message.
+// A forward filter gives the probability of the messages so far, summed over all paths of states.
 
 #include <array>
 #include <cstdint>
@@ -19,25 +19,27 @@
 
 namespace flatline::rare {
 
-/// How the links of an episode are steered: not at all, mostly one of them, or all of them.
+/// Which links an episode forces: none, about one of them, or all of them.
 enum class LinkForcing : std::uint8_t { none, one_link, all_links };
 
-/// One transmission: how many times as likely it was in quiet and in stormy weather as by itself.
+/// The likelihood ratios of one transmission: its probability under each kind of forcing, divided
+/// by its unforced probability.
 struct Step {
   SimInstant sent{};
   double one_link = 1, all_links = 1;
 };
 
-/// A link, and the delays that are forced.
+/// The parameters for forcing one kind of link.
 struct ForcedLink {
-  /// `links`: how many the watched node has. `rarest`: false alarms a month that do not matter.
+  /// `links`: the number of links of the watched node. `rarest`: a rate of false alarms per month
+  /// that is negligible.
   ForcedLink(const world::LinkLaw& law, std::size_t links, Duration interval,
              const Episodes& episodes, double rarest);
 
   double loss = 0, loss_in_burst = 0;
-  /// Bursts with exponential sojourns that nothing else shares. Within a window their state is not
-  /// drawn: each loss has its chance given the losses before, so a forced run of losses stands for
-  /// all bursts that could cause it.
+  /// Loss bursts with exponential sojourn times that no other link shares. Within a window the
+  /// state of this chain is not drawn. Each loss has its conditional probability given the earlier
+  /// losses, so one forced run of losses covers all bursts that could cause it.
   struct Chain {
     double share_bad = 0;
     double forgets_per_s = 0;
@@ -57,7 +59,7 @@ class LinkScript final : public world::LinkSteering {
     const Episodes* episodes = nullptr;
     std::vector<LinkForcing> forcing;  ///< By episode.
     bool may_force_all_links = false;
-    std::vector<Step> steps;  ///< Of all links.
+    std::vector<Step> steps;  ///< The transmissions of all links.
   };
 
   /// `bursts` may be null. REQUIRES: `link` and `run` outlive this.
@@ -74,8 +76,9 @@ class LinkScript final : public world::LinkSteering {
   static constexpr std::size_t kMostTails = 14;
 
  private:
-  // The hidden states: as ever, losing, losing a few, and one for each tail of the delays. A few
-  // losses begin a burst, and many silences begin in the middle of one.
+  // The hidden states: unforced, a long run of losses, a short run of losses, and one state for
+  // each tail of the delays. A short run makes a burst likely, and many silences begin within a
+  // burst.
   static constexpr std::size_t kUnforced = 0, kLosing = 1, kLosingFew = 2, kLate = 3;
   // The chance of each state, given the transmissions so far. It is 0 from state `used` on.
   struct Belief {
@@ -85,10 +88,11 @@ class LinkScript final : public world::LinkSteering {
   // What decides how the state changes before a transmission.
   struct Moment {
     double loss = 0;
-    // The least chance that a forced run begins: after a trouble of all links, or of this one.
+    // Lower bounds on the chance that a forced run begins: after a trouble that strikes all links,
+    // and after one that strikes only this link.
     double start_of_all = 0, start_of_own = 0;
   };
-  // The chances of the next state. `late` is shared out among the first `reach` tails.
+  // The transition probabilities. `late` is split evenly among the first `reach` tails.
   struct Next {
     double unforced = 1, losing = 0, few = 0, late = 0, same = 0;
     std::size_t reach = 0;

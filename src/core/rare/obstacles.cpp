@@ -1,5 +1,5 @@
-// What the estimate cannot serve. Each of these has a source of rare false alarms that cannot be
-// steered, so its interval could miss the truth.
+// Scenarios that the estimate refuses. Each has a source of rare false alarms that steering cannot
+// force, so the interval could miss the true rate.
 
 #include <algorithm>
 
@@ -45,7 +45,7 @@ std::string of_link(const world::LinkRule& rule, Duration interval) {
 
 constexpr double kLeastChance = 0.01;
 
-// Whether some thousand samples show all that the law can give.
+// Whether a few thousand samples cover the whole distribution.
 bool has_no_rare_part(const random::Distribution& law) {
   using random::Family;
   const std::vector<random::Distribution::Component> parts = random::plain_parts(law);
@@ -59,8 +59,8 @@ bool has_no_rare_part(const random::Distribution& law) {
   });
 }
 
-// Steering draws the phase of each trouble anew, but clockwork keeps its place beside other
-// clockwork.
+// Steering draws the phase of each trouble independently. That is wrong if two periodic things keep
+// a fixed phase to each other.
 std::string of_periodic_faults(const scenario::Scenario& steady) {
   const protocol::PushSettings& push = steady.push;
   const auto is_constant = [](const random::Distribution* law) {
@@ -76,7 +76,7 @@ std::string of_periodic_faults(const scenario::Scenario& steady) {
         fault.at || (fault.variation->between && is_constant(&*fault.variation->between) &&
                      is_constant(fault.length));
     if (!is_regular) continue;
-    // Each node of such a target has a clock of its own.
+    // Each node of a target has its own periodic schedule, so one fault can count twice.
     const bool strikes_both = fault.target != nullptr && strikes_any(*fault.target, push.to) &&
                               (push.to.size() > 1 || strikes_any(*fault.target, push.from));
     clocks += strikes_both ? 2 : 1;

@@ -23,7 +23,7 @@ using scenario::Scenario;
 using world::FaultKind;
 using Fault = world::FaultIn<world::Faults>;
 
-// Pairs that a fault is tried on. They differ in where its beginning falls between two heartbeats.
+// A fault is tried on this many pairs, so that it starts at many phases between two heartbeats.
 constexpr std::size_t kPairs = 32;
 constexpr double kLongestInIntervals = 1e5;
 
@@ -32,7 +32,7 @@ constexpr std::array<std::string_view, 8> kNames{"crash",        "stall",       
                                                  "hold-up",      "route change", "overload",
                                                  "gray failure", "clock step"};
 
-// During these a suspicion is right.
+// A suspicion during such a fault is correct, and no false alarm.
 bool is_failure(const Fault& fault) {
   return fault.kind == FaultKind::crash || fault.kind == FaultKind::gray_failure;
 }
@@ -68,7 +68,8 @@ bool strikes(const Fault& fault, NodeId node) {
                      [&](const world::Place& place) { return holds(place.nodes, node); });
 }
 
-// Some senders that the fault strikes itself, and some that it concerns in another way.
+// A sample of the senders that the fault strikes directly, and of those that it affects through a
+// monitor or through the reverse direction of a link.
 std::vector<std::size_t> senders_for(const Fault& fault, const protocol::PushSettings& push) {
   std::array<std::vector<std::size_t>, 2> concerned;
   for (std::size_t s = 0; s < push.from.size(); ++s) {
@@ -105,8 +106,8 @@ bool is_earlier(const Fault& a, const Fault& b) {
   return a.at < b.at;
 }
 
-// Each of the one-off faults by itself, and then those that follow each other closely. `places`
-// are theirs in `all`.
+// The sets of faults to try: each one-off fault alone, and then each chain of faults that follow
+// each other closely. `places` are the indices of the one-off faults in `all`.
 std::vector<std::vector<std::size_t>> trials_of(const std::vector<Fault>& all,
                                                 std::vector<std::size_t> places, Duration interval,
                                                 Duration patience) {
@@ -125,13 +126,14 @@ std::vector<std::vector<std::size_t>> trials_of(const std::vector<Fault>& all,
   return trials;
 }
 
-// The rows of a tally that the faults of a scenario trip. All have a set time.
+// For each row, whether the faults of the scenario cause a false alarm. REQUIRES: all faults have a
+// set time.
 std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>& settings,
                                Duration warm_up, Duration patience) {
   const std::vector<Fault> faults = list_of(alone.world.faults);
   const Duration interval = alone.push.interval;
   const Duration first = *std::min_element(faults.begin(), faults.end(), is_earlier)->at;
-  // They come sooner by whole intervals, so they meet the heartbeats as in the ordinary run.
+  // The faults move earlier by whole intervals, so they keep their phase to the heartbeats.
   const Duration sooner = interval * (first.ns / interval.ns - 1);
   Duration end{};
   std::set<std::size_t> senders;
@@ -154,7 +156,8 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
     for (std::size_t row = 0; row < with.rows.size(); ++row) {
       const auto& causes = with.rows[row].causes;
       const std::int64_t alarms = with.rows[row].batches.front().mistakes;
-      // Links cause these by themselves, but a route change shows as delay too.
+      // Loss and delay cause false alarms without any fault, but a route change counts as delay
+      // too. So these are excused only up to the number in the run without faults.
       const std::int64_t of_links = causes[static_cast<std::size_t>(qos::Cause::loss)] +
                                     causes[static_cast<std::size_t>(qos::Cause::delay)];
       if (alarms > std::min(of_links, calm.rows[row].batches.front().mistakes)) tripped[row] = true;

@@ -7,7 +7,8 @@
 namespace flatline::rare {
 namespace {
 
-// Each way keeps this part of its first weight, because it may lead to what nobody has seen yet.
+// Each proposal keeps this share of its first weight, because it may lead to false alarms that no
+// run has shown yet.
 constexpr double kKept = 0.2;
 
 double sum_of(const std::vector<double>& values) {
@@ -25,8 +26,8 @@ std::size_t ProposalWeights::add(std::size_t count, double weight) {
   return first;
 }
 
-// The variance is least where each weight is proportional to the blame of its way. The geometric
-// mean of both goes half the way there.
+// The total variance is least if each weight is proportional to the variance that its proposal
+// adds. The geometric mean of weight and variance moves halfway towards that.
 void ProposalWeights::learn() {
   std::vector<double> wanted(weights_.size());
   for (std::size_t proposal = 0; proposal < wanted.size(); ++proposal)

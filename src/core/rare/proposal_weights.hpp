@@ -1,6 +1,7 @@
 #pragma once
-// How often each way to steer an episode is taken. Every mix gives the same rates in the long run,
-// but one that suits the rows gives them much sooner. So the mix learns from the false alarms.
+// Adaptive importance sampling. A proposal is one way to steer an episode, and its weight says how
+// often it is chosen. All weights give the same rates in the long run, but good weights converge
+// much faster. So the weights adapt to the false alarms seen so far.
 
 #include <cstddef>
 #include <span>
@@ -8,10 +9,10 @@
 
 namespace flatline::rare {
 
-/// Ways of which an episode takes one. Their weights need not add up to 1.
+/// The weights of proposals, of which each episode chooses one. The weights need not add up to 1.
 class ProposalWeights {
  public:
-  /// Adds so many ways that share `weight`, and returns the number of the first.
+  /// Adds `count` proposals that share `weight`, and returns the index of the first.
   std::size_t add(std::size_t count, double weight);
 
   [[nodiscard]] double operator[](std::size_t proposal) const { return weights_[proposal]; }
@@ -19,23 +20,23 @@ class ProposalWeights {
     return std::span(weights_).subspan(first, count);
   }
 
-  /// Notes that an episode which took this way added so much to the doubt of the rows.
+  /// Records what an episode with this proposal added to the variance of the estimate.
   void add_variance(std::size_t proposal, double variance) { variances_[proposal] += variance; }
-  /// Gives more weight to the ways that were blamed since the last time, which makes their false
-  /// alarms weigh less. No way is ever given up.
+  /// Shifts weight to the proposals that added most variance since the last call. Their false
+  /// alarms then come more often and weigh less. No weight falls to 0.
   void learn();
 
  private:
   std::vector<double> first_weights_, weights_, variances_;
 };
 
-/// The two choices of an episode.
+/// Each episode chooses one proposal for its troubles and one for its links.
 struct Proposals {
   explicit Proposals(bool may_force_all_links);
 
   static constexpr std::size_t kNoTrouble = 0;
   ProposalWeights troubles;  ///< kNoTrouble, or one tail of the lengths of one trouble.
-  ProposalWeights forcing;   ///< By Weather.
+  ProposalWeights forcing;   ///< Indexed by LinkForcing.
 };
 
 }  // namespace flatline::rare

@@ -6,12 +6,13 @@
 namespace flatline::rare {
 namespace {
 
-// More than the 1.96 of a normal law: the variance is itself estimated, from skewed weights.
+// More than the 1.96 of a normal distribution: the variance is itself estimated, from skewed
+// weights.
 constexpr double kDeviations = 2.2;
-// An episode is not quite a piece of an endless run, so no interval is narrower than about 2 %.
+// Episodes only approximate an endless run. This cap keeps every interval at about 2 % or wider.
 constexpr double kMostEffectiveCount = 10'000;
 
-// A quantile of the gamma law with this shape, over the shape (Wilson and Hilferty, 1931).
+// A quantile of the gamma distribution, divided by its shape (Wilson and Hilferty, 1931).
 double gamma_factor(double shape, double deviations) {
   const double root = 1 - 1 / (9 * shape) + deviations / (3 * std::sqrt(shape));
   return std::max(0.0, root * root * root);

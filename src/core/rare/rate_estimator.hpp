@@ -1,5 +1,5 @@
 #pragma once
-// What the runs of a group say of one row.
+// Estimates the false-alarm rate of one row from steered runs, stratified by class of senders.
 
 #include <array>
 #include <cstddef>
@@ -13,16 +13,19 @@ class RateEstimator {
  public:
   explicit RateEstimator(std::size_t classes) : classes_(classes) {}
 
-  /// Adds a run of a class. `monthly`: its false alarms by cause. `heard`: the share of its time
-  /// in which the node had been heard. Both are multiplied by the share of the class.
+  /// Adds one run of a class. `monthly`: its weighted false alarms by cause. `heard`: the share of
+  /// its pairs whose monitor has heard the node. The caller multiplies both by the share of the
+  /// class.
   void add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly, double heard);
 
-  /// The share of all pairs or nodes that are heard. Rates are those of these alone.
+  /// The share of pairs or nodes that were heard at all. The rate is per pair or node that was
+  /// heard.
   [[nodiscard]] double heard() const;
 
-  /// How many independent false alarms would tell as much; 0 if none was seen.
+  /// The number of unweighted false alarms that would give the same relative error; 0 if none was
+  /// seen.
   [[nodiscard]] double effective_count() const;
-  /// The class whose runs leave the most doubt.
+  /// The class in which one more run reduces the variance most.
   [[nodiscard]] std::size_t least_known() const;
   /// With its 95 % interval; empty if no false alarm was seen.
   [[nodiscard]] Rate rate() const;

@@ -14,7 +14,8 @@ constexpr std::size_t kMostClasses = 12;
 
 using Marks = std::vector<std::int64_t>;
 
-// For each node the lists that name it. With `in_detail`, also the zone in which it stands.
+// For each node, the numbers of the node lists (of faults, links and clocks) that contain it. With
+// `in_detail`, also its zone.
 std::vector<Marks> marks_of(const world::Model& model, bool in_detail) {
   std::vector<Marks> marks(model.cluster.size());
   std::int64_t list = 0;
@@ -42,7 +43,8 @@ std::vector<Marks> marks_of(const world::Model& model, bool in_detail) {
   return marks;
 }
 
-// The senders by what names them and, `with_monitors`, their monitors.
+// Groups the senders by their marks. With `with_monitors`, the marks of their monitors must be
+// equal too.
 std::vector<std::vector<std::size_t>> sorted_out(const scenario::Scenario& scenario, bool in_detail,
                                                  bool with_monitors) {
   std::map<Marks, std::size_t> kinds;

@@ -1,5 +1,6 @@
 #pragma once
-// Watched nodes that fare alike, so that a few of them can stand for all.
+// Classes of watched nodes with the same faults, links and clocks. A few nodes can stand for their
+// whole class.
 
 #include <cstddef>
 #include <vector>
@@ -9,13 +10,13 @@
 namespace flatline::rare {
 
 struct SenderClass {
-  std::vector<std::size_t> senders;  ///< In push.from.
+  std::vector<std::size_t> senders;  ///< Indices in push.from.
   double share_of_nodes = 0;
-  double pairs_of_each = 0;  ///< The monitors of a watched node of any class, on average.
+  double pairs_of_each = 0;  ///< The mean number of monitors per watched node, over all classes.
 };
 
-/// All senders that somebody watches, in a few classes. Where a scenario has many kinds of senders,
-/// a class holds several kinds.
+/// Sorts all watched senders into a few classes. If a scenario has too many kinds of senders, a
+/// class holds several kinds.
 std::vector<SenderClass> classes_of(const scenario::Scenario& scenario);
 
 }  // namespace flatline::rare

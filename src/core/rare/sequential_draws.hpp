@@ -24,7 +24,7 @@ class SequentialDraws {
     return {
         static_cast<std::int64_t>(uniform_below(bits(), static_cast<std::uint64_t>(length.ns)))};
   }
-  /// An index, drawn by its chance. REQUIRES: the chances add up to `sum`.
+  /// Returns index i with probability chances[i] / sum. REQUIRES: the chances add up to `sum`.
   std::size_t pick(std::span<const double> chances, double sum = 1) {
     double left = uniform() * sum;
     std::size_t last = 0;

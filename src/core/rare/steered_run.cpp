@@ -10,12 +10,12 @@
 namespace flatline::rare {
 namespace {
 
-// So often a second trouble is forced beside the first.
+// The chance that an episode forces a second trouble beside the first.
 constexpr double kSecond = 0.1;
 
-// Troubles and links are steered independently. The weight of a false alarm is the chance of what
-// led to it without steering, over its chance with all ways to steer (the balance heuristic of
-// Veach and Guibas, 1995).
+// Troubles and links are steered independently. The weight of a false alarm is the unforced
+// probability of its history, divided by the probability under the mixture of all proposals (the
+// balance heuristic of Veach and Guibas, 1995).
 class SteeredRun final : public world::Steering {
  public:
   SteeredRun(const FaultSources& sources, const Episodes& episodes, Proposals& proposals,
@@ -60,7 +60,8 @@ class SteeredRun final : public world::Steering {
     return nullptr;
   }
 
-  // Turns the steps of each episode into their running products. Called once, after the run.
+  // Replaces the likelihood ratios of each episode by their running products. Call it once, after
+  // the run.
   void settle() {
     std::vector<Step>& steps = run_.steps;
     if (links_.size() > 1) {
@@ -74,7 +75,7 @@ class SteeredRun final : public world::Steering {
     }
   }
 
-  // Of a false alarm that begins at `t`. Messages that were sent later had no part in it.
+  // The weight of a false alarm that begins at `t`. Messages that were sent later do not affect it.
   [[nodiscard]] double weight_at(SimInstant t) const {
     const std::size_t episode = run_.episodes->at(t);
     if (t < run_.episodes->slot_begin(episode)) return 0;
@@ -110,7 +111,7 @@ class SteeredRun final : public world::Steering {
             draws.pick(tails_of(sources_->troubles[t]), weights_[t] / sources_->troubles[t].share)};
   }
 
-  // Adds an episode to all troubles, and notes how many times as likely steering makes them.
+  // Adds an episode to every trouble, and stores the likelihood ratio of the result.
   void add_troubles(SequentialDraws& draws) {
     const double any = all_weights_ / (all_weights_ + proposals_->troubles[Proposals::kNoTrouble]);
     std::optional<Forced> first, second;
@@ -136,10 +137,10 @@ class SteeredRun final : public world::Steering {
 
   const FaultSources* sources_;
   Proposals* proposals_;
-  std::array<double, 3> forcing_chances_{};  // their chances
-  std::vector<double> weights_;       // of the troubles
+  std::array<double, 3> forcing_chances_{};  // by LinkForcing
+  std::vector<double> weights_;              // by trouble
   double all_weights_ = 0;
-  std::vector<std::size_t> chosen_;  // by episode: in the mix of troubles
+  std::vector<std::size_t> chosen_;  // by episode: the proposal for its troubles
   LinkScript::Run run_;
   std::vector<TroubleScript> troubles_;
   std::deque<LinkScript> links_;

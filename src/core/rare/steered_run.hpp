@@ -1,5 +1,5 @@
 #pragma once
-// One steered run of one watched node, and what its false alarms count for.
+// Runs the episodes of one watched node, and weights each false alarm by its likelihood ratio.
 
 #include <array>
 #include <cstdint>
@@ -13,17 +13,17 @@ namespace flatline::rare {
 
 /// What a run found.
 struct WeightedAlarms {
-  /// By row of the tally and cause: false alarms a month of one pair or node, without bias.
+  /// By row and cause: an unbiased estimate of the false alarms per month of one pair or node.
   std::vector<std::array<double, qos::kCauses>> monthly;
   /// By row: the share of its pairs, or of its node, that the monitors have heard from at all.
   std::vector<double> heard;
-  std::size_t pair_rows = 0;  ///< The other rows are of the node.
-  std::size_t alarms = 0;     ///< That were simulated.
+  std::size_t pair_rows = 0;  ///< The first rows count per pair, the others per node.
+  std::size_t alarms = 0;     ///< The number of simulated false alarms, without weights.
 };
 
-/// Blames the ways that it took: for a row, each false alarm adds its rate squared, times
-/// `urgency[row]` if there is one. REQUIRES: `world` lasts episodes.whole_run() without a warm-up,
-/// and keeps all its mistakes.
+/// Also charges each false alarm to the proposals of its episode: its rate squared, times
+/// `urgency[row]` if that exists. REQUIRES: `world` lasts episodes.whole_run() without a warm-up,
+/// and lists all its mistakes.
 WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                             const std::vector<scenario::JudgedSetting>& settings,
                             const FaultSources& sources, const Episodes& episodes,

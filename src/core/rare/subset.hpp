@@ -9,12 +9,12 @@
 namespace flatline::rare {
 
 struct Subset {
-  /// `places`: of the settings among `all`, ascending.
+  /// `places`: the indices of the chosen settings in `all`, ascending.
   Subset(const scenario::Scenario& scenario, const std::vector<scenario::JudgedSetting>& all,
          const std::vector<std::size_t>& places);
 
   struct Row {
-    std::size_t setting = 0;    ///< Its place among all.
+    std::size_t setting = 0;    ///< The index of its setting in `all`.
     std::size_t own = 0;        ///< Its number in a tally of the subset.
     std::size_t among_all = 0;  ///< Its number in a tally of all settings.
   };

@@ -1,5 +1,6 @@
 #pragma once
-// Ever rarer upper tails of a law of durations. Steering draws from them in place of the law.
+// Nested upper tails of a distribution of durations, each rarer than the one before. Steering draws
+// from a tail instead of the whole distribution.
 
 #include <cstddef>
 #include <span>
@@ -16,29 +17,29 @@ class Tails {
   /// The samples that are longer than `above`.
   struct Tail {
     Duration above{};
-    double share = 0;             ///< Of all samples.
-    std::vector<double> of_part;  ///< The share of each part of a mixture that lies in the tail.
-    std::vector<double> chances;  ///< That a sample of the tail comes from each part.
+    double share = 0;             ///< The probability of the tail.
+    std::vector<double> of_part;  ///< For each component of a mixture: its share in the tail.
+    std::vector<double> chances;  ///< For each component: its share of the tail.
   };
 
   explicit Tails(const random::Sampler& law);
 
   /// The tail of all samples that are longer than `length`; its share may be 0.
   [[nodiscard]] Tail above(Duration length) const;
-  /// The largest tail whose share is at most `share`. If only the longest value of the law is left,
-  /// it is the tail of that value, whatever its share.
+  /// The largest tail whose share is at most `share`. If only the longest value of the distribution
+  /// is left, it is the tail of that value, whatever its share.
   [[nodiscard]] Tail with_share(double share) const;
 
-  /// REQUIRES: the tail lies within those that were added, and is not empty.
+  /// REQUIRES: the tail lies within all earlier tails, and is not empty.
   void add(Tail tail) { tails_.push_back(std::move(tail)); }
   [[nodiscard]] std::size_t size() const { return tails_.size(); }
   [[nodiscard]] const Tail& operator[](std::size_t i) const { return tails_[i]; }
 
   [[nodiscard]] world::Transmission::Delay draw(std::size_t tail, SequentialDraws& draws) const;
-  /// A sample of the whole law.
+  /// A sample of the whole distribution.
   [[nodiscard]] world::Transmission::Delay draw(SequentialDraws& draws) const;
-  /// How many times as often `length` is drawn if the tails are picked with these weights, times
-  /// their sum.
+  /// The likelihood ratio of `length` if a tail is picked by these weights, multiplied by the sum
+  /// of the weights.
   [[nodiscard]] double likelihood_ratio(Duration length, std::span<const double> weights) const;
 
  private:

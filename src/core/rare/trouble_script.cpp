@@ -8,14 +8,15 @@
 namespace flatline::rare {
 namespace {
 
-// A forced occurrence begins in the window, ends in it, or meets it anywhere.
+// The chances that a forced occurrence begins in the window, ends in it, or overlaps it anywhere.
 constexpr std::array kPlaces{0.65, 0.1, 0.25};
 
-// Each tail is so many times as rare as the one before. Beyond the lead, length matters less.
+// Each tail is this much rarer than the one before. Above the length of the lead the steps are
+// larger, because length matters less there.
 constexpr double kStep = 2, kStepBeyondLead = 8;
 // Whether a trouble is going on at one instant hardly depends on its rarest lengths.
 constexpr double kRarestAtBegin = 0.1, kWeightAtBegin = 0.4;
-// A source with regular gaps has forgotten when it began after so many cycles.
+// After this many cycles, even a source with regular gaps no longer depends on its start.
 constexpr double kCyclesToSettle = 8;
 
 }  // namespace
@@ -32,7 +33,7 @@ ForcedTrouble::ForcedTrouble(const world::Recurring& trouble, Placement where,
     const bool is_last = next.share >= tail.share ||
                          tail.share * units::kSecondsPerMonth / cycle_s * alarms < rarest ||
                          (placement == Placement::window_begin && next.share < kRarestAtBegin);
-    // What comes in every window by itself need not be forced.
+    // A length that occurs in every window anyway need not be forced.
     const bool is_usual = next.share * episodes.window().seconds() > cycle_s;
     if (is_last || !is_usual) lengths.add(std::move(tail));
     if (is_last) break;
@@ -61,7 +62,7 @@ TroubleScript::TroubleScript(const world::Recurring& trouble, const ForcedTroubl
   ahead_ = Duration{next_natural_->start.ns + static_cast<std::int64_t>(settled_s * 1e9)};
 }
 
-// It begins at a random hour, for rates that follow the hour.
+// The source starts at a random time of day, because its rate may follow a daily cycle.
 world::IntervalSource TroubleScript::fresh_source() {
   const random::StreamFactory streams(draws_.bits(), 0);
   return trouble_->source(streams, SimInstant{} - draws_.within(kLongestTime / 4));
@@ -70,7 +71,7 @@ world::IntervalSource TroubleScript::fresh_source() {
 TroubleScript::Cycle TroubleScript::next_cycle() {
   std::optional<world::Interval> next = last_neighbour_ ? neighbours_.next() : std::nullopt;
   if (!next) {
-    // A source ends with the longest time.
+    // The source has reached kLongestTime, so a new one takes over.
     neighbours_ = fresh_source();
     last_neighbour_ = neighbours_.next();
     next = neighbours_.next();
@@ -99,7 +100,8 @@ double TroubleScript::add_natural() {
   return likelihood_ratio;
 }
 
-// One occurrence, with neighbours on both sides as any occurrence has them (a Palm sample).
+// Forces one occurrence, and draws its neighbours on both sides from the unforced process (a Palm
+// sample).
 double TroubleScript::add_forced(std::size_t tail) {
   const Duration length = forced_->lengths.draw(tail, draws_).time;
   const SimInstant start = forced_start(length);
@@ -126,8 +128,8 @@ SimInstant TroubleScript::forced_start(Duration length) {
   return begin - length + draws_.within(place == 1 ? window : window + length);
 }
 
-// Adds what lies within the episode. Returns the density with which this occurrence is forced, over
-// the density with which it comes by itself.
+// Adds the part of an occurrence that lies within the episode. Returns its forced density divided
+// by its unforced density.
 double TroubleScript::add(SimInstant start, Duration length) {
   const SimInstant begin = episodes_->window_begin(episode_), end = episodes_->end(episode_);
   const SimInstant over = start + length;

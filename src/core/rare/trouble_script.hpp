@@ -1,6 +1,6 @@
 #pragma once
-// The intervals of one recurring trouble in a steered run. In most episodes it comes as it does by
-// itself. In some, one occurrence is forced into the window, often a very long one.
+// The intervals of one recurring trouble in a steered run. In most episodes the trouble comes
+// unforced. In some, one occurrence, often a very long one, is forced into the window.
 
 #include <cstddef>
 #include <optional>
@@ -21,33 +21,34 @@ enum class Placement : std::uint8_t {
   window_begin  ///< It is going on when the window begins.
 };
 
-/// A trouble, and the lengths that are forced.
+/// The parameters for forcing one trouble.
 struct ForcedTrouble {
-  /// `rarest`: occurrences a month below which a length does not matter.
+  /// `rarest`: a length that occurs less often than this per month is negligible.
   ForcedTrouble(const world::Recurring& trouble, Placement placement, const Episodes& episodes,
                 double rarest, ProposalWeights& weights);
 
   Placement placement;
   double cycle_s;
-  Tails lengths;              ///< Empty if the trouble never lasts.
-  std::size_t first_proposal = 0;  ///< That of its first tail in the mix.
+  Tails lengths;                   ///< Empty if the trouble never lasts.
+  std::size_t first_proposal = 0;  ///< The index of the proposal for its first tail.
 };
 
 class TroubleScript {
  public:
-  /// `weights`: of its tails. REQUIRES: all arguments outlive this.
+  /// `weights`: one for each tail. REQUIRES: all arguments outlive this object.
   TroubleScript(const world::Recurring& trouble, const ForcedTrouble& forced,
                 std::span<const double> weights, const Episodes& episodes,
                 const random::Stream& draws);
 
-  /// Adds the next episode, with an occurrence from `tail` if there is one. Returns how many times
-  /// as likely its intervals are with a forced occurrence as without, times the sum of the weights.
+  /// Adds the next episode, and forces an occurrence from `tail` if one is given. Returns the
+  /// likelihood ratio of the episode's intervals (forced over unforced), multiplied by the sum of
+  /// the weights.
   double add_episode(std::optional<std::size_t> tail);
 
   [[nodiscard]] const std::vector<world::Interval>& intervals() const { return intervals_; }
 
  private:
-  // The time from the end of an occurrence to the next one, and that one.
+  // The gap after an occurrence, and the length of the next occurrence.
   struct Cycle {
     Duration gap = kLongestTime;
     Duration length{};
@@ -67,7 +68,7 @@ class TroubleScript {
   std::size_t episode_ = 0;
   world::OnWake on_wake_ = world::OnWake::send;
 
-  // The trouble as it comes by itself. Its time is ahead of the run's by `ahead_`.
+  // The unforced trouble. Its clock is ahead of the run by `ahead_`.
   world::IntervalSource natural_;
   std::optional<world::Interval> next_natural_;
   Duration ahead_{};

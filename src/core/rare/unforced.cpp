@@ -15,11 +15,12 @@ namespace {
 using scenario::JudgedSetting;
 using scenario::Scenario;
 
-// The wait of a learning detector varies by up to so many times the spread of the gaps.
+// The wait of an adaptive detector varies by up to this multiple of the spread of the gaps.
 constexpr double kSpreadsOfLearner = 4;
-// A longer window hardly varies through delays, whose tails are forced.
+// With a longer window, delays hardly change the wait. Steering covers their tails.
 constexpr std::int64_t kShortWindow = 100;
-// Heartbeats of a count, over all classes. Steering sees what is plenty in the first count.
+// The heartbeats of a count, over all classes. If the first count already has kPlenty false alarms,
+// the steered runs have seen them too.
 constexpr double kFirstCount = 2e5, kLongerCount = 4, kLongestCount = 4e7;
 constexpr std::int64_t kPlenty = 60;
 
@@ -48,7 +49,7 @@ qos::Tally run_clean(Scenario clean, const std::vector<JudgedSetting>& settings,
   return sim::run_steered(world, settings, {0, sender, sender + 1}, nullptr);
 }
 
-// Marks the settings whose wait for this sender lies within reach of its usual gaps.
+// Marks the settings whose wait is so short that a usual gap of this sender can exceed it.
 void mark_marginal(const Scenario& clean, const std::vector<JudgedSetting>& settings,
                    std::size_t sender, std::vector<bool>& is_marginal) {
   constexpr double kIntervals = 500, kRareDelay = 0.01, kMargin = 1.01;
@@ -84,10 +85,10 @@ void mark_marginal(const Scenario& clean, const std::vector<JudgedSetting>& sett
 
 struct Count {
   std::int64_t alarms = 0;
-  double mean = 0, lo = 0, hi = 0;  // a month
+  double mean = 0, lo = 0, hi = 0;  // per month
 };
 
-// By row of the tally of these settings.
+// Returns one count for each row of these settings.
 std::vector<Count> count_alarms(const Scenario& clean, const std::vector<SenderClass>& classes,
                                 const std::vector<JudgedSetting>& settings, double heartbeats) {
   std::vector<Count> counts;
@@ -115,7 +116,8 @@ std::vector<Count> count_alarms(const Scenario& clean, const std::vector<SenderC
   return counts;
 }
 
-// The count takes the place of the estimated false alarms by delay, where it is larger.
+// Replaces the estimated false alarms that delay causes by the counted ones, if the count is
+// higher.
 Rate with_count(const Rate& rate, const Count& count) {
   if (!rate.monthly.hi) return rate;
   const double share = rate.monthly.mean ? rate.shares[kDelay] : 1;

@@ -1,7 +1,7 @@
 #pragma once
-// Steering cannot force the jitter of a sender, nor a short window of unusually even gaps. Settings
-// that wait hardly longer than the usual gaps err through these. Their false alarms are counted in
-// a long run without loss and faults.
+// Steering cannot force a sender's jitter, or a short window of unusually even gaps. Both cause
+// false alarms in marginal settings, which wait hardly longer than the usual gap. So a long run
+// without loss and faults counts these false alarms directly.
 
 #include <vector>
 
@@ -10,8 +10,8 @@
 
 namespace flatline::rare {
 
-/// Raises the `rates` of such settings to what the count shows, and widens them by what it leaves
-/// open.
+/// Raises the `rates` of marginal settings to the counted rates, and widens their intervals by the
+/// uncertainty of the count.
 void add_unforced(const scenario::Scenario& steady, const std::vector<SenderClass>& classes,
                   const std::vector<scenario::JudgedSetting>& settings, double down_to,
                   std::vector<Rate>& rates);

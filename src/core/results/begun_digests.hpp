@@ -1,5 +1,6 @@
 #pragma once
-// The digests of the files that an unfinished run has written. They stand in its note (begun.hpp).
+// The digests of the files that an unfinished run has written. They are stored in the run's
+// progress note (begun.hpp).
 
 #include <set>
 #include <string>

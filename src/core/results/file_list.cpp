@@ -88,7 +88,8 @@ Result<std::monostate> write_list(const std::string& folder, const FileList& lis
 
 ListLock::ListLock(const std::string& folder)
     : fd_(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)) {
-  // A user may hold this lock for as long as flatline runs: flock FOLDER flatline ...
+  // The wait is limited, because a user may hold this lock for as long as flatline runs: flock
+  // FOLDER flatline ...
   constexpr int kMostTries = 500;
   constexpr unsigned kPauseUs = 10'000;
   for (int tries = 0; fd_ >= 0 && tries < kMostTries; ++tries) {

@@ -22,7 +22,7 @@ using FileList = std::set<ListedFile>;
 
 /// Leaves out damaged lines, and names that lead out of the folder. Empty if there is no list.
 FileList read_list(const std::string& folder);
-/// Deletes the file of an empty list.
+/// Writes the list, or deletes its file if the list is empty.
 Result<std::monostate> write_list(const std::string& folder, const FileList& list);
 
 /// Keeps other processes from changing the list of a folder, where the file system has locks.

@@ -14,9 +14,9 @@ namespace {
 
 constexpr std::string_view kSealWords = "flatline replaces this file only while it is unchanged: ";
 constexpr std::size_t kSealDigits = 32;
-constexpr std::size_t kHeadBytes = 2048;  // Seals and marks stand within these.
+constexpr std::size_t kHeadBytes = 2048;  // Seals and marks lie within this many bytes.
 
-// How a kind of file looks that flatline 0.1.0 wrote without a digest.
+// The signature of a kind of file that flatline 0.1.0 wrote without a digest.
 struct EarlierForm {
   std::string_view begin, mark, end;
 };

@@ -9,7 +9,7 @@
 
 namespace flatline::results {
 
-/// Of the file `name` in a folder with this list.
+/// The origin of the file `name` in a folder that has this list.
 Origin origin_in(const std::string& folder, const std::string& name, const FileList& list);
 
 bool has_seal(std::string_view text);

@@ -32,7 +32,7 @@ struct FileStep {
   std::string name;  // as the list has it
   std::string path;
   bool sets_aside = false;
-  bool is_ours = true;  // If not, a user's file has the same bytes already, and stays the user's.
+  bool is_ours = true;  // False if a user's file has the same bytes. It stays the user's.
 };
 
 // Whether the file has these bytes, with their seal or without it.
@@ -90,7 +90,7 @@ Result<std::monostate> set_aside_earlier(const std::vector<FileStep>& steps, Wri
 
 Result<std::monostate> write_steps(const std::vector<FileStep>& steps, Written& written) {
   for (const FileStep& step : steps) {
-    std::error_code error;  // The write names the cause.
+    std::error_code error;  // If this fails, the write below reports why.
     if (fs::path(step.name).has_parent_path()) fs::create_directories(folder_of(step.path), error);
     if (step.is_ours) {
       if (auto done = write_file(step.path, step.file->bytes); !done) return done;
@@ -100,7 +100,7 @@ Result<std::monostate> write_steps(const std::vector<FileStep>& steps, Written& 
   return std::monostate{};
 }
 
-// Whether the file is gone. A link is the user's work, and so is the place that it leads to.
+// Returns whether the file is gone. A symbolic link and its target belong to the user, and stay.
 bool delete_if_own(const std::string& folder, const std::string& name, const FileList& list) {
   const fs::path path = fs::path(folder) / name;
   std::error_code error;
@@ -162,7 +162,8 @@ Result<Written> OwnFiles::write(const std::vector<OwnFile>& files, bool deletes)
     names.insert(step.name);
     if (step.is_ours) after.insert({group_, step.name, sha256_hex(step.file->bytes)});
   }
-  // The list comes before the files, so that it knows them wherever the write stops.
+  // The list is written first, with old and new digests, so it covers every file even if the write
+  // is interrupted.
   FileList both = after;
   both.insert(before.begin(), before.end());
   if (auto done = set_aside_earlier(steps.value(), written); !done) return done.problems();

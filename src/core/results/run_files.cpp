@@ -12,7 +12,7 @@
 namespace flatline::results {
 namespace {
 
-// Empty if there is no file, or nothing in it.
+// The digest of a file; empty if the file is missing or empty.
 std::string digest_in(const std::string& folder, std::string_view name) {
   const std::string path = folder + "/" + std::string(name);
   std::error_code error;

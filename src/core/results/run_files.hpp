@@ -1,6 +1,6 @@
 #pragma once
-// The rule of own_files.hpp in a results folder. The manifest is the list of its files, and until
-// there is one, the note of the run that has begun.
+// Applies the rule of own_files.hpp to a results folder. The manifest lists the digests of its
+// files. Until a manifest exists, the progress note of the run lists them.
 
 #include <string>
 #include <string_view>
@@ -10,14 +10,14 @@
 
 namespace flatline::results {
 
-/// Fails with a refusal if scenario.json or a table was changed. For a check before the work.
+/// Fails with a refusal if scenario.json or a table was changed. Call it before the work starts.
 Result<std::monostate> check_run_files(const std::string& folder);
 
 /// Whether flatline wrote this file of the folder, and nobody changed it.
 bool is_own_run_file(const std::string& folder, std::string_view name);
 
 /// Prepares for a file with this digest. A file of that name that is not known as flatline's is set
-/// aside, because a refusal at the end of a run would cost its work.
+/// aside, because a refusal at the end of a run would waste the run.
 Result<std::monostate> make_room(const std::string& folder, std::string_view name,
                                  const std::string& sha256);
 

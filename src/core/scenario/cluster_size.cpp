@@ -21,7 +21,8 @@ const Node* watched_names(const Node& root) {
   return nullptr;
 }
 
-// Adds the groups that `names` stands for. `places` is null inside a place, which holds no other.
+// Adds the groups that `names` stands for. Returns false if a name is no group. `places` is null
+// inside a place, because places do not nest.
 bool add_groups(const Node& names, const Node& groups, const Node* places,
                 std::vector<const Member*>& out) {
   if (names.kind == Kind::list) {
@@ -45,7 +46,7 @@ std::int64_t size_of_group(const Member& group) {
   return size.ok() ? std::clamp<std::int64_t>(size.value(), 1, kMostNodes) : 1;
 }
 
-// `total` in the proportions of `sizes`, with at least 1 for each.
+// Splits `total` in proportion to `sizes`. Each part is at least 1.
 std::vector<std::int64_t> shared_out(std::int64_t total, const std::vector<std::int64_t>& sizes) {
   std::int64_t weight = std::accumulate(sizes.begin(), sizes.end(), std::int64_t{0});
   std::vector<std::int64_t> out;

@@ -1,5 +1,5 @@
 #pragma once
-// The group whose size people mean by "nodes".
+// Finds the group of nodes whose size a number for "nodes" sets.
 
 #include <string>
 #include <vector>
@@ -12,13 +12,13 @@ namespace flatline::scenario {
 /// them. Empty if it names single nodes.
 std::vector<const Member*> watched_groups(const Node& root);
 
-/// Where the size of such a group stands.
+/// The JSON pointer to the size of such a group.
 std::string size_pointer(const Member& group);
 
 /// Whether the sweep has an axis "nodes" of numbers. An axis of names sets a key called "nodes".
 bool sweeps_cluster_size(const Node& root);
 
-/// The problem of "nodes" as a number where it does not name one group.
+/// The problem to report if "nodes" is a number, but no single group is watched.
 Problem unclear_size(const Node& root);
 
 }  // namespace flatline::scenario

@@ -14,7 +14,7 @@ struct Guess {
   std::string_view word, key;
 };
 
-// The first key that the object has is meant.
+// If a word appears twice, the first key that the object's shape accepts is suggested.
 constexpr std::array kGuesses{Guess{"latency", "delay"},
                               Guess{"packet_loss", "loss"},
                               Guess{"drop", "loss"},
@@ -61,7 +61,7 @@ std::string time_or(const Node* value, const char* otherwise) {
   return in_quotes(is_time ? value->text : otherwise);
 }
 
-// As netem reads "delay 20ms 5ms".
+// The delay that netem means by "delay 20ms 5ms".
 std::string varying_delay(const Node* delay, const Node* jitter) {
   return R"("delay": {"normal": {"mean": )" + time_or(delay, "20ms") + R"(, "deviation": )" +
          time_or(jitter, "5ms") + "}}";
@@ -73,7 +73,7 @@ bool is_protocol(std::string_view shape) {
                      [&](const Key& key) { return key.shape == shape; });
 }
 
-// Where a key belongs that stands at the top of the file.
+// Says where a key belongs that was wrongly put at the top level of the file.
 std::string home_of(std::string_view key) {
   if (find_key("fault", key) != nullptr)
     return R"(it in the list "faults": "faults": [{)" + example_of(key) + "}]";

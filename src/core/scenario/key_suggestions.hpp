@@ -8,11 +8,11 @@
 
 namespace flatline::scenario {
 
-/// An object of that shape as it stands in a file, with its key; empty if the manual has none.
+/// An example of an object of that shape, with its key; empty if the manual has none.
 std::string example_of(std::string_view shape);
 
-/// What to write in place of `member`, which is no key of `object`, an object of that shape. Empty
-/// if nothing is known of it.
+/// What to write instead of `member`, an unknown key of `object`. `shape` names the shape of
+/// `object`. Empty if there is no suggestion.
 std::string instead_of_key(std::string_view shape, const Node& object, const Member& member);
 
 }  // namespace flatline::scenario

@@ -38,8 +38,8 @@ bool is_letter(char c) {
   return std::isalpha(static_cast<unsigned char>(c)) != 0;
 }
 
-// "20/node-week" is "20", "/", "node", "week". Capitals tell a month from a minute, so they stay in
-// what is short.
+// Splits "20/node-week" into "20", "/", "node", "week". Words become lower case unless they end in
+// "M", which may mean a month or a minute.
 Words words_of_rate(std::string_view text) {
   std::string apart;
   for (const char c : text) {
@@ -89,7 +89,7 @@ Result<double> days_of(const Words& words) {
   if (time.ok() && time.value().ns > 0) return time.value().seconds() / 86400;
   if (text == "M") return bad_rate(text, "may mean a minute or a month", "min or month");
   if (!time.ok() && !text.empty() && !is_letter(text.front())) return time.problems();
-  // "nod month": the first word is neither.
+  // As in "nod month": the first word is neither "node" nor "cluster".
   if (words.size() == 2 && unit_named(words.back()) && is_letter(words.front().front()))
     return Problem{{},
                    0,

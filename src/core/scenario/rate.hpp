@@ -11,8 +11,8 @@ namespace flatline::scenario {
 
 struct Rate {
   double count = 0;
-  double days = 0;                 ///< That it is counted in, above 0.
-  std::optional<bool> of_cluster;  ///< Of the cluster or of one node, if the text says so.
+  double days = 0;                 ///< The period of the count; above 0.
+  std::optional<bool> of_cluster;  ///< True per cluster, false per node; empty if not stated.
 };
 
 Result<Rate> parse_rate(std::string_view text);

@@ -1,5 +1,5 @@
 #pragma once
-// Whom a trouble strikes: monitored pairs, or the nodes that are monitored.
+// How much of the monitoring a trouble affects.
 
 #include <algorithm>
 #include <iterator>
@@ -9,7 +9,7 @@
 
 namespace flatline::sim {
 
-// Counts what nodes have a part in: monitored pairs, or the nodes that are monitored.
+// Counts the monitored pairs, or the monitored nodes, that involve a given set of nodes.
 class AffectedPairs {
  public:
   using Nodes = std::vector<NodeId>;
@@ -20,7 +20,8 @@ class AffectedPairs {
         senders_(role(scenario, scenario.push.from)),
         monitors_(role(scenario, scenario.push.to)) {}
 
-  // Those from one of `from` to one of `to`; nobody watches himself. REQUIRES: each node once.
+  // The pairs with a sender in `from` and a monitor in `to`. No node watches itself. REQUIRES:
+  // neither list repeats a node.
   [[nodiscard]] double between(const Nodes& from, const Nodes& to) const {
     if (!nodes_ && !push_->hearers.empty()) return count_one_by_one(marked(from), marked(to));
     return count(number(senders_, from), number(monitors_, to), [&] {
@@ -38,12 +39,12 @@ class AffectedPairs {
     const double back = sides.direction == world::Direction::a_to_b ? 0 : between(sides.b, sides.a);
     return there + back;
   }
-  // Those in which one of `nodes` is watched.
+  // The pairs whose sender is one of `nodes`.
   [[nodiscard]] double watched(const Nodes& nodes) const {
     if (!nodes_ && !push_->hearers.empty()) return count_one_by_one(marked(nodes), monitors_.has);
     return count(number(senders_, nodes), monitors_.all, [&] { return number_of_both(nodes); });
   }
-  // Those in which one of them watches.
+  // The pairs whose monitor is one of `nodes`.
   [[nodiscard]] double watching(const Nodes& nodes) const {
     if (!nodes_ && !push_->hearers.empty()) return count_one_by_one(senders_.has, marked(nodes));
     return count(senders_.all, number(monitors_, nodes), [&] { return number_of_both(nodes); });
@@ -73,7 +74,7 @@ class AffectedPairs {
     for (const NodeId node : nodes) out[node.value] = true;
     return out;
   }
-  // Not everybody watches everybody.
+  // For scenarios in which each sender has its own monitors.
   [[nodiscard]] double count_one_by_one(const std::vector<bool>& from,
                                         const std::vector<bool>& to) const {
     double pairs = 0;

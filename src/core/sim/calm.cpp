@@ -8,11 +8,11 @@
 namespace flatline::sim {
 namespace {
 
-// To leave calm time and to enter it again costs as much as so many heartbeats.
+// Leaving calm time and entering it again costs as much as simulating this many heartbeats.
 constexpr double kCostOfTrouble = 24;
 constexpr std::int64_t kMostUnderWay = 256;
 
-// How often a heartbeat ends the calm.
+// The probability that a heartbeat ends the calm.
 double trouble_share(const Calm& calm, double loss) {
   double in_a_row = 1;
   for (std::int64_t i = 0; i < calm.in_a_row; ++i) in_a_row *= loss;
@@ -45,7 +45,7 @@ const Calm* CalmFinder::with_loss(double probability) {
   return calm ? &*calm : nullptr;
 }
 
-// The calm in which no delay is longer, with as many losses in a row as all rows bear.
+// The calm with delays up to `latest`, and with as many losses in a row as all rows tolerate.
 std::optional<Calm> CalmFinder::calm_up_to(Duration latest) const {
   const Duration spread = latest - delays_.least;
   const Duration shortest = schedule_.shortest_gap() - spread;

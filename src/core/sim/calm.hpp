@@ -1,6 +1,6 @@
 #pragma once
-// What calm means for the links of one kind: so few losses in a row and so short delays that no row
-// can suspect. The stream engine counts calm heartbeats and does not simulate them.
+// Defines calm time for one kind of link: losses in a row are so few and delays so short that no
+// row can suspect. The stream engine counts calm heartbeats without simulating them.
 
 #include <cstdint>
 #include <map>
@@ -16,20 +16,22 @@
 namespace flatline::sim {
 
 struct Calm {
-  std::int64_t in_a_row = 0;   ///< So many losses in a row end it.
-  random::Tail late;           ///< So does one of these delays.
-  detect::Range delays;        ///< Of all other heartbeats.
-  detect::Range gaps;          ///< Between their arrivals.
-  std::int64_t under_way = 0;  ///< The most that are sent before one has arrived.
+  std::int64_t in_a_row = 0;   ///< This many losses in a row end the calm.
+  random::Tail late;           ///< A delay in this tail ends the calm too.
+  detect::Range delays;        ///< The delays of calm heartbeats.
+  detect::Range gaps;          ///< The gaps between calm arrivals.
+  std::int64_t under_way = 0;  ///< The most calm heartbeats that can be in flight at once.
 };
 
 class CalmFinder {
  public:
-  /// `delays` are the usual ones of the law. REQUIRES: the panel has a recall(), and outlives this.
+  /// `delays`: the link's usual delays (SamplePlan::usual_delays()). REQUIRES: the panel has a
+  /// recall(), and outlives this object.
   CalmFinder(const Panel& panel, const protocol::PushSettings& push, const world::LinkLaw& law,
              const detect::Range& delays);
 
-  /// The calm that lasts longest with so much loss; null if none lasts long enough to save time.
+  /// The calm that lasts longest at this probability of loss; null if none lasts long enough to
+  /// save time.
   [[nodiscard]] const Calm* with_loss(double probability);
 
  private:
@@ -41,7 +43,7 @@ class CalmFinder {
   random::Sampler delay_;
   Duration shift_;
   detect::Range delays_;
-  std::vector<std::unique_ptr<detect::Family>> settled_;  // They have seen regular heartbeats.
+  std::vector<std::unique_ptr<detect::Family>> settled_;  // warmed up on regular heartbeats
   std::map<double, std::optional<Calm>> by_loss_;
 };
 

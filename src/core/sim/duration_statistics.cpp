@@ -124,7 +124,8 @@ double DurationStatistics::exceeded_s(double share) const {
 
 double DurationStatistics::mean_of_longest_s(double share) const {
   if (share >= 1) return mean_s();
-  // Where they begin, and the area below the curve from there on, in steps that grow with it.
+  // The mean of a tail is start + area / share, where the area is the integral of the survival
+  // function from the start on. The trapezoids of the integral grow geometrically.
   constexpr double kStep = 1.05, kNothing = 1e-4;
   const double above = exceeded_s(share);
   double area = 0;

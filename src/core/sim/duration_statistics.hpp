@@ -1,5 +1,5 @@
 #pragma once
-// What a law of durations says by itself, without drawing from it.
+// Statistics of a distribution of durations, computed from formulas without any draws.
 
 #include <memory>
 #include <vector>
@@ -13,13 +13,13 @@ class DurationStatistics {
  public:
   explicit DurationStatistics(const random::Distribution& law);
 
-  /// The share of durations that are longer.
+  /// The probability that a duration is longer than `seconds`.
   [[nodiscard]] double longer(double seconds) const;
-  /// Their mean, at most 36 years.
+  /// The mean, capped at kLongestTime (36 years).
   [[nodiscard]] double mean_s() const;
-  /// What this share of them exceeds. REQUIRES: 0 < share < 1.
+  /// The length that this share of the durations exceeds. REQUIRES: 0 < share < 1.
   [[nodiscard]] double exceeded_s(double share) const;
-  /// The mean of this share of them, the longest. REQUIRES: share > 0.
+  /// The mean of the longest durations, which make up this share of all. REQUIRES: share > 0.
   [[nodiscard]] double mean_of_longest_s(double share) const;
 
  private:
@@ -34,7 +34,7 @@ class DurationStatistics {
 };
 
 struct DurationStatistics::Component {
-  double weight = 0;  ///< Of all: 1.
+  double weight = 0;  ///< The weights of a mixture add up to 1.
   DurationStatistics of;
 };
 

@@ -12,7 +12,7 @@ std::function<double(double wait_s)> forecast_of(const scenario::Scenario& scena
   const auto& loss = scenario.world.default_link.loss;
   return [troubles = troubles_of(scenario), node_seconds, lost = loss ? loss->probability : 0,
           interval_s = scenario.push.interval.seconds()](double wait_s) {
-    // A false alarm takes one heartbeat that arrives, and so many after it that are lost.
+    // A false alarm needs one heartbeat that arrives, followed by `in_a_row` lost ones.
     const double in_a_row = std::max(1.0, std::round(wait_s / interval_s));
     double rate = (1 - lost) * std::pow(lost, in_a_row) / interval_s;
     for (const NamedTrouble& each : troubles)

@@ -1,5 +1,5 @@
-// Runs of heartbeats at a monitor whose clock is wrong. Its detectors read that clock, so their
-// lines lie on it, and each deadline is turned into true time by itself.
+// Runs of heartbeats at a monitor whose clock is wrong. The detectors compute their deadlines on
+// that clock, so each deadline is converted to true time separately.
 
 #include "sim/judge.hpp"
 

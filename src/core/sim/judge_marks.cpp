@@ -1,5 +1,5 @@
 // Nearly all heartbeats of a run come while every row trusts, and change no verdict. This file
-// finds the others. It may mark a heartbeat too many, but never misses one.
+// finds the others. It may mark more heartbeats than needed, but it never misses one.
 
 #include <algorithm>
 
@@ -9,7 +9,7 @@
 namespace flatline::sim {
 namespace {
 
-// How soon and how late after its heartbeat row k may be due.
+// The shortest and the longest time from a heartbeat to the deadline of row k.
 detect::Range waits_of(const detect::LineBounds& bounds, const Curve& curve, std::size_t k) {
   const auto wait = [&](const detect::Line& line, const detect::Line& steep) {
     return Duration{detect::deadline_on(line.base, {steep.slope.per_factor, line.slope.fraction},
@@ -43,15 +43,15 @@ void mark_gaps(JudgeScratch& room, std::size_t n, Duration wait) {
   });
 }
 
-// Whether no heartbeat of the run need be looked at by itself for this curve: a quick test that may
-// say no where mark_each finds none.
+// A quick test that no heartbeat of the run needs a mark for this curve. It may return false
+// although mark_each() would mark nothing.
 bool all_calm(const JudgeScratch& room, const Curve& curve, std::size_t n) {
   const auto shift = static_cast<std::uint64_t>(curve.shift[0]);
   const LocalInstant* const base = room.base[curve.line].data();
   const LocalInstant* const at = room.at.data();
   return base[0].ns >= 0 && base[0] != LocalInstant::never() &&
          !lanes::any_negative(n, [=](std::size_t t) {
-           // Unsigned, because never() + 1 wraps to a sign, too.
+           // Unsigned arithmetic lets never() + 1 wrap around, which sets the sign bit too.
            const auto now = static_cast<std::uint64_t>(at[t + 1].ns);
            const auto before = static_cast<std::uint64_t>(base[t].ns);
            const auto after = static_cast<std::uint64_t>(base[t + 1].ns);
@@ -60,8 +60,8 @@ bool all_calm(const JudgeScratch& room, const Curve& curve, std::size_t n) {
          });
 }
 
-// A heartbeat must be looked at by itself if a row was due before it came, or does not trust after
-// it, or has no deadline before or after it.
+// Marks a heartbeat if a row's deadline passed before it came, if a row does not trust after it, or
+// if a row has no deadline before or after it.
 template <bool kSloped>
 void mark_each(JudgeScratch& room, const Curve& curve, std::size_t n) {
   const Deadlines<kSloped> first(room, curve, 0);
@@ -74,7 +74,7 @@ void mark_each(JudgeScratch& room, const Curve& curve, std::size_t n) {
   }
 }
 
-// No row of the sloped curve is due later in the run. Never if that is not easily said.
+// An upper bound on all deadlines of a sloped curve in the run; never() if no cheap bound exists.
 SimInstant latest_due(const JudgeScratch& room, const Curve& curve, std::size_t n) {
   if (curve.factor.back() < 0) return SimInstant::never();
   const LocalInstant* const base = room.base[curve.line].data();
@@ -90,8 +90,9 @@ SimInstant latest_due(const JudgeScratch& room, const Curve& curve, std::size_t 
 
 }  // namespace
 
-// The marks of a line that is known by its bounds. False unless these show that all rows trust
-// after each heartbeat, and are due soon and before the monitor's next stall.
+// Marks heartbeats from the bounds of a line alone. Returns false unless the bounds show that all
+// rows trust after each heartbeat, with deadlines that are near and come before the monitor's next
+// stall.
 bool Judge::mark_by_bounds(const Curve& curve, std::size_t n) const {
   JudgeScratch& room = *room_;
   const detect::LineBounds& bounds = room.bounds[curve.line];
@@ -116,7 +117,7 @@ bool Judge::mark_steps(const Curve& curve, std::size_t n) const {
   if (!room.has_all(curve.line) && !curve.guarded && mark_by_bounds(curve, n)) return true;
   room.write_all(curve.line);
   if (curve.guarded) {
-    // A guard may hold a deadline back long after a stall, so each heartbeat is looked at.
+    // A guard may hold a deadline back long after a stall, so every heartbeat is marked.
     for (std::size_t t = 1; t <= n; ++t) room.step_at(t);
   } else if (plain_clock_) {
     mark_by_lines(curve, n);
@@ -133,8 +134,8 @@ void Judge::mark_by_lines(const Curve& curve, std::size_t n) const {
   } else if (!all_calm(room, curve, n)) {
     mark_each<false>(room, curve, n);
   }
-  // The line does not tell a deadline that never comes, or one that a stall of the monitor may
-  // move.
+  // Also mark the heartbeats whose deadline is never() or may be moved by a stall of the monitor.
+  // The line shows neither.
   const SimInstant next_stall = room.next_stall;
   if (next_stall == SimInstant::never() && !curve.sloped) return;
   const std::size_t last = curve.rows.size() - 1;

@@ -59,7 +59,7 @@ void LastHeartbeatTimes::add(scenario::Scenario scenario, Duration warm_up, std:
 
 std::optional<double> LastHeartbeatTimes::mean_s(std::size_t setting) const {
   if (counts_[setting] == 0) return std::nullopt;
-  // A monitor that looks now and then finds a deadline half a period late.
+  // A monitor that checks periodically notices a deadline half a period late on average.
   const Duration period = (*settings_)[setting].check_every.value_or(Duration{});
   return sums_s_[setting] / counts_[setting] + period.seconds() / 2;
 }

@@ -9,8 +9,8 @@
 namespace flatline::sim {
 namespace {
 
-// The engine only asks detectors for deadlines, so this gives the same heartbeats to copies of
-// them.
+// The engine asks its detectors only for deadlines. So this listener feeds the same heartbeats to
+// detectors of its own, and reads their levels.
 class LevelRecorder final : public Listener {
  public:
   LevelRecorder(const scenario::Scenario& scenario, const std::vector<JudgedSetting>& settings,

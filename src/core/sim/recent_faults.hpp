@@ -1,6 +1,6 @@
 #pragma once
-// Which faults struck members of a team lately. Each timeline is walked once in a run, however
-// many mistakes ask for it.
+// Which faults have recently struck the members of a team. Each timeline is walked once in a run,
+// however many mistakes ask for it.
 
 #include <cstddef>
 #include <map>
@@ -18,7 +18,7 @@ class RecentFaults {
   RecentFaults(const world::Model& model, const world::Truth& truth)
       : model_(&model), truth_(&truth) {}
 
-  /// Questions are about [from, to] from now on. REQUIRES: none is ever about a time before
+  /// Later queries are about the time [from, to]. REQUIRES: no later query is about a time before
   /// `earliest`.
   void look_at(SimInstant from, SimInstant to, SimInstant earliest) {
     from_ = from;
@@ -61,7 +61,7 @@ class RecentFaults {
   const world::Model* model_;
   const world::Truth* truth_;
   SimInstant from_{}, to_{}, earliest_{};
-  std::vector<std::size_t> kind_of_;  // by NodeId, from the first question on
+  std::vector<std::size_t> kind_of_;                         // by NodeId; filled at the first query
   std::map<std::pair<std::size_t, std::size_t>, Way> ways_;  // by the kinds of both ends
   OfNodes host_stalls_, overloads_;
 };

@@ -13,14 +13,15 @@
 namespace flatline::sim {
 namespace {
 
-// Heartbeats between two losses are copied in groups of this size, so a copy may pass their end.
+// The heartbeats between two losses are copied in groups of this size, so a copy may run past their
+// end.
 constexpr std::size_t kGroup = 16;
-// Heartbeats whose losses are found at a time.
+// One bit mask holds the losses of this many heartbeats.
 constexpr std::size_t kWord = 64;
-// With more losses among these, a copy of each heartbeat is quicker than a branch at each loss.
+// With more losses in one mask, copying each heartbeat is faster than branching at each loss.
 constexpr int kFewLosses = 4;
 
-// Sorts new heartbeats into those on their way and the lost ones.
+// Sorts new heartbeats into those in flight and the lost ones.
 struct Sorter {
   const SimInstant* made;
   const SimInstant* fates;
@@ -40,7 +41,7 @@ struct Sorter {
     for (std::size_t i = 0; i < whole; ++i) seq[i].value = number + static_cast<std::int64_t>(i);
     move_on(n);
   }
-  // Both kinds are written and one is kept: no branch on a loss.
+  // Writes each heartbeat to both lists and advances only one, so a loss needs no branch.
   void sort_each(std::size_t begin, std::size_t end) {
     for (std::size_t i = begin; i < end; ++i) {
       const SimInstant when = made[i], fate = fates[i];
@@ -82,7 +83,8 @@ struct Sorter {
 };
 
 #if defined(__x86_64__)
-// Sorter::sort() in one pass, because AVX-512 can close the ranks of a vector. Returns the losses.
+// Sorter::sort() in one pass, with the compress instruction of AVX-512. Returns the number of
+// losses.
 FLATLINE_V4 std::size_t sort_by_masks(Sorter from, std::size_t n) {
   const __m512i never = _mm512_set1_epi64(SimInstant::never().ns);
   __m512i seq = _mm512_set_epi64(7, 6, 5, 4, 3, 2, 1, 0) + from.first;
@@ -167,7 +169,7 @@ std::size_t RunBuffer::in_order(const SimInstant* first_arrivals, std::size_t be
                                 SimInstant limit, SeqNo next_twice) const {
   std::size_t end = count;
   if (next_twice <= seq[end - 1]) {
-    // It lies there, or a few places before if some were lost.
+    // The duplicated heartbeat has this index, or a lower one if heartbeats before it were lost.
     end = std::min(end, begin + 1 + static_cast<std::size_t>(next_twice.value - seq[begin].value));
     while (seq[end - 1] > next_twice) --end;
   }

@@ -1,5 +1,5 @@
 #pragma once
-// Room to make the heartbeats of a run in.
+// The buffer in which the stream engine generates a run of heartbeats.
 
 #include <cstddef>
 #include <cstdint>
@@ -11,15 +11,16 @@
 
 namespace flatline::sim {
 
-/// The vectors are room, and only grow.
+/// The vectors are reused and only grow, so their sizes are not counts.
 struct RunBuffer {
   std::vector<std::uint64_t> bits;
   std::vector<LocalInstant> due;
-  std::vector<SimInstant> made, fates;  ///< When each was sent, and when it arrives or never().
-  std::vector<SimInstant> lost;         ///< Of these, when the lost ones were sent.
-  world::Incidents incidents;           ///< What else the link tells of them.
-  std::vector<LocalInstant> stamps;     ///< Run::stamps.
-  // Those on their way. One that comes twice stands here with its earlier arrival.
+  /// Send time, and arrival or never(), of each new heartbeat.
+  std::vector<SimInstant> made, fates;
+  std::vector<SimInstant> lost;      ///< The send times of the lost ones.
+  world::Incidents incidents;  ///< Those that are duplicated or held up by a loss.
+  std::vector<LocalInstant> stamps;  ///< Run::stamps.
+  // The heartbeats in flight. A duplicated heartbeat appears once, with its earlier arrival.
   std::size_t count = 0;
   std::vector<SimInstant> sent, at;
   std::vector<SeqNo> seq;
@@ -27,22 +28,23 @@ struct RunBuffer {
     SeqNo seq{};
     SimInstant original{}, copy{};
   };
-  std::vector<Twice> twice;  ///< No room: all that come twice, ascending.
+  std::vector<Twice> twice;  ///< Exactly the duplicated heartbeats, by ascending number.
   std::vector<SimInstant> soonest;
 
-  /// For n heartbeats more.
+  /// Grows the vectors to take n more heartbeats.
   void make_room(std::size_t n);
-  /// Parts the n that were made, numbered from `first` on, into those on their way and those lost.
-  /// Returns how many are lost. It takes the copies out of `incidents`.
+  /// Splits the n new heartbeats, numbered from `first` on, into those in flight and the lost ones.
+  /// Returns the number of lost ones. Moves the duplicates from `incidents` to `twice`.
   std::size_t sort_out(std::int64_t first, std::size_t n);
-  /// For each of those on their way, the first arrival of it and all after it. If nothing
-  /// overtakes, that is `at` itself. Valid until the next change.
+  /// For each heartbeat in flight, the earliest arrival among it and all later ones. This is `at`
+  /// itself if no heartbeat overtakes another. Valid until the buffer changes.
   [[nodiscard]] const SimInstant* first_arrivals();
-  /// The end of those from `begin` on that arrive before `limit`, in order and before the rest. One
-  /// that comes twice is the last of them; `next_twice` is the first such from `begin` on.
+  /// The end of the longest range from `begin` whose heartbeats arrive before `limit` and are not
+  /// overtaken. A duplicated heartbeat is the last of its range. `next_twice` is the first
+  /// duplicated heartbeat from `begin` on.
   [[nodiscard]] std::size_t in_order(const SimInstant* first_arrivals, std::size_t begin,
                                      SimInstant limit, SeqNo next_twice) const;
-  /// Forgets the first n on their way.
+  /// Removes the first n heartbeats in flight.
   void drop(std::size_t n);
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// Room to book the crash experiments of a run in. Span t ends with heartbeat t of the run, counted
-// from 1.
+// Scratch space for the crash experiments of a run. A span is the time between the sending of two
+// heartbeats that arrive. Span t ends with heartbeat t of the run, counted from 1.
 
 #include <cstddef>
 #include <cstdint>
@@ -11,7 +11,7 @@
 namespace flatline::sim {
 
 struct RunSpans {
-  /// Spans [first, last) begin in one batch, and are measured or not as a whole.
+  /// The spans [first, last) begin in the same batch. Either all of them are measured, or none.
   std::size_t first = 1, last = 1;
   std::vector<std::int64_t> low, high;
 
@@ -27,20 +27,21 @@ struct RunSpans {
     std::size_t first = 0;
     std::int64_t seq = 0;
   };
-  /// Ascending; only with a sample, and detectors that keep gaps.
+  /// Ascending. Filled only if there is a sample and a detector keeps a window of gaps.
   std::vector<Disturbance> disturbances;
 
-  /// The spans that count for the curve whose turn it is. Ascending; the last lies beyond the run.
+  /// The spans that count for the current curve, ascending. The last entry is a sentinel beyond the
+  /// run.
   std::vector<Piece> counted;
   const Piece* next_counted = nullptr;
-  /// The first of `counted` that ends after span t. REQUIRES: t never falls during a curve's turn.
+  /// The first of `counted` that ends after span t. REQUIRES: t never decreases for one curve.
   [[nodiscard]] const Piece* counted_from(std::size_t t) {
     while (next_counted->last <= t) ++next_counted;
     return next_counted;
   }
 
-  /// Moments at which the node might crash, with the span that each lies in, and where to write
-  /// what follows.
+  /// A hypothetical crash: the span that it lies in, and where to write when each row would suspect
+  /// the node.
   struct Moment {
     std::size_t span = 0;
     SimInstant* suspicions = nullptr;

@@ -9,12 +9,13 @@
 namespace flatline::sim {
 namespace {
 
-// A detector's window makes neighbours alike, so a sample needs many blocks.
+// A detector's window correlates neighbouring heartbeats, so a sample needs many blocks.
 constexpr std::int64_t kLeastBlocks = 8192;
 constexpr std::int64_t kLongestBlock = 256;
 
-// The latest heartbeats give the longest detection time. So many are expected among the links of
-// one kind that the chance to have none, and to miss the longest, is below 1e-10.
+// The heartbeats with the longest delays give the longest detection time, so they are exempt from
+// sampling. Each kind of link expects this many late heartbeats. The chance that it has none, and
+// misses the longest time, is then below 1e-10.
 constexpr double kLeastLate = 32;
 constexpr double kLeastLateShare = 0x1p-16;
 // With more late heartbeats than this, a search for them saves nothing.
@@ -44,14 +45,14 @@ std::map<SamplePlan::Key, LinkKind> link_kinds(const protocol::PushSettings& pus
   return kinds;
 }
 
-// The longest sample of a delay that is not late, for links with so many heartbeats.
+// The longest delay that does not count as late, for links that carry this many heartbeats in all.
 std::int64_t latest_usual(const random::Sampler& delay, double heartbeats, std::int64_t every) {
   const double wanted = std::max(kLeastLateShare, kLeastLate / heartbeats);
   const std::int64_t limit = random::Tail::limit_for(delay, wanted);
   const double late = random::Tail(delay, limit).share();
   if (late * heartbeats >= 0.75 * kLeastLate) return limit;
-  // The limit itself is a frequent delay and may be the longest: the sample must meet it, or it is
-  // late too.
+  // Many delays equal the limit, and it may be the longest delay. It counts as late unless the
+  // sample is nearly sure to contain it.
   const double at_limit = random::Tail(delay, limit - 1).share() - late;
   return at_limit * heartbeats >= kLeastLate * static_cast<double>(every) ? limit : limit - 1;
 }

@@ -1,8 +1,8 @@
 #pragma once
-// Which heartbeats of a long run are crash experiments. Calm ones resemble each other, so blocks of
-// them are drawn and stand for the rest. A crash always counts for itself if it follows a late
-// heartbeat, was suspected already, waits for a stalled monitor, or meets a detector that remembers
-// a long silence. Both engines draw the same sample.
+// Chooses the heartbeats of a long run that serve as crash experiments. Calm heartbeats resemble
+// each other, so random blocks of them stand for the rest. Some crashes are exempt from sampling
+// and always count once: after a late heartbeat, of a node that is suspected already, while the
+// monitor stalls, and while a detector remembers a long silence. Both engines draw the same sample.
 
 #include <cstdint>
 #include <map>
@@ -18,21 +18,21 @@
 
 namespace flatline::sim {
 
-/// A silence of more intervals than these disturbs a detector that keeps gaps.
+/// A silence of more than this many intervals disturbs a detector that keeps a window of gaps.
 inline constexpr std::int64_t kUsualSilence = 3;
 
-/// What all pairs of a world have in common.
+/// The parameters of the sample, which all pairs of a world share.
 class SamplePlan {
  public:
   /// Without `times_detection` no heartbeat of the sample is needed.
   SamplePlan(const scenario::Scenario& scenario, const world::LinkTable& links,
              const Sampling& sampling, bool times_detection);
 
-  /// One block in so many is drawn; 1: all.
+  /// One in every() blocks is sampled; 1 means all.
   [[nodiscard]] std::int64_t every() const { return every_; }
-  /// Heartbeats of a block.
+  /// The number of heartbeats in a block.
   [[nodiscard]] std::int64_t block() const { return block_; }
-  /// The longest gap between arrivals that disturbs no detector, where delays are these.
+  /// The longest gap between arrivals that disturbs no detector, given these delays.
   [[nodiscard]] Duration usual_gap(const detect::Range& delays) const {
     return usual_silence_ + delays.most - delays.least;
   }
@@ -42,7 +42,8 @@ class SamplePlan {
   /// of such a link must be simulated.
   [[nodiscard]] std::optional<detect::Range> usual_delays(const world::LinkLaw& law) const;
 
-  /// What links with the same delays have in common. It is only looked up, so addresses will do.
+  /// Identifies links with the same delays. No result depends on the order of keys, so a key may
+  /// hold an address.
   using Key = std::pair<std::uintptr_t, std::int64_t>;
   [[nodiscard]] static Key key_of(const world::LinkLaw& law);
 
@@ -63,28 +64,30 @@ class DetectionSample {
         latest_(delays.most),
         usual_gap_(plan.usual_gap(delays)) {}
 
-  /// Numbers from `first` up to `end`.
+  /// The sequence numbers [first, end).
   struct Block {
     std::int64_t first = 0, end = 0;
   };
-  /// The block that holds this number, or the next one.
+  /// The sampled block that contains `seq`, or else the next sampled block.
   [[nodiscard]] const Block& block_from(SeqNo seq) {
     if (seq.value < asked_ || seq.value >= next_.end) [[unlikely]]
       find_block(seq.value);
     return next_;
   }
-  /// For how many the span after this heartbeat counts, if it is calm otherwise.
+  /// The weight of the span after this heartbeat, unless something else disturbs the span: 1 after
+  /// a late heartbeat, `every` within a sampled block, and else 0.
   [[nodiscard]] std::int64_t weight(SeqNo seq, Duration delay) {
     if (delay > latest_) return 1;
     return seq.value >= block_from(seq).first ? every_ : 0;
   }
-  /// A heartbeat is late if it is taken in longer than this after it was sent.
+  /// A heartbeat is late if the monitor takes it in more than this long after it was sent.
   [[nodiscard]] Duration latest() const { return latest_; }
   /// A longer gap between arrivals disturbs a detector that keeps gaps.
   [[nodiscard]] Duration usual_gap() const { return usual_gap_; }
   /// The number of the heartbeat that ended the last such gap.
   [[nodiscard]] std::int64_t disturbed() const { return disturbed_; }
-  /// A heartbeat was taken in, so long after the one before; `newest` is the highest number since.
+  /// Records that a heartbeat was taken in `gap` after the one before. `newest` is the highest
+  /// sequence number so far.
   void take_in(SeqNo newest, Duration gap) {
     if (gap > usual_gap_) disturbed_ = newest.value;
   }
@@ -104,7 +107,7 @@ class DetectionSample {
   Duration latest_, usual_gap_;
   std::int64_t disturbed_ = 0;
   Incarnation incarnation_{};
-  std::int64_t asked_ = 0;  // next_ is the answer from this number on
+  std::int64_t asked_ = 0;  // next_ is valid from this sequence number on
   Block next_;
 };
 

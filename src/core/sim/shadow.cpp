@@ -29,7 +29,7 @@ struct Shadow::State {
   State(const std::vector<JudgedSetting>& settings, Duration interval)
       : panel(settings, interval, 1, false), scratch(panel), warm_up(settings, panel) {}
 
-  // A replay begins its checks where it begins to count.
+  // Periodic checks start when counting starts, as in a replay.
   void begin_to_count(Watched& one, SimInstant now) const {
     one.warm_since = now;
     for (std::size_t row = 0; row < panel.rows().size(); ++row) {

@@ -1,6 +1,6 @@
-// Mistakes that the next heartbeat ends. Where all rows of a curve trust after each heartbeat of a
-// run, no verdict need be touched. The late heartbeats are then sifted row by row: each row errs at
-// some of those at which the row before it erred.
+// Books short mistakes: those that the next heartbeat ends. If all rows of a curve trust after each
+// heartbeat of a run, their verdicts need no update. The late heartbeats are then filtered row by
+// row, because a row can only err where the row before it erred.
 
 #include <algorithm>
 #include <span>
@@ -13,13 +13,14 @@ namespace {
 
 using Late = JudgeScratch::Late;
 
-// What one row makes of some late heartbeats.
+// The mistakes of one row at the late heartbeats.
 struct Sifted {
   std::size_t mistakes = 0;
   std::int64_t after_loss = 0, suspected_ns = 0, already_ns = 0;
 };
 
-// Keeps those of `places` at which the row errs. No branch depends on whether it does.
+// Moves the `places` at which the row errs to the front, and adds up their times. The loop does not
+// branch on whether the row errs.
 [[gnu::noinline]] Sifted sift(const Late* late, std::span<std::size_t> places, Duration shift,
                               std::int64_t factor) {
   std::size_t* kept = places.data();
@@ -38,8 +39,8 @@ struct Sifted {
 
 }  // namespace
 
-// The first heartbeat from which on all silences of the run are measured and lie in one batch;
-// beyond the run if there is none. A stall of the monitor may lie before the first heartbeat.
+// The first heartbeat after which all silences of the run are measured and lie in one batch; n + 1
+// if there is none. Heartbeat 1 never qualifies, because a stall of the monitor may precede it.
 std::size_t PairAccount::first_short(const Run& run) {
   const std::size_t n = run.at.size();
   if (!books_->measured(run.at.back())) return n + 1;
@@ -50,7 +51,8 @@ std::size_t PairAccount::first_short(const Run& run) {
   return t;
 }
 
-// What step() would book for the marked heartbeats from `first` on, and book_run() for the others.
+// Books the heartbeats from `first` on. The result equals that of step() for the marked heartbeats
+// and of book_run() for the others.
 void PairAccount::book_short_mistakes(const Run& run, std::size_t c, std::size_t first) {
   const Curve& curve = judge_.panel().curves()[c];
   JudgeScratch& room = judge_.room();
@@ -65,7 +67,8 @@ void PairAccount::book_short_mistakes(const Run& run, std::size_t c, std::size_t
   experiments_.book_trusted(c, run, newest_seq_, first);
 }
 
-// Puts what the rows need of each marked heartbeat side by side; `steps` become places among these.
+// Copies the data of each marked heartbeat into JudgeScratch::late, and replaces `steps` by indices
+// into that list.
 void PairAccount::note_late(const Run& run, const Curve& curve, std::span<std::size_t> steps) {
   JudgeScratch& room = judge_.room();
   if (room.late.size() < steps.size()) room.late.resize(steps.size());
@@ -93,7 +96,7 @@ void PairAccount::note_late(const Run& run, const Curve& curve, std::span<std::s
   }
 }
 
-// Books the mistakes of row k, keeps their places, and returns how many they are.
+// Books the mistakes of row k, moves their `places` to the front, and returns their number.
 std::size_t PairAccount::book_short_row(const Run& run, const Curve& curve, std::size_t k,
                                         std::span<std::size_t> places, bool only_losses) {
   const JudgeScratch& room = judge_.room();

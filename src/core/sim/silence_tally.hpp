@@ -1,6 +1,7 @@
 #pragma once
 // One lost heartbeat can make hundreds of timeouts err until the next arrives. Their mistakes
-// differ only by the shifts of their rows, so the silence is noted once and shared out at the end.
+// differ only by the shifts of their rows, so the silence is recorded once, and booked for each row
+// at the end of the run.
 
 #include <array>
 #include <cstddef>
@@ -22,10 +23,11 @@ class SilenceTally {
     std::size_t curve = 0, batch = 0;
     SimInstant base;
     SimInstant next_sent;  ///< When the heartbeat that ends it was sent.
-    qos::Mistake mistake;  ///< Of each row that is due before its end, but for start and cause.
+    qos::Mistake mistake;  ///< The mistake of every row that errs, without start and cause.
   };
 
-  /// cause_at(start) tells why a suspicion begins then. REQUIRES: causes only join as time goes on.
+  /// Records a silence. cause_at(start) returns the cause of a suspicion that begins at `start`.
+  /// REQUIRES: as `start` grows, cause_at() never returns to an earlier cause.
   template <typename CauseAt>
   void add(const Silence& silence, CauseAt&& cause_at) {
     const std::vector<std::int64_t>& shift = panel_->curves()[silence.curve].shift;
@@ -52,23 +54,25 @@ class SilenceTally {
     }
   }
 
-  /// Books all that was noted. Called once, at the end.
+  /// Books all recorded silences into the rows. Call it once, at the end.
   void share_out();
 
  private:
-  // Silences in which a row was the last to be due before some instant.
+  // Sums over the silences in which this row is the last one whose deadline precedes a certain
+  // instant: the end of the silence, or the sending of the next heartbeat.
   struct Sum {
     std::int64_t count = 0;
-    qos::Wide ns = 0;  // from their bases to those instants
+    qos::Wide ns = 0;  // sum of the times from the base to that instant
   };
   struct Last {
     Sum before_end, before_next_sent;
   };
   struct Noted {
     std::vector<std::vector<Last>> last;  // by batch and row
-    // By row: how many mistakes of each cause it has more than the row before it.
+    // By row and cause: the row's mistakes minus those of the row before it.
     std::vector<std::array<std::int64_t, qos::kCauses>> more;
-    // By row: after this base, neither it nor a row before it lists its mistake.
+    // By row: a silence with a later base adds nothing to the first mistakes of this row or of an
+    // earlier row.
     std::vector<SimInstant> listed_until;
   };
 

@@ -1,6 +1,6 @@
-// Calm time of one pair. The draws of its link show where the next heartbeats lie that could change
-// a verdict; those before are only counted. The detectors get just the last of them, as many as
-// they remember.
+// Skips the calm time of one pair. A search in the draws of the link finds the next heartbeat that
+// could change a verdict. The heartbeats before it are only counted. The detectors receive just
+// enough of the last ones to fill their windows.
 
 #include <algorithm>
 #include <span>
@@ -10,13 +10,13 @@
 namespace flatline::sim {
 namespace {
 
-// Fewer heartbeats are simulated sooner than passed over.
+// Below this number, simulating heartbeats is faster than skipping them.
 constexpr std::int64_t kFewToPass = 6;
-// Whoever wants to stop a run waits for no more than these.
+// One skip covers at most this many heartbeats, so that a stop request takes effect soon.
 constexpr std::int64_t kMostToPass = std::int64_t{1} << 22;
 constexpr std::int64_t kLongestWaitForCalm = 1024;
 
-// Whether the arrivals have all the gaps that the detectors remember.
+// Whether the arrivals have enough gaps to fill the detectors' windows.
 bool fills(const detect::Recall& recall, std::span<const SimInstant> at) {
   std::int64_t gaps = 0;
   for (std::size_t i = 1; i < at.size(); ++i) gaps += at[i] - at[i - 1] <= recall.longest ? 1 : 0;
@@ -25,7 +25,8 @@ bool fills(const detect::Recall& recall, std::span<const SimInstant> at) {
 
 }  // namespace
 
-// Passes over what it can, and says in `to_simulate_` when it is worth another try.
+// Skips as many calm heartbeats as possible, and returns their number. Sets `to_simulate_` to the
+// number of heartbeats before the next attempt.
 std::int64_t StreamPair::pass_calm(RunBuffer& buffer, SimInstant before) {
   if (timer_.ns < 0) return wait_for_calm(-timer_.ns / push_->interval.ns);
   const world::Losing losing = link_.losing(timer_);
@@ -43,7 +44,8 @@ std::int64_t StreamPair::pass_calm(RunBuffer& buffer, SimInstant before) {
   const world::Uneventful found =
       search(ahead, *calm, start->lost, std::min(before, leeway->until) - calm->delays.most,
              std::min(kMostToPass, leeway->sampled.first + 1 - first));
-  // The last one that is passed over has arrived, so no loss is left for a later cause.
+  // The skip ends with a heartbeat that arrives, because losses after it may be the cause of a
+  // later mistake.
   const std::int64_t n = found.messages - found.lost_at_end;
   const std::size_t under_way = buffer.count;
   if (n < kFewToPass || !make_last_calm(buffer, ahead, first + n))
@@ -63,20 +65,22 @@ std::int64_t StreamPair::pass_calm(RunBuffer& buffer, SimInstant before) {
   sent_ += n;
   arrived_ += arrived;
   stage_->passed_over += n;
-  // These get past the trouble, and bring the timer past the last arrival again.
+  // Simulate enough heartbeats to pass the trouble, and to bring the timer past the last arrival
+  // again.
   to_simulate_ = found.lost_at_end + calm->under_way + 2;
   calm_wait_ = 1;
   return n;
 }
 
-// Tries that fail come ever more rarely.
+// Backs off exponentially after a failed attempt. Returns 0, the number of skipped heartbeats.
 std::int64_t StreamPair::wait_for_calm(std::int64_t heartbeats) {
   calm_wait_ = std::min(2 * calm_wait_, kLongestWaitForCalm);
   to_simulate_ = std::max<std::int64_t>(0, heartbeats) + calm_wait_;
   return 0;
 }
 
-// Whether the last heartbeat that was taken in and those on their way are calm themselves.
+// Where a skip starts from. Empty unless the last heartbeat taken in and all heartbeats in flight
+// are calm.
 std::optional<StreamPair::CalmStart> StreamPair::calm_start(const RunBuffer& buffer,
                                                             const Calm& calm) const {
   Heard last = account_->heard();
@@ -97,14 +101,14 @@ std::optional<StreamPair::CalmStart> StreamPair::calm_start(const RunBuffer& buf
       lost, buffer.count > 0 ? buffer.at[0] : last.sent + calm.delays.least + calm.gaps.most};
 }
 
-// The calm heartbeats from the next on: at most `most`, all sent before `before`. `ahead` is moved
-// to somewhere near their end.
+// Counts the calm heartbeats from the next one on: at most `most`, all sent before `before`. Moves
+// `ahead` close to their end.
 world::Uneventful StreamPair::search(protocol::BeatSchedule& ahead, const Calm& calm,
                                      std::int64_t lost, SimInstant before,
                                      std::int64_t most) const {
   world::Uneventful all{0, 0, lost};
   for (;;) {
-    // Gaps may be drawn, so it takes some rounds to get near an instant.
+    // With jitter the gaps are random, so it takes several rounds to get close to `before`.
     const std::int64_t n =
         std::min(most - all.messages, ahead.gaps_within(before - SimInstant{ahead.due().ns}));
     if (n < kFewToPass) return all;
@@ -128,7 +132,7 @@ void StreamPair::move(protocol::BeatSchedule& schedule, std::int64_t index) cons
 }
 
 // Adds to the buffer the last heartbeats before number `end`, enough to fill the detectors'
-// windows, and moves `ahead` there. False if that would take most of the calm ones.
+// windows, and moves `ahead` there. Returns false if that needs most of the calm heartbeats.
 bool StreamPair::make_last_calm(RunBuffer& buffer, protocol::BeatSchedule& ahead,
                                 std::int64_t end) {
   const detect::Recall recall = stage_->panel.recall().value_or(detect::Recall{});

@@ -1,4 +1,4 @@
-// Runs of heartbeats from a sender whose clock is wrong. Its schedule lies on that clock.
+// Runs of heartbeats from a sender whose clock is wrong. The sender's schedule follows that clock.
 
 #include <algorithm>
 
@@ -6,10 +6,10 @@
 
 namespace flatline::sim {
 
-// As make_beats(), with at most so many of the schedule.
+// As make_beats(), but takes at most `most` heartbeats from the schedule.
 void StreamPair::make_beats_by_clock(RunBuffer& buffer, SimInstant before, std::size_t most) {
   constexpr world::Face kFace = world::Face::monotonic;
-  // Nobody asks what the clock shows at `before`: that may be years of wandering ahead.
+  // Do not read the clock at `before`: that could mean simulating years of clock wander.
   const LocalInstant beyond{std::max(kLongestTime.ns, schedule_.due().ns) + 1};
   const protocol::BeatSchedule start = schedule_;
   const std::size_t due = make_sends(buffer, schedule_, {beyond.ns}, most);
@@ -23,7 +23,7 @@ void StreamPair::make_beats_by_clock(RunBuffer& buffer, SimInstant before, std::
   };
   for (; i < due && timer < before; ++i) {
     const LocalInstant next = i + 1 < due ? buffer.due[i + 1] : schedule_.due();
-    // Of those that are due when the timer fires, only the last is sent.
+    // If several heartbeats are due when the timer fires, only the last is sent.
     if (may_skip && next <= sender_clock_.at(timer, kFace)) {
       send_row();
       continue;
@@ -32,7 +32,8 @@ void StreamPair::make_beats_by_clock(RunBuffer& buffer, SimInstant before, std::
     timer = sender_clock_.when(next, kFace, timer);
   }
   send_row();
-  // If all were lost, no arrival will make the clock forget.
+  // The clock usually drops its history in stamp(), which is not called if all heartbeats were
+  // lost.
   if (buffer.count == 0) sender_clock_.forget_before(timer_);
   timer_ = timer;
   if (i == due) return;
@@ -40,8 +41,8 @@ void StreamPair::make_beats_by_clock(RunBuffer& buffer, SimInstant before, std::
   schedule_.advance_run(buffer.bits, beyond, std::span(buffer.due).first(i));
 }
 
-// What the sender's clock showed when these heartbeats left. The clock then forgets what lies
-// before them.
+// What the sender's clock showed when these heartbeats left. The clock then drops its earlier
+// history.
 std::span<const LocalInstant> StreamPair::stamp(RunBuffer& buffer,
                                                 std::span<const SimInstant> sent) {
   if (sender_clock_.perfect()) return {};

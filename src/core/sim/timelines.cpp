@@ -1,4 +1,4 @@
-// Runs that somebody listens to: for their first trouble, and for the timeline around it.
+// Runs with a listener, which finds the first trouble or records the timeline around it.
 
 #include <algorithm>
 
@@ -28,7 +28,8 @@ void add_partitions(TimelineRecorder& recorder, const PreparedWorld& world, cons
   }
 }
 
-// Simulates the block up to `end`, or until one of the flags is set, and lets `follower` hear it.
+// Simulates the block up to `end`, or until one of the flags is set, and reports its events to
+// `follower`.
 void listen(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
             const Block& block, SimInstant end, Follower& follower,
             const std::atomic<bool>* stop = nullptr, const std::atomic<bool>* enough = nullptr) {
@@ -39,7 +40,8 @@ void listen(const PreparedWorld& world, const std::vector<JudgedSetting>& settin
   engine.run(stop, enough);
 }
 
-// The timeline of a run in which simulate(follower, until) lets the follower hear all up to then.
+// Records a timeline. simulate(follower, until) must report all events up to `until` to the
+// follower.
 template <typename Simulate>
 std::vector<TimelineEntry> record(const PreparedWorld& world, const Block& block, Duration length,
                                   std::size_t limit, SimInstant from, const Simulate& simulate) {
@@ -47,7 +49,7 @@ std::vector<TimelineEntry> record(const PreparedWorld& world, const Block& block
   const auto monitors = scenario.push.monitors_of(scenario.push.first_watched());
   TimelineRecorder recorder(limit, monitors.empty() ? NodeId{} : monitors.front(), from);
   const SimInstant end = std::min(from + length, SimInstant{scenario.duration.ns});
-  // What is done about dead nodes takes longer than to find them.
+  // Acting on a dead node takes longer than detecting it, so such a run goes on for longer.
   constexpr std::int64_t kLonger = 20;
   const SimInstant last = Follower::is_acted_on(scenario)
                               ? std::min(from + length * kLonger, SimInstant{scenario.duration.ns})
@@ -67,7 +69,7 @@ std::optional<SimInstant> first_trouble(const PreparedWorld& world,
                                         const std::atomic<bool>* stop) {
   using Watched = protocol::TeamSettings::Watched;
   const auto& team = world.scenario().team;
-  // Where one leads it is nothing that another crashes.
+  // If only a leader is watched, the crash of another member is no trouble.
   const bool one_leads =
       team && (team->whom() == Watched::leader || team->whom() == Watched::holder);
   TroubleFinder finder(!one_leads);

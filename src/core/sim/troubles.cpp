@@ -21,10 +21,11 @@ struct Recurrence {
   const world::Variation& variation;
 };
 
-// Whom it strikes: so many places, each by itself.
+// The number of places that a trouble strikes independently, and the pairs and nodes that it
+// affects there.
 struct AffectedCounts {
   double places = 0;
-  double pairs = 0, nodes = 0;  // of all places
+  double pairs = 0, nodes = 0;  // summed over all places
 
   void add(double struck_pairs, double struck_nodes) {
     if (struck_pairs <= 0) return;
@@ -34,7 +35,7 @@ struct AffectedCounts {
   }
 };
 
-// Two states in turn forget where they were at the sum of the rates at which they end.
+// The correlation time of a two-state Markov chain with these mean sojourn times.
 double memory_of_states(double one_s, double other_s) {
   return one_s > 0 && other_s > 0 ? 1 / (1 / one_s + 1 / other_s) : 0;
 }
@@ -62,10 +63,12 @@ class TroubleCollector {
   void add_faults() {
     const world::Faults& faults = scenario_.world.faults;
     const double interval_s = scenario_.push.interval.seconds();
-    // A monitor that reads what has come before its timers run errs through no stall of its own.
+    // A monitor's own stall causes false alarms only if its timers fire before it reads the waiting
+    // heartbeats.
     const bool monitors_err = scenario_.push.timers_first;
     for (const auto& each : faults.random_crashes) {
-      // Whoever is back before he was missed may still be missed before he is heard.
+      // A node that restarts before its crash is detected causes a false alarm if the deadline
+      // passes before its first new heartbeat arrives.
       const double silent_s =
           interval_s + (each.slow_start ? DurationStatistics(*each.slow_start).mean_s() : 0);
       qos::Trouble* const trouble =
@@ -75,7 +78,7 @@ class TroubleCollector {
                 return down.longer(noticed_s - silent_s) - down.longer(noticed_s);
               });
       if (trouble == nullptr) continue;
-      // Nobody errs about a node while it is down, and few do afterwards.
+      // Suspecting a crashed node is correct, so only the silence after the restart counts.
       trouble->longest_s = silent_s;
       trouble->leaves_a_trace = false;
       all_.back().cycle_s = 0;
@@ -115,8 +118,9 @@ class TroubleCollector {
     return {strikes.mean_time_between, strikes.variation};
   }
 
-  // Each run begins with a whole gap. Unless gaps are exponential, a short run sees less of the
-  // trouble than its length suggests, however often it is repeated.
+  // Each run begins with a whole gap between two occurrences. Unless the gaps are exponential, a
+  // short run therefore has fewer occurrences than the long-run rate predicts. More replications do
+  // not change that.
   void begin_with_gap(NamedTrouble& out, const Distribution& gap, double cycle_s) const {
     constexpr int kFewCycles = 10;
     const double duration_s = scenario_.duration.seconds();
@@ -131,7 +135,7 @@ class TroubleCollector {
     if (out.trouble.season < 1.0 / 2) out.out_of_reach_s = cycle_s;
   }
 
-  // Nothing is heard while it lasts.
+  // Adds a trouble during which no heartbeat arrives.
   void add_silence(const char* what, const Recurrence& recurrence, const Distribution& length,
                    const AffectedCounts& affected) {
     add(what, recurrence, length, affected,
@@ -140,7 +144,8 @@ class TroubleCollector {
         });
   }
 
-  // Null if it strikes nobody who is watched. Valid until the next one is added.
+  // Returns null if the trouble affects no watched pair. The pointer is valid until the next
+  // trouble is added.
   qos::Trouble* add(const char* what, const Recurrence& recurrence, const Distribution& length,
                     const AffectedCounts& affected, std::function<double(double)> alarms) {
     if (affected.places <= 0) return nullptr;
@@ -214,12 +219,12 @@ class TroubleCollector {
     const DurationStatistics statistics(law.laws ? law.laws->bad
                                                  : random::exponential_law(law.bad_mean));
     trouble.longest_s = statistics.mean_of_longest_s(qos::kMayBeMissed / trouble.times);
-    // A longer one makes no longer silence, unless all is lost.
+    // A longer burst means a longer silence only if the burst loses every message.
     if (law.loss_bad >= 1)
       trouble.exceeded_s = [statistics](double share) { return statistics.exceeded_s(share); };
     trouble.memory_s = memory_of_states(good_s, bad_s);
     if (law.laws) begin_with_gap(out, law.laws->good, good_s + bad_s);
-    // So many losses in a row make a false alarm; the heartbeat before them arrives.
+    // A false alarm needs one heartbeat that arrives, followed by `in_a_row` lost ones.
     trouble.alarms = [=, loss = law.loss_bad](double noticed_s) {
       const double in_a_row = std::max(0.0, std::floor(noticed_s / interval_s + 0.5));
       if (loss >= 1) return std::exp(-noticed_s / bad_s);

@@ -1,5 +1,6 @@
 #pragma once
-// The troubles of a scenario that come at random, as measures have to know them.
+// Describes the random troubles of a scenario for the confidence intervals of the measures
+// (qos/troubles.hpp).
 
 #include <string>
 #include <vector>
@@ -9,18 +10,20 @@
 
 namespace flatline::sim {
 
-/// A trouble, and what people call it.
+/// A trouble with its name for messages.
 struct NamedTrouble {
   qos::Trouble trouble;
   std::string what;  ///< "partitions"
-  /// From the beginning of one to that of the next, wherever it strikes; 0: it hardly matters.
+  /// The mean time between two occurrences anywhere in the cluster; 0 if the trouble hardly
+  /// matters.
   double cycle_s = 0;
-  double period_s = 0;  ///< Of a rate that follows the hour; else 0.
-  /// From one to the next at one place, if runs mostly end before the first; else 0.
+  double period_s = 0;  ///< The period of a diurnal rate; else 0.
+  /// The mean time between two occurrences at one place, if most runs end before the first
+  /// occurrence; else 0.
   double out_of_reach_s = 0;
 };
 
-/// All that the scenario has.
+/// All random troubles of the scenario.
 std::vector<NamedTrouble> troubles_of(const scenario::Scenario& scenario);
 
 }  // namespace flatline::sim

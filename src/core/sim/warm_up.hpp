@@ -19,12 +19,12 @@ class WarmUp {
     }
   }
 
-  /// `seen`: the heartbeats before the one that the families took in last.
+  /// `seen`: the number of heartbeats before the latest one.
   [[nodiscard]] bool is_over(const std::vector<std::unique_ptr<detect::Family>>& families,
                              std::int64_t seen) const {
     for (std::size_t row = 0; row < wanted_.size(); ++row) {
       const Row& source = panel_->rows()[row];
-      // A window that long gaps are kept out of may never fill.
+      // A detector that leaves long gaps out of its window may never fill it.
       const bool has_seen_enough = wanted_[row] > 0 && seen >= wanted_[row];
       if (!has_seen_enough && !families[source.family]->warmed_up(source.member)) return false;
     }

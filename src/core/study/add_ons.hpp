@@ -1,6 +1,6 @@
 #pragma once
-// All that the core asks of products and recordings. The groups `products` and `logs` answer in
-// the library `study`. For the core alone, without_add_ons.cpp answers.
+// The functions that the core needs from the groups `products` and `logs`. Those groups define them
+// in the library `study`. In a build of the core alone, without_add_ons.cpp defines them.
 
 #include <cstdint>
 #include <functional>
@@ -22,7 +22,8 @@ bool is_product_name(const std::string& name);
 LoadedScenario load(const std::string& given, const Overrides& overrides,
                     const std::string& folder = {});
 
-/// The state that is the verdict of the product that made these results; empty if none did.
+/// The state that counts as the verdict of the product behind these results; empty if they are not
+/// a product's.
 std::string verdict_state(const report::Source& source);
 
 /// The pause that each setting of a product survives.

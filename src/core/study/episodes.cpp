@@ -14,7 +14,7 @@ namespace {
 
 using report::Episode;
 
-constexpr double kMostEpisodeNs = 5e8;  // for nodes that have to run together
+constexpr double kMostEpisodeNs = 5e8;  // limit on the cost of a world whose nodes are coupled
 constexpr std::size_t kMostEpisodeEvents = 20'000;
 
 Duration duration_of_seconds(double seconds) {
@@ -32,8 +32,8 @@ std::optional<double> usual_partition(const world::Faults& faults) {
   return Duration{sampler.value()(std::uint64_t{1} << 63U)}.seconds();
 }
 
-// The world of the first setting, with those of the settings that it has. Each is a detector of its
-// own, with the name that the page gives it.
+// The world of the first setting, reduced to those of `settings` that belong to it. Each setting
+// becomes a detector of its own, labelled as on the page.
 std::optional<sweep::World> world_with(const sweep::Plan& plan, const report::Grid& grid,
                                        const std::vector<report::GridPoint>& settings) {
   const auto first = static_cast<std::size_t>(settings.front().cell);
@@ -119,7 +119,7 @@ std::vector<Episode> episodes_of(const std::string& folder, const report::Conclu
   crash.at_s = std::max(3.4 * interval, 0.4 * time);
   crash.end_s = crash.at_s + 1.4 * slowest + 2 * interval;
   simulate_episode(*world, crash);
-  // Where one node leads, nobody may watch the node that was struck.
+  // If only a leader is watched, the crash of this node may go unnoticed.
   if (!has_suspicion(crash)) return {};
 
   Episode partition;

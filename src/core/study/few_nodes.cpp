@@ -14,8 +14,8 @@ namespace {
 
 using Nodes = std::vector<NodeId>;
 
-// All lists of nodes that the world treats differently; nothing if some are struck as a place or at
-// a set time, or stand in zones.
+// All lists of nodes in the world's faults, link rules and clock rules. Empty if the world has
+// zones, or a fault that names a place or a single node.
 std::optional<std::vector<Nodes*>> lists_of(world::Model& model) {
   std::vector<Nodes*> out;
   if (model.zones) return std::nullopt;
@@ -34,8 +34,8 @@ std::optional<std::vector<Nodes*>> lists_of(world::Model& model) {
   return out;
 }
 
-// Takes all but the first `most` of these nodes out of the world; false if it treats them
-// differently.
+// Removes all but the first `most` of these nodes from the world's lists. Returns false, and
+// changes nothing, if the world does not treat all of them alike.
 bool kept_in(world::Model& model, const Nodes& all, std::size_t most) {
   const auto lists = lists_of(model);
   if (!lists) return false;
@@ -57,8 +57,8 @@ void set_team(scenario::Scenario& scenario, Settings team) {
   scenario.watch = std::move(team);
 }
 
-// How a member fares is decided by those that probe it, as many in a small team as in a large one.
-// What depends on their number is told to them.
+// Reduces a memberlist cluster to a sample. A member is probed equally often in a small and in a
+// large cluster. `out_of` keeps the full size for the formulas that depend on it.
 void keep_sample(scenario::Scenario& scenario) {
   constexpr std::size_t kSample = 30;
   const auto* all = std::get_if<protocol::MemberlistSettings>(&scenario.watch);

@@ -10,12 +10,12 @@
 namespace flatline::study {
 namespace {
 
-// The variance of the alarms in blocks of so many days over their mean. It is 0 if events of the
-// size `lump` explain that variance. The test is the likelihood ratio, because Pearson's would take
-// two alarms on one day of a month for a bad day.
+// The index of dispersion (variance over mean) of the alarms in blocks of `days_in_block` days.
+// Returns 0 if clusters of `lump` alarms explain the variance. This uses a likelihood-ratio test,
+// because Pearson's test would take two alarms on one day of a month for a bad day.
 double dispersion_in_blocks(const std::map<std::int64_t, double>& by_day, const WatchedDays& days,
                             std::size_t days_in_block, double lump) {
-  constexpr double kOneInThousand = 3.09;  // of the normal law
+  constexpr double kOneInThousand = 3.09;  // the 99.9 % quantile of the normal distribution
   struct Block {
     double watched = 0, alarms = 0;
   };
@@ -36,7 +36,7 @@ double dispersion_in_blocks(const std::map<std::int64_t, double>& by_day, const 
     if (block.alarms > 0) deviance += 2 * block.alarms * portable::log(block.alarms / even);
     squares += (block.alarms - even) * (block.alarms - even);
   }
-  // Wilson and Hilferty's quantile of the chi-squared law.
+  // Wilson and Hilferty's quantile of the chi-squared distribution.
   const auto freedom = static_cast<double>(blocks.size() - 1);
   const double root = 1 - 2 / (9 * freedom) + kOneInThousand * std::sqrt(2 / (9 * freedom));
   if (deviance / lump <= freedom * root * root * root) return 0;
@@ -102,7 +102,7 @@ Count AlarmTally::count_at_any_look(const WatchedDays& days) const {
 }
 
 report::Standing hold(const Count& count, double allowed, Bar bar) {
-  // A log of 30 days that lacks its last minutes is still one of a month.
+  // A log of 30 days that lacks its last minutes still counts as a month.
   constexpr double kRounding = 1.001;
   const bool is_proof = bar == Bar::proof;
   const double most = is_proof ? allowed : allowed * kRounding;

@@ -47,7 +47,8 @@ struct ScenarioFile {
 /// "-" is stdin. Throws Failure, which says so if the file is a recording or a stored replay.
 ScenarioFile read_scenario_file(const std::string& given);
 
-/// The key and the value of a --set in the words of a scenario. Throws Failure(kUsage).
+/// The key and the value of a --set, with a round trip converted to "delay". Throws
+/// Failure(kUsage).
 std::pair<std::string, std::string> in_scenario_words(const std::string& text);
 
 /// Suggests the name that is nearest to an unknown `key`, among `names` and the scenario's own
@@ -64,7 +65,7 @@ LoadedScenario validated(scenario::Document document, const std::string& folder,
 /// Applies all overrides to a file that names no product, and validates it. Throws Failure.
 LoadedScenario load_file(ScenarioFile file, const Overrides& overrides);
 
-/// Every world and cell; without `axes` only the values that the scenario itself names. Throws
+/// Plans all worlds and cells. Without `axes`, it plans only the scenario's own values. Throws
 /// Failure(kInvalid).
 sweep::Plan plan_of(const LoadedScenario& loaded, bool axes);
 

@@ -17,8 +17,9 @@ namespace {
 
 using results::ResultsFolder;
 
-// What a product's scenario says of pauses since the first edition, as settings. A folder that was
-// begun by the product's name asks the same without them.
+// The keys about pauses that products' scenarios gained after the first edition, as arguments of
+// --set. A folder of the first edition that was started by a product's name lacks these keys, but
+// still holds the same plan.
 std::vector<std::string> pauses_of_product(const sweep::Plan& plan) {
   if (!add_on::is_product_name(plan.base.name)) return {};
   const scenario::Node root = scenario::parse_node(scenario::resolved_json(plan.base), "").value();
@@ -33,8 +34,8 @@ std::vector<std::string> pauses_of_product(const sweep::Plan& plan) {
   return out;
 }
 
-// Whether the folder's own scenario, read today, gives the same plan. A key that is new since has
-// its default in both, but changes the digest.
+// Whether the folder's stored scenario gives the same plan when this version reads it. The digests
+// cannot tell: a key that was added since changes the digest, even with its default value.
 bool asks_the_same(const std::string& folder, const Noted& noted, const sweep::Plan& plan) {
   const bool has_plugin = noted.command.find(" --plugin") != std::string::npos;
   const bool has_axes = noted.command.starts_with("flatline sweep ");
@@ -65,8 +66,8 @@ void require_nobody(const std::string& folder) {
   }
 }
 
-// Writes the tables of the worlds that were done. Where they had other columns than today, they
-// stay as they are.
+// Writes the tables of the finished worlds. If their columns differ from the current ones, the
+// files stay as they are.
 void write_tables(const std::string& path, const sweep::Plan& plan, const KnownPlan& known) {
   const auto begun = results::read_begun(path);
   const auto folder = value_or_fail(ResultsFolder::open(path, known.sha256), kInputOutput);

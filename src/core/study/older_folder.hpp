@@ -9,7 +9,7 @@
 
 namespace flatline::study {
 
-/// What a folder says of the work in it.
+/// What the manifest or the progress note of a folder records about its run.
 struct Noted {
   std::string plan_sha256;
   std::string command;
@@ -17,7 +17,8 @@ struct Noted {
 };
 Noted noted_in(const std::string& folder);
 
-/// What a folder calls the plan that is asked for, and whose numbers it holds.
+/// The digest under which a folder knows the requested plan, and the edition of the folder's
+/// numbers.
 struct KnownPlan {
   std::string sha256;
   std::uint64_t edition = results::kEdition;
@@ -25,13 +26,14 @@ struct KnownPlan {
   [[nodiscard]] bool is_older() const { return edition < results::kEdition; }
 };
 
-/// As today's edition would call it, unless the folder knows the same plan by another name.
+/// Returns the plan's digest in the current edition, unless the folder holds the same plan under an
+/// older digest.
 KnownPlan known_in(const std::string& folder, const sweep::Plan& plan, const DigestOf& digest);
 
-/// Moves what an earlier edition has done into a folder inside, with tables of its rows, and hands
-/// the folder over to the plan as today's edition calls it. Throws Failure(kInputOutput), also if
-/// somebody is at work there. Of several shards that come at once (`is_shared`), one does it.
-/// REQUIRES: the folder holds begun work of that plan.
+/// Moves the work of an earlier edition into a subfolder, and writes its tables there. The folder
+/// then belongs to the plan with the current digest `to`. If several shards start at once
+/// (`is_shared`), only one of them does this. Throws Failure(kInputOutput), also if another process
+/// works in the folder. REQUIRES: the folder holds unfinished work of that plan.
 void hand_over(const std::string& folder, const sweep::Plan& plan, const KnownPlan& from,
                const std::string& to, bool is_shared);
 

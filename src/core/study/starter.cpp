@@ -112,8 +112,8 @@ Duration round_above(Duration time) {
   return found == usual_times().end() ? usual_times().back() : *found;
 }
 
-// `kept`, and round times from `least` to `most`. Where there are too many, those go first that
-// lie closest between their neighbours.
+// The values of an axis: `kept`, and the round times from `least` to `most`. While there are too
+// many, the value whose neighbours are closest together is dropped.
 Times axis_between(Duration least, Duration most, const Times& kept) {
   constexpr std::size_t kMostValues = 10;
   constexpr double kTooClose = 1.15;
@@ -194,7 +194,8 @@ Duration interval_of(const Starter& starter) {
                     kLongestInterval);
 }
 
-// Short intervals belong to a fast network and calm machines, whose troubles are short.
+// The factor by which the example delays and troubles are shortened. A short interval suggests a
+// fast network and calm machines.
 std::int64_t calmer_for(Duration interval) {
   return interval >= milliseconds(300) ? 1 : interval >= milliseconds(30) ? 10 : 100;
 }

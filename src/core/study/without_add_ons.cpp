@@ -1,4 +1,4 @@
-// Answers study/add_ons.hpp for the core alone, which knows no product and reads no recording.
+// Implements study/add_ons.hpp for the core alone, which knows no product and reads no recording.
 
 #include "flatline/study/shipped.hpp"
 #include "study/add_ons.hpp"

@@ -12,7 +12,7 @@
 namespace flatline::sweep {
 namespace {
 
-// "1/year", however the scenario says it.
+// The rate in a normal form such as "1/year", however the scenario wrote it.
 std::string rate_text(double monthly) {
   constexpr int kDigits = 6;
   for (const auto& [days, name] :

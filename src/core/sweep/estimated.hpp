@@ -18,7 +18,7 @@ std::vector<std::string> estimate_columns();
 /// The estimate of one world.
 class Estimated {
  public:
-  /// Nothing if `go_on` ends it. REQUIRES: the world's scenario has "down_to".
+  /// Empty if `go_on` stops the work. REQUIRES: the world's scenario has "down_to".
   static std::optional<Estimated> of(const World& world, const rare::GoOn& go_on);
 
   /// Puts the estimate of a row in place of the rates that were counted in `tally`.

@@ -29,7 +29,7 @@ double messages_per_round(const protocol::MemberlistSettings& memberlist) {
   return kWithAnswer * number_of(memberlist.members);
 }
 
-// One leads.
+// The leader sends to each follower, and each follower answers.
 double messages_per_round(const protocol::RaftSettings& raft) {
   return kWithAnswer * (number_of(raft.members) - 1);
 }
@@ -58,7 +58,7 @@ double messages_per_round(const protocol::QuorumSettings& quorum) {
   double asked = number_of(quorum.of);
   if (quorum.product == Product::orleans)
     asked = std::min(others, static_cast<double>(quorum.probed));
-  // One in a second, and each other member at least once in a round.
+  // A node pings one member per second, and every other member at least once per round.
   if (quorum.product == Product::redis_cluster) asked = std::max(others, quorum.pace().seconds());
   return kWithAnswer * monitors * asked;
 }

@@ -19,7 +19,7 @@ constexpr std::int64_t kTimelineSearch = 2'000'000;  // heartbeats: less than ha
 constexpr std::int64_t kLevelsPerBeat = 20;
 
 sim::Block shown_senders(const scenario::Scenario& scenario) {
-  // Of those who act on each other more are shown, or who led might be missing.
+  // A team shows more members, so that its leader is likely to be among them.
   const std::size_t most = scenario.team ? 2 * kTimelineSenders : kTimelineSenders;
   return {0, 0, std::min(most, scenario.push.from.size())};
 }
@@ -78,7 +78,7 @@ std::string timeline_csv(const World& world, const std::vector<sim::TimelineEntr
     const auto row = std::find_if(rows.begin(), rows.end(), [&](const sim::JudgedRow& each) {
       return each.tallied == entry.row;
     });
-    // Not all that members hold of each other has a row.
+    // Some states that members assign to each other have no row.
     if (verdict && row == rows.end()) continue;
     csv += format_number(static_cast<double>(entry.at.ns) * 1e-9, 12) + "," +
            cluster.name(entry.monitored) + "," + cluster.name(entry.monitor) + ",";

@@ -30,7 +30,8 @@ double power_of_two(double whole) {
 void take_exp(double* x, std::size_t n) {
   // e^x is 0 from here on.
   constexpr double kLeast = -800;
-  // Two factors reach the smallest doubles. The first product is exact, so only one rounds.
+  // The power of two is split into two factors, so that it can reach subnormal doubles. The first
+  // product is exact, so the result is rounded only once.
   constexpr double kFirstScale = 512;
   ForPart<double> rest, scale;
   for (std::size_t i = 0; i < n; ++i) {
@@ -75,7 +76,7 @@ std::uint64_t CorrelatedDraws::next(SimInstant t, std::uint64_t fresh) {
 }
 
 void CorrelatedDraws::next_run(std::span<const SimInstant> sent, std::span<std::uint64_t> bits) {
-  // The first has its gap, if any, to a message before the run.
+  // The gap of the first message reaches back before the run, so next() handles it.
   bits[0] = next(sent[0], bits[0]);
   const std::size_t n = sent.size() - 1;
   if (n == 0) return;

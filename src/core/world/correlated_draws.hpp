@@ -1,6 +1,6 @@
 #pragma once
-// Draws of delays that hang together: normal scores that follow an Ornstein-Uhlenbeck process,
-// looked at when messages are sent. Each draw by itself is uniform.
+// Draws for correlated delays. Their normal scores follow an Ornstein-Uhlenbeck process, which is
+// sampled when a message is sent. The marginal distribution of each draw is uniform.
 
 #include <cstdint>
 #include <optional>
@@ -17,11 +17,12 @@ class CorrelatedDraws {
   /// The draw of a message offered at `t`; `fresh` are its own 64 bits. REQUIRES: `t` never goes
   /// back.
   [[nodiscard]] std::uint64_t next(SimInstant t, std::uint64_t fresh);
-  /// next() for many: their draws replace their own `bits`. REQUIRES: 1 to kPart messages.
+  /// next() for a run of messages. Replaces their fresh `bits` by their draws. REQUIRES: 1 to kPart
+  /// messages.
   void next_run(std::span<const SimInstant> sent, std::span<std::uint64_t> bits);
 
  private:
-  // How much of the score outlasts a gap, and how much is new.
+  // The weights of the old score and of the innovation after a gap.
   struct Weights {
     double keep = 0, renew = 1;
   };
@@ -29,7 +30,7 @@ class CorrelatedDraws {
 
   double tau_ns_;
   double score_ = 0;
-  Weights weights_;  // after gap_
+  Weights weights_;  // cached for gap_
   Duration gap_{-1};
   std::optional<SimInstant> last_;
 };

@@ -1,5 +1,5 @@
-// Many messages of one link at once. Each step works on a whole part of the run: the delays, what
-// is added to them, the losses, the queue and the order.
+// Transmits a run of messages over one link. Each step handles a whole part of the run: the delays,
+// the extra delays, the losses, the queue and the order.
 
 #include <algorithm>
 #include <bit>
@@ -26,7 +26,7 @@ class Link::Part {
   void transmit(std::int64_t bytes, SimInstant* arrival, Incidents& incidents);
 
  private:
-  // In delay_ns_: the message is lost.
+  // The value in delay_ns_ that marks a lost message.
   static constexpr std::int64_t kLost = std::numeric_limits<std::int64_t>::max();
 
   template <typename Value>
@@ -53,14 +53,14 @@ class Link::Part {
   std::span<const SimInstant> sent_;
   std::uint64_t first_;
   std::size_t begin_;
-  ForPart<std::int64_t> delay_ns_;  // by the law of the delay
-  ForPart<std::int64_t> extra_ns_;  // on top of it; a copy has the same
-  bool is_plain_ = true;            // extra_ns_ is unused: all get the shift of the link
+  ForPart<std::int64_t> delay_ns_;  // drawn from the link's distribution
+  ForPart<std::int64_t> extra_ns_;  // added to the delay, also to that of a duplicate
+  bool is_plain_ = true;            // extra_ns_ is unused: each extra is the link's shift
 };
 
 std::size_t Link::Part::first_from(SimInstant until, std::size_t i) const {
   if (sent_.back() < until) return sent_.size();
-  // Where things change at every message, a search would take longer.
+  // A shortcut for states that change at every message, where a binary search would be slower.
   if (i + 1 == sent_.size() || sent_[i + 1] >= until) return i + 1;
   const auto later = sent_.subspan(i + 1);
   return static_cast<std::size_t>(std::lower_bound(later.begin(), later.end(), until) -
@@ -127,7 +127,7 @@ void Link::Part::lose() {
   }
 }
 
-// What is lost on the link does not wait for it.
+// A message that the link loses does not enter the queue.
 void Link::Part::pass_queue(Bottleneck& queue, std::int64_t bytes) {
   ForPart<Duration> passing;
   const auto delays = used(delay_ns_);
@@ -163,7 +163,7 @@ void Link::Part::arrive(SimInstant* arrival) const {
   arrive_with([ns = extra_ns_.data()](std::size_t i) { return ns[i]; }, arrival);
 }
 
-// A lost message is never overtaken, and holds nobody up.
+// On a FIFO link no message arrives before an earlier one. Lost messages delay no others.
 void Link::Part::keep_order(SimInstant* arrival, std::size_t from, std::size_t end) {
   if (!link_.fifo_) return;
   SimInstant last = link_.last_arrival_;
@@ -197,8 +197,8 @@ void Link::Part::copy_and_keep_order(SimInstant* arrival, Incidents& incidents) 
   keep_order(arrival, ordered, n);
 }
 
-// A message that is given up takes those behind it along, and they never reach the queue. So the
-// messages go in turn.
+// When TCP gives up on a message, it also drops the messages behind it, and they never reach the
+// queue. So this loop handles one message at a time.
 void Link::Part::send_reliably(std::int64_t bytes, SimInstant* arrival, Incidents& incidents) {
   Connection& connection = *link_.extras_->connection;
   Bottleneck* const queue = link_.extras_->queue.get();

@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::int64_t kWord = 64;  // messages
 
-// Bit i is set if message i of `word` ends so many losses in a row. `before` is the word before it.
+// Bit i of the result is set if message i of `word` ends a run of `in_a_row` losses. `before` is
+// the previous word.
 std::uint64_t ends_of_runs(std::uint64_t before, std::uint64_t word, std::int64_t in_a_row) {
   for (std::int64_t known = 1; known < in_a_row && word != 0;) {
     const std::int64_t step = std::min(known, in_a_row - known);
@@ -33,7 +34,8 @@ bool has_two_in_a_row(std::uint64_t before, std::span<const std::uint64_t> words
   return ends != 0;
 }
 
-// Where the first run of losses ends, counted in messages; the number of all if none does.
+// The index of the message that ends the first run of `in_a_row` losses, or the number of messages
+// if there is no such run.
 std::int64_t first_end(std::uint64_t before, std::span<const std::uint64_t> words,
                        std::int64_t in_a_row) {
   if (in_a_row > 1 && !has_two_in_a_row(before, words)) return std::ssize(words) * kWord;
@@ -92,7 +94,7 @@ Uneventful Link::uneventful(std::uint64_t first, std::int64_t n, const random::T
   Uneventful out;
   std::uint64_t before = ~(UINT64_MAX >> lost_before);
   std::array<std::uint64_t, 16> room{};
-  // Parts grow with the distance, so that little is drawn in vain where trouble is near.
+  // The steps grow with the distance searched, so that few draws are wasted if the calm ends soon.
   for (bool goes_on = n > 0; goes_on;) {
     const std::int64_t left = n - out.messages;
     const std::int64_t wanted = std::min(4 + out.messages / kWord, (left - 1) / kWord + 1);

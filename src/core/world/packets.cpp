@@ -10,7 +10,7 @@
 namespace flatline::world {
 namespace {
 
-// Lanes side by side. As arrays, the compiler would keep sums from row to row in memory.
+// Vector types. With arrays, the compiler would keep the running sums in memory.
 using Four = std::int64_t __attribute__((vector_size(32)));
 using FourWords = std::uint64_t __attribute__((vector_size(32)));
 using Eight = std::int64_t __attribute__((vector_size(64)));
@@ -70,7 +70,7 @@ void Packets::draw_next() {
 }
 
 void Packets::add_up_one_by_one() {
-  // Later than anything happens, and a gap more does not overflow.
+  // An instant beyond every run, to which one more gap can be added without overflow.
   constexpr std::int64_t kBeyond = 4 * kLongestTime.ns;
   std::int64_t at = begin_.ns;
   for (std::size_t i = 0; i < size(); ++i) {

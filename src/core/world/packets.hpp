@@ -1,7 +1,7 @@
 #pragma once
-// The packets of a queue's cross traffic, a block at a time. Each packet costs a draw, and they are
-// many. So a block also knows, from vector lanes, what work its packets alone would leave: a queue
-// that loses none of them need not take them one by one.
+// The packets of a queue's cross traffic, drawn a block at a time. Packets are many, so each block
+// also computes, with vector instructions, the backlog that its packets alone would cause. A queue
+// that drops none of them can then skip over them.
 
 #include <algorithm>
 #include <array>
@@ -16,7 +16,7 @@
 
 namespace flatline::world {
 
-/// Memory that begins with a cache line.
+/// Allocates memory that is aligned to a cache line.
 template <typename T>
 struct LineAllocator {
   using value_type = T;
@@ -31,14 +31,14 @@ struct LineAllocator {
 
 class Packets {
  public:
-  /// Each packet brings `packet` of work, and each nanosecond takes off `rate`. `bounded`: peak()
-  /// will be asked for. The first block is drawn at once.
+  /// Each packet brings `packet` of work, and each nanosecond serves `rate` of it. `bounded`:
+  /// peak() will be asked for. The first block is drawn at once.
   Packets(CrossTraffic cross, const random::Stream& draws, SimInstant begin, std::int64_t rate,
           __int128 packet, bool bounded);
 
   /// Replaces the block by the one after it.
   void draw_next();
-  /// Later blocks are larger, which is quicker.
+  /// Switches to larger blocks, which are faster.
   void draw_ahead();
 
   [[nodiscard]] std::size_t size() const { return at_.size(); }
@@ -56,11 +56,11 @@ class Packets {
   /// When the block's last packet comes.
   [[nodiscard]] SimInstant last() const { return {begin_.ns + at_.back()}; }
 
-  /// So many instants are sought at once.
+  /// seek() handles up to this many instants at once.
   static constexpr std::size_t kSought = 16;
-  /// For each of `times`, the slot of the first packet that has not come by then. Returns how many
-  /// of `times` it has found: the first kSought, as far as they lie before last().
-  /// REQUIRES: they ascend, and none lies before the last packet of the block before.
+  /// For each of `times`, writes the slot of the first packet that arrives later. Returns how many
+  /// of `times` it handled: at most kSought, and only those before last(). REQUIRES: the times
+  /// ascend, and none precedes the last packet of the previous block.
   std::size_t seek(std::span<const SimInstant> times,
                    std::array<std::size_t, kSought>& slots) const;
   /// The same for one instant. REQUIRES: it lies before last().
@@ -70,26 +70,28 @@ class Packets {
     return ((slot % kLanes) << depth_bits_) + slot / kLanes;
   }
 
-  /// Whether the work and the service of a whole block stay below 2^61. The rest REQUIRES that.
+  /// Whether the work and the service of a whole block stay below 2^61. The functions below REQUIRE
+  /// that.
   [[nodiscard]] bool is_small() const { return is_small_; }
-  /// What the service could have done from the block's begin until `t`, less the work of the first
-  /// `come` packets. A queue holds what it has spent idle or on other work, less this lead.
+  /// The service capacity from the start of the block until `t`, minus the work of the first `come`
+  /// packets. A queue's backlog is the capacity that it left idle or spent on other work, minus
+  /// this lead.
   [[nodiscard]] std::int64_t lead(SimInstant t, std::size_t come) const {
     return rate_ * (t - begin_).ns - static_cast<std::int64_t>(come) * packet_;
   }
-  /// What the service of an empty queue that holds everything spends idle, until the packet before
-  /// this slot comes.
+  /// The capacity that an unbounded, initially empty queue leaves idle until the packet before this
+  /// slot arrives.
   [[nodiscard]] std::int64_t idle_before(std::size_t slot) const {
     const std::int64_t of_lane = done_[slot] - static_cast<std::int64_t>(number(slot)) * packet_;
     return std::max(of_lane, idle_before_[slot % kLanes]);
   }
-  /// The work that the packets leave in such a queue, just after the last.
+  /// The backlog of such a queue just after the last packet.
   [[nodiscard]] std::int64_t work_left() const { return left_; }
-  /// The most work that there is just after any packet.
+  /// The largest backlog just after any packet.
   [[nodiscard]] std::int64_t peak() const { return peak_; }
 
  private:
-  // The packets lie as random::fill_lanes() draws them.
+  // The packets have the layout of random::fill_lanes().
   static constexpr std::size_t kLanes = random::kSampleLanes;
   static constexpr int kLeastDepthBits = 3, kMostDepthBits = 6;
   static constexpr std::size_t kMost = kLanes << kMostDepthBits;
@@ -114,11 +116,12 @@ class Packets {
   bool bounded_, is_small_ = false, has_small_steps_ = false;
   int depth_bits_ = 0, next_depth_bits_ = kLeastDepthBits;
   SimInstant begin_;           // when the packet before the block came
-  std::int64_t fraction_ = 0;  // of the instant of the block's last packet
+  std::int64_t fraction_ = 0;  // of a nanosecond, at the block's last packet
   Rows at_;                    // since begin_
-  // The service from begin_ on by which the packet before is done, as far as its own lane shows.
+  // For each packet, the service since begin_ at which the previous packet is done. Only the
+  // packets of the same lane count.
   Rows done_;
-  Row idle_before_{};  // what the lanes before show of the service that found nothing to do
+  Row idle_before_{};  // by lane: the idle capacity that the earlier lanes imply
   std::int64_t left_ = 0, peak_ = 0;
 };
 

@@ -1,6 +1,6 @@
-// Which packets of a block have come by an instant. A search takes three steps of seven
-// comparisons: for the lane, for the group of eight rows, and for the row. No comparison needs a
-// branch, and none waits for another of its step.
+// Finds which packets of a block have arrived by an instant. The search has three steps of seven
+// comparisons: for the lane, for the group of eight rows, and for the row. The comparisons of a
+// step are independent and need no branch.
 
 #include <bit>
 
@@ -16,7 +16,8 @@ namespace {
 
 constexpr std::size_t kRow = random::kSampleLanes, kGroupOfRows = 8 * kRow;
 
-// Without a sign, each comparison is one addition with carry.
+// Counts how many of seven values are at most `since`. As unsigned numbers, each comparison is one
+// addition with carry.
 template <std::size_t kApart>
 std::size_t count_of_seven(const std::int64_t* first, Duration since) {
   const auto beyond = static_cast<std::uint64_t>(since.ns) + 1;

@@ -1,13 +1,13 @@
 #pragma once
-// A link works on a run of messages part by part. What it notes about a part lies on the stack and
-// not in the link, because links are many.
+// A link transmits a run of messages in parts. The scratch arrays of a part lie on the stack,
+// because a copy in each of the many links would take too much memory.
 
 #include <array>
 #include <cstddef>
 
 namespace flatline::world {
 
-/// Messages of a run taken at a time.
+/// The number of messages in a part.
 inline constexpr std::size_t kPart = 256;
 
 template <typename Value>

@@ -26,10 +26,10 @@ struct Spelling {
 struct Refusal {
   const char* text;
   const char* why;
-  const char* expected;  // a part of it
+  const char* expected;  // a part of the problem's text
 };
 
-// Small numbers that every unit can have, from one seed.
+// Reproducible random numbers that are small enough for every unit.
 class Draws {
  public:
   std::int64_t below(std::int64_t end) {

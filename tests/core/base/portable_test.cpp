@@ -13,7 +13,7 @@ namespace {
 
 constexpr double kInfinity = std::numeric_limits<double>::infinity();
 
-/// How far off, in units of 2^-52 of the right value.
+/// The relative error, in units of 2^-52.
 double error_of(double found, long double right) {
   return static_cast<double>(std::fabs((found - right) / right) * 0x1p52L);
 }
@@ -56,7 +56,7 @@ TEST_CASE("portable functions keep to the ends of their range") {
 }
 
 TEST_CASE("portable functions give the same bits everywhere") {
-  // A sum that changes with the last bit of any of them. It was computed on x86-64 with and without
+  // A sum that changes with the last bit of any result. It was computed on x86-64 with and without
   // FMA.
   double sum = 0;
   for (int i = 1; i <= 1000; ++i) {

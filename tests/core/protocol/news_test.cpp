@@ -19,7 +19,7 @@ TEST_CASE("news: what was passed on least often comes first, among few and among
     News news;
     std::vector<std::pair<Item, std::uint32_t>> plain;
     for (std::uint32_t step = 0; step < 6000; ++step) {
-      // Busy times and calm ones take turns, so that it fills and empties.
+      // Busy times and calm ones take turns, so that the list fills and empties.
       if (step % 2000 < 1000 && draw() % 8 != 0) {
         const Item item{static_cast<std::uint32_t>(draw() % members), {}, step};
         news.add(item, store);

@@ -1,4 +1,5 @@
-// Equal settings that met troubles of their own, for the same time or not: who is called different?
+// How often equal settings are wrongly called different if they met different troubles, with equal
+// or unequal exposure.
 #include <algorithm>
 #include <cmath>
 #include <vector>
@@ -26,7 +27,7 @@ class FixedDraws {
   std::uint64_t state_;
 };
 
-// Troubles that begin by themselves, and make false alarms for as long as they last. In days.
+// A trouble that begins at random, and causes false alarms while it lasts. Times are in days.
 struct AlarmSource {
   double every = 1;    ///< Mean time from the end of one to the beginning of the next.
   double length = 0;   ///< Mean; 0: one false alarm.

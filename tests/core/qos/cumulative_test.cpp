@@ -21,7 +21,8 @@ struct Booked {
   [[nodiscard]] DetectionPoints points() const { return ended_at(points_of(bins), longest); }
 };
 
-// Round times meet edges. Some parts are empty, and some end at the last edge but one.
+// Random times. Round ones fall exactly on edges of bins. Some parts are empty, and some end at the
+// second last edge.
 Booked some_times(std::mt19937_64& bits) {
   DetectionHistogram histogram;
   Booked out;

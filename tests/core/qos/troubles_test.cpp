@@ -25,7 +25,8 @@ TEST_CASE("batches much longer than a trouble are independent, much shorter ones
   CHECK(batches.alike(0) == 1);
   CHECK(batches.alike(1) == Approx(1).epsilon(1e-3));
   CHECK(batches.alike(1e9) == Approx(20).epsilon(1e-3));
-  // One memory a batch: (1 - (1 - e^-20) / 20) / (1 - (1 - e^-1)) = 0.95 / 0.367879.
+  // A batch lasts one correlation time: (1 - (1 - e^-20) / 20) / (1 - (1 - e^-1)) = 0.95 /
+  // 0.367879.
   CHECK(batches.alike(3600) == Approx(0.95 / 0.367879).epsilon(1e-5));
   CHECK(Batches{3600, 1}.alike(1e9) == 1);  // each replication begins anew
 }
@@ -33,7 +34,7 @@ TEST_CASE("batches much longer than a trouble are independent, much shorter ones
 TEST_CASE("a rate leaves room for troubles that the run may have missed") {
   const Batches batches{3600, 20};
   const std::vector<Trouble> rare{partition(0.5, 600)}, frequent{partition(50, 600)};
-  // Half a partition a run strikes 100 pairs, or 50 nodes.
+  // A run has 0.5 partitions on average, and each strikes 100 pairs, or 50 nodes.
   CHECK(Outlook(rare, batches, false).for_alarms({}, 7, {60}).missing == Approx(50));
   CHECK(Outlook(rare, batches, true).for_alarms({}, 7, {60}).missing == Approx(25));
   // Half of the crashes are noticed within its length.
@@ -59,8 +60,8 @@ TEST_CASE("a detector that looks back may meet longer troubles than a run has sh
   std::vector<Trouble> stalls{partition(50, 60)};
   stalls[0].pairs = 1;
   stalls[0].exceeded_s = [](double share) { return -60 * std::log(share); };
-  // Each of them tells for 1000 s: a share of 0.001 of 10^6 s is one of the 50. The run surely has
-  // one as long as kMayBeMissed of the 50 are.
+  // Each stall affects the detector for 1000 s, so one of the 50 stalls fills a share of 0.001 of
+  // 10^6 s. The run almost surely has a stall of the length that kMayBeMissed of the 50 reach.
   const auto longer = [&](double rest, double window_s) {
     return Outlook(stalls, batches, false).longer_than_seen(rest, 1e6, window_s);
   };

@@ -37,7 +37,7 @@ Distribution mixture_of(const Distribution& rare, const Distribution& usual) {
   return law;
 }
 
-// The generator backwards: a stream whose draw of that index is `draw`.
+// Inverts the generator: returns a stream whose draw at `index` is `draw`.
 Stream stream_with(std::uint64_t index, std::uint64_t draw, std::uint64_t key) {
   const auto unshifted = [](std::uint64_t word, int shift) {
     return word ^ word >> shift ^ word >> 2 * shift;
@@ -52,7 +52,7 @@ Stream stream_with(std::uint64_t index, std::uint64_t draw, std::uint64_t key) {
   return {counter - (index + 1) * kWeyl, key};
 }
 
-// A word, and those at each power of two from it on both sides, round and round.
+// The word, and the word plus and minus each power of two, modulo 2^64.
 std::vector<std::uint64_t> around(std::uint64_t word) {
   std::vector<std::uint64_t> words{word};
   for (int bit = 0; bit < 53; ++bit)

@@ -1,6 +1,6 @@
 // Grids of timeouts and phi thresholds over long runs. The lowest settings err often, so the marks
-// in vector lanes and the brief steps do most of the work. They must book what judging each
-// heartbeat by itself does, with every instruction set.
+// in vector lanes and the booking of short mistakes do most of the work. They must book what
+// judging each heartbeat by itself does, with every instruction set.
 
 #include <array>
 #include <string>

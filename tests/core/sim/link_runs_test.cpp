@@ -15,7 +15,7 @@ struct KindOfLink {
   std::function<void(world::LinkRule&)> make;
 };
 
-// Heartbeats are 100 ms apart. Those that a stall of 1 s has held arrive in any order.
+// Heartbeats are 100 ms apart. Those that a stall of 1 s has held back arrive in any order.
 void record_stalls(world::LinkRule& link) {
   Dice dice(1);
   random::Distribution delays, stalls;

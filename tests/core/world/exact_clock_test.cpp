@@ -160,7 +160,7 @@ TEST_CASE("a clock answers as a plain one does, in any order and however far ahe
       REQUIRE((clock.step_in(t, later) == plain.step_in(t, later)));
       if (reading > shown && face == Face::monotonic)
         REQUIRE(plain.monotonic(plain.when(reading, face, t)) - reading <= clock.overshoot().ns);
-      // Now and then to the next change of the rate exactly.
+      // Sometimes jump exactly to the next change of the rate.
       known += bits() % 8 == 0
                    ? Clock::kWanderStep - Duration{(known - plain.begin).ns % Clock::kWanderStep.ns}
                    : Duration{any_size(bits, seconds(5).ns)};

@@ -1,4 +1,5 @@
-// Runs on links with anything extra: what sending one by one gives, with every instruction set.
+// On links with extra features, a run gives the same result as sending each message by itself, with
+// every instruction set.
 
 #include <algorithm>
 #include <cstdint>
@@ -121,7 +122,7 @@ std::vector<SimInstant> some_sends(Choices& choose, SimInstant begin) {
   return sent;
 }
 
-// What a run tells, in the form of single messages.
+// The result of a run, as one Passage for each message.
 std::vector<Passage> passages_of_run(Link& link, std::span<const SimInstant> sent,
                                      std::uint64_t first) {
   std::vector<SimInstant> arrival(sent.size());
@@ -249,13 +250,14 @@ TEST_CASE("a queue that takes packets together gives what it would give packet b
   });
 }
 
-// A delay shows only the first bits of its draw, and a wrong last bit would show once in a million.
+// Compares the draws, not the delays: a delay depends on the top bits of its draw, so a wrong last
+// bit would show only once in a million.
 TEST_CASE("correlated draws of a run have all the bits of single ones") {
   with_each_instruction_set([] {
     for (std::uint64_t seed = 1; seed <= 200; ++seed) {
       Choices choose(seed);
       const Duration tau{std::int64_t{1} << choose.below(50)};
-      // Up to where nothing of the score is left, not even as the smallest double.
+      // Gaps so long that the weight of the old score underflows to 0.
       const std::int64_t longest = 1 + std::min(tau.ns, hours(1).ns) * choose.of({1, 40, 900});
       CorrelatedDraws together(tau), single(tau);
       std::vector<SimInstant> sent;
