@@ -8,10 +8,10 @@
 
 namespace flatline {
 
-/// write_whole() may change so many characters, however few digits the number has.
+/// write_whole() may overwrite this many characters, even for a short number.
 inline constexpr std::size_t kRoomForWhole = 40;
 
-/// Writes the digits and gives their end. It makes eight at a time, in one word.
+/// Writes the digits and returns their end. It converts eight digits at a time, in one 64-bit word.
 /// REQUIRES: the number is not negative.
 inline char* write_whole(char* out, __int128 number) {
   constexpr std::uint64_t kEight = 100'000'000;

@@ -1,6 +1,6 @@
 #pragma once
-// The steps of plain_exp(): e^x = 2^multiple e^rest. A loop that takes each step for many x in turn
-// fills vector lanes, and gives the same bits.
+// The steps of plain_exp(): e^x = 2^multiple e^rest. A loop that applies one step to many x can be
+// vectorised, and gives the same bits.
 
 #include <cmath>
 
@@ -17,7 +17,7 @@ inline double rest_of(double x, double multiple) {
   return (x - multiple * kLn2High) - multiple * kLn2Low;
 }
 
-/// The series of e^rest begins with a sum of 1, and takes in k = kTerms, kTerms - 1 ... 1.
+/// To sum the series of e^rest, start with 1 and call with_term() for k = kTerms down to 1.
 inline constexpr int kTerms = 18;
 inline double with_term(double sum, double rest, int k) {
   return 1 + sum * rest / k;

@@ -1,6 +1,6 @@
 #pragma once
 // The vector instructions in use. Loops over blocks of draws and of heartbeats exist for each of
-// these sets; all give the same bits, so the choice moves time and nothing else.
+// these sets; all give the same bits, so the choice affects only speed.
 
 #include <cstdint>
 #include <optional>

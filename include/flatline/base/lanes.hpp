@@ -1,6 +1,7 @@
 #pragma once
-// Loops in vector lanes. A loop is written once, in plain C++, and compiled for each instruction
-// set. Only the loop is compiled wide: a whole file that was would crash on an older machine.
+// Vectorised loops. A loop is written once, in plain C++, and compiled for each instruction set.
+// Only the loop gets the wider instructions: a whole file compiled with them would crash on an
+// older machine.
 
 #include <cstddef>
 #include <cstdint>
@@ -59,7 +60,8 @@ std::uint64_t signs_of(std::size_t first, std::size_t n, Value value) {
   return word;
 }
 
-/// Copies n instants from one time line to another that shows the same.
+/// Copies n instants to another type of instant. The caller knows that both clocks show the same
+/// time.
 template <typename From, typename To>
 void copy_instants(const From* from, std::size_t n, To* to) {
   static_assert(sizeof(From) == sizeof(from->ns) && sizeof(To) == sizeof(From) &&

@@ -8,7 +8,7 @@
 
 namespace flatline::layout {
 
-/// The width where none is known.
+/// The width to use if that of the terminal is unknown.
 inline constexpr std::size_t kUsualWidth = 80;
 
 /// Characters, not bytes: text may be UTF-8.

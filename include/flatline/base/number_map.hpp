@@ -1,5 +1,6 @@
 #pragma once
-// Values by a small number, such as that of a member: mostly none or a few, sometimes thousands.
+// A map whose keys are small numbers, such as those of members. It is made for few entries, but
+// stays fast with thousands.
 
 #include <algorithm>
 #include <bit>
@@ -13,13 +14,13 @@
 
 namespace flatline {
 
-/// Finds, adds and removes in constant time. An entry is known by its member `about`, which must
-/// not change. `Entries` is a vector of them. Adding and removing move entries.
+/// Finds, adds and removes in constant time. The key of an entry is its member `about`, which must
+/// not change. `Entries` is a vector of entries. Adding and removing may move other entries.
 template <typename Entry, typename Entries = std::vector<Entry>>
 class NumberMap {
  public:
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
-  /// In an order that follows from what was added and removed, and from no hash.
+  /// The order depends only on what was added and removed, not on a hash.
   [[nodiscard]] auto begin() { return entries_.begin(); }
   [[nodiscard]] auto end() { return entries_.end(); }
 
@@ -35,12 +36,12 @@ class NumberMap {
     return nullptr;
   }
 
-  /// Begins to fetch what find() reads first, so that several searches wait for memory together.
+  /// Prefetches what find() reads first, so that the cache misses of several searches overlap.
   void expect(std::uint32_t about) const {
     if (slots_) prefetch(&slots_[home_of(about)]);
   }
 
-  /// REQUIRES: there is none with its number.
+  /// REQUIRES: no entry has the same key.
   Entry& add(Entry entry) {
     entries_.push_back(std::move(entry));
     if (needs_slots(entries_.back().about)) {
@@ -51,7 +52,7 @@ class NumberMap {
     return entries_.back();
   }
 
-  /// REQUIRES: it is one of these.
+  /// REQUIRES: `entry` is in this map.
   void erase(Entry& entry) {
     const auto place = static_cast<std::size_t>(&entry - entries_.data());
     if (slots_) free_slot(slot_of(entry.about));
@@ -75,7 +76,7 @@ class NumberMap {
   }
 
  private:
-  static constexpr std::size_t kFew = 8;  // are looked for one by one
+  static constexpr std::size_t kFew = 8;  // up to this size, the search is linear
   static constexpr std::uint32_t kFree = UINT32_MAX;
   struct Slot {
     std::uint32_t about = 0, place = kFree;
@@ -85,7 +86,7 @@ class NumberMap {
   [[nodiscard]] std::uint32_t home_of(std::uint32_t about) const {
     return is_direct_ ? about & mask_ : (about * 0x9e3779b9U) >> shift_;
   }
-  // Where it is, or belongs.
+  // The slot that holds the key, or the free slot where the key belongs.
   [[nodiscard]] std::uint32_t slot_of(std::uint32_t about) const {
     std::uint32_t at = home_of(about);
     while (!is_direct_ && slots_[at].place != kFree && slots_[at].about != about)
@@ -110,7 +111,7 @@ class NumberMap {
     slots_ = std::make_unique<Slot[]>(std::size_t{mask_} + 1);
     for (std::size_t place = 0; place < size(); ++place) note(place);
   }
-  // Those behind it move up, or a search for them would end at the gap.
+  // Moves later slots into the gap, because linear probing would otherwise stop there.
   void free_slot(std::uint32_t gap) {
     for (std::uint32_t at = (gap + 1) & mask_; !is_direct_ && slots_[at].place != kFree;
          at = (at + 1) & mask_) {
@@ -121,10 +122,10 @@ class NumberMap {
     slots_[gap] = {};
   }
 
-  std::unique_ptr<Slot[]> slots_;  // none while there are few
+  std::unique_ptr<Slot[]> slots_;  // null while the search is linear
   std::uint32_t mask_ = 0;
   std::uint8_t shift_ = 0;
-  bool is_direct_ = false;  // the numbers lie so close that each has a slot of its own
+  bool is_direct_ = false;  // the keys are so dense that they index the slots directly
   Entries entries_;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// Opens what a path names: a file on disk, or one that the program has inside itself.
+// Opens what a path names: a file on disk, or one that is embedded in the program.
 
 #include <cstddef>
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace flatline {
 
-/// The paths of what the build put into the program begin with this, and go on as in the source
-/// tree: "built-in:scenarios/monitoring.json". The build for browsers can open no such file.
+/// The prefix of embedded files. The rest of the path is that in the source tree:
+/// "built-in:scenarios/monitoring.json". The build for browsers cannot open these files.
 inline constexpr std::string_view kBuiltIn = "built-in:";
 
 /// The path of stdin. It works here even if the system has no such file.

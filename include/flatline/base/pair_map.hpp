@@ -1,6 +1,6 @@
 #pragma once
-// What one member keeps about others. In a partition that is something about most of the team, and
-// then a row with a place for each is found with one read from memory.
+// What one member stores about other members. During a partition it has entries for most of the
+// team. The map then becomes an array with one position per member, so a lookup reads memory once.
 
 #include <algorithm>
 #include <bit>
@@ -16,12 +16,12 @@
 
 namespace flatline {
 
-/// A NumberMap that borrows a row while it has entries about a good part of a team. Adding and
-/// removing move entries.
+/// A NumberMap that borrows such an array, a row, while it has entries for a large part of the
+/// team. Adding and removing may move other entries.
 template <typename Entry, typename Entries = std::vector<Entry>>
 class PairMap {
  public:
-  /// As long as the team is large, and shared by its members.
+  /// Each row has one position per member. All members share the pool.
   using Rows = Pool<Entry>;
 
   [[nodiscard]] std::size_t size() const { return size_; }
@@ -32,7 +32,7 @@ class PairMap {
     return row_[about].about == kNobody ? nullptr : &row_[about];
   }
 
-  /// Begins to fetch what find() reads first, so that several searches wait for memory together.
+  /// Prefetches what find() reads first, so that the cache misses of several searches overlap.
   void expect(std::uint32_t about) const {
     if (!row_) return few_.expect(about);
     prefetch(&row_[about]);
@@ -40,7 +40,8 @@ class PairMap {
     if constexpr (!std::has_single_bit(sizeof(Entry))) prefetch(&row_[about] + 1);
   }
 
-  /// REQUIRES: there is none with its number; always the same `rows`, which outlive this.
+  /// REQUIRES: no entry has the same key. Every call passes the same `rows`, which outlive this
+  /// map.
   Entry& add(const Entry& entry, Rows& rows) {
     ++size_;
     if (!row_) {
@@ -50,7 +51,7 @@ class PairMap {
     return row_[entry.about] = entry;
   }
 
-  /// REQUIRES: it is one of these.
+  /// REQUIRES: `entry` is in this map.
   void erase(Entry& entry) {
     --size_;
     if (!row_) return few_.erase(entry);
@@ -64,7 +65,8 @@ class PairMap {
     size_ = 0;
   }
 
-  /// Calls use(entry) for each, in the order of their numbers. It must not add or remove.
+  /// Calls use(entry) for each, in the order of their numbers. `use` must not add or remove
+  /// entries.
   template <typename Use>
   void for_each(Use&& use) {
     if (!row_) {
@@ -78,7 +80,8 @@ class PairMap {
   }
 
  private:
-  // Shares of the team: room stays in proportion to the entries, and moving is seldom.
+  // The map takes a row above 1/8 of the team, and returns it at 1/64. So memory stays in
+  // proportion to the entries, and the map seldom switches.
   static constexpr std::size_t kTakesRow = 8, kLeavesRow = 64;
   static constexpr std::size_t kFewestInRow = 16;
   static constexpr std::uint32_t kNobody = UINT32_MAX;

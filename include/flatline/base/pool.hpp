@@ -1,6 +1,6 @@
 #pragma once
-// Arrays of one length that many owners take and give back. They lie side by side in huge pages,
-// and the one that is taken next is the one that was last in use, and so still in the cache.
+// A pool of arrays of equal length. They lie side by side in huge pages. The array that was
+// returned last is handed out first, because it is still in the cache.
 
 #include <algorithm>
 #include <cstddef>
@@ -14,7 +14,7 @@
 
 namespace flatline {
 
-/// Takes no memory before the first array is asked for, and keeps what it has taken.
+/// Allocates nothing before the first take(), and frees its memory only when it is destroyed.
 template <typename T>
 class Pool {
  public:
@@ -23,7 +23,7 @@ class Pool {
 
   [[nodiscard]] std::size_t length() const { return length_; }
 
-  /// Holds what its last owner left in it.
+  /// The array still holds what its last owner left in it.
   [[nodiscard]] T* take() {
     if (free_.empty()) [[unlikely]]
       grow();

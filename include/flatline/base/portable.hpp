@@ -1,7 +1,7 @@
 #pragma once
-// Functions of + - * / and exact scaling only: the same bits on every IEEE machine, where libm
-// computes differently with FMA. They are an order quicker than those of plain_math.hpp, whose last
-// bits detectors depend on.
+// Elementary functions built only from + - * / and exact scaling. They give the same bits on every
+// IEEE machine, unlike libm, whose results change with FMA. They are about ten times as fast as
+// those of plain_math.hpp, which stay because the detectors depend on their last bits.
 
 #include <cmath>
 #include <compare>
@@ -20,8 +20,8 @@ double pow(double x, double y);
 /// Exact for whole numbers.
 double exp2(double x);
 
-/// A double whose functions are those above. Templates of third parties that are given it compute
-/// the same everywhere.
+/// A double that uses the functions above. Third-party templates that are instantiated with it give
+/// the same result on every machine.
 class Real {
  public:
   constexpr Real() = default;
@@ -60,9 +60,10 @@ class Real {
   friend Real fmod(Real x, Real y) { return std::fmod(x.value_, y.value_); }
   friend Real ldexp(Real x, int exponent) { return std::ldexp(x.value_, exponent); }
   friend Real frexp(Real x, int* exponent) { return std::frexp(x.value_, exponent); }
-  // Boost asks for it where a gamma function has a negative argument, which no law here has.
+  // Boost calls sin() only for a gamma function of a negative argument, which no distribution here
+  // needs.
   friend Real sin(Real) { return std::numeric_limits<double>::quiet_NaN(); }
-  // For messages of errors.
+  // For error messages.
   template <typename Stream>
   friend Stream& operator<<(Stream& out, Real x) {
     out << x.value_;

@@ -1,5 +1,5 @@
 #pragma once
-// Reads from far apart in memory wait together if they are announced first.
+// Prefetching lets the cache misses of scattered reads overlap.
 
 #include <cstddef>
 #include <span>
@@ -8,10 +8,10 @@ namespace flatline {
 
 inline constexpr std::size_t kCacheLine = 64;  ///< Bytes.
 
-/// Begins to fetch what lies there into the cache. Any address will do.
+/// Starts to load this address into the cache. The address need not be valid.
 inline void prefetch(const void* address) {
   __builtin_prefetch(address);
-  // Without this GCC takes a function that only prefetches for one without effect, and drops it.
+  // Without this, GCC treats a function that only prefetches as having no effect, and removes it.
   __asm__ volatile("");
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Users' text as a terminal or the log of a CI job may show it: it stays text and does nothing.
+// Makes users' text safe to print, so that it cannot control a terminal or a CI runner.
 
 #include <cstddef>
 #include <string>
@@ -14,8 +14,8 @@ std::size_t control_length(std::string_view text);
 /// `text` with "?" for each control character, also for line breaks and tabs.
 std::string printable(std::string_view text);
 
-/// Finished output: line breaks and tabs stay. A line that GitHub Actions would take for a command,
-/// such as "::error::x", gets "?" for its first character.
+/// As printable(), but line breaks and tabs stay. A line that GitHub Actions would take for a
+/// command, such as "::error::x", gets "?" for its first character.
 std::string printable_lines(std::string_view text);
 
 /// The same JSON, with \u escapes for the control characters that JSON itself leaves as they are.

@@ -1,11 +1,11 @@
 #pragma once
-// Words in commands that people paste.
+// Quoting for commands that people paste into a shell.
 
 #include <string>
 
 namespace flatline {
 
-/// An argument as one types it in a shell.
+/// The argument, in single quotes if a shell needs them.
 std::string for_shell(const std::string& argument);
 
 }  // namespace flatline

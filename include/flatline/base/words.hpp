@@ -12,7 +12,7 @@ inline bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
 
-/// A capital of ASCII as a small letter; anything else as it is.
+/// Converts an ASCII capital to lower case, and leaves any other character alone.
 inline char small_letter(char c) {
   return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
 }

@@ -1,6 +1,6 @@
 #pragma once
-// Runs of heartbeats whose lines are worked out only where somebody asks. Bounds of the lines show
-// that most heartbeats come in time, and few of the others need an exact deadline.
+// Takes in a run of heartbeats, and computes its lines of deadlines only on demand. Bounds on the
+// lines show that most heartbeats come in time, so only a few need an exact deadline.
 
 #include <cstddef>
 #include <cstdint>
@@ -11,13 +11,14 @@
 
 namespace flatline::detect {
 
-/// No line of a run has a lower base or slope than `least`, or a higher one than `most`. Their
-/// bases count from the arrival after which the line lies there.
+/// No line of a run has a lower base or slope than `least`, or a higher one than `most`. These
+/// bases are relative: each counts from the arrival that set the line.
 struct LineBounds {
   Line least, most;
 };
 
-/// What a family notes of a run, to tell its lines later. It is room, and only grows.
+/// What a family stores about a run, so that it can compute the lines later. The vector is reused
+/// and only grows.
 using RunNotes = std::vector<std::int64_t>;
 
 /// What some families offer besides Family::observe_run().
@@ -36,7 +37,7 @@ class Sliding {
   /// Writes what observe_run() would have written for one line, for the beats in [first, last).
   virtual void write_lines(const Slid& run, std::size_t line, std::size_t first, std::size_t last,
                            const LineRun& out) const = 0;
-  /// The same for these beats.
+  /// The same for the listed beats.
   virtual void write_lines(const Slid& run, std::size_t line, std::span<const std::size_t> beats,
                            const LineRun& out) const = 0;
 

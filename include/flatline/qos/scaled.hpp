@@ -7,7 +7,7 @@
 
 namespace flatline::qos {
 
-/// The value and both ends of its interval, each so many times as large. REQUIRES: factor >= 0.
+/// Multiplies the value and both ends of its interval. REQUIRES: factor >= 0.
 inline Estimate times(const Estimate& estimate, double factor) {
   const auto scale = [&](std::optional<double> x) { return x ? std::optional(*x * factor) : x; };
   return {scale(estimate.mean), scale(estimate.lo), scale(estimate.hi)};

@@ -1,10 +1,11 @@
 #pragma once
-// Tables of laws, kept for as long as many short worlds have the same ones.
+// A cache for the tables of distributions, for many short worlds that use the same distributions.
 
 namespace flatline::random {
 
-/// While one of these lives, compile() computes the table of each law once, on any thread. Tables
-/// depend on nothing but the law, so results are the same without.
+/// While an object of this class exists, compile() computes the table of each distribution only
+/// once, across all threads. A table depends only on its distribution, so the cache changes no
+/// result.
 class KeptLaws {
  public:
   KeptLaws();

@@ -1,6 +1,6 @@
 #pragma once
-// Samples of a stream, laid out for vector lanes. Each lane holds samples that follow each other,
-// and a row holds one of each lane. So sums from sample to sample run in all lanes at once.
+// Samples of a stream, laid out for vector instructions. Each lane holds consecutive samples, and
+// each row holds one sample of each lane. So a running sum can advance in all lanes at once.
 
 #include <array>
 #include <cstddef>
@@ -17,7 +17,7 @@ inline constexpr std::size_t kMostRows = 64;
 
 using LaneSums = std::array<std::uint64_t, kSampleLanes>;
 
-/// Whether neighbouring knots of the law differ by less than 2^31. It reads all of them.
+/// Whether neighbouring knots of the quantile table differ by less than 2^31. It reads all knots.
 bool has_small_steps(const Sampler& law);
 
 /// Writes the sample of draw `first` + lane * rows + row into out[row * kSampleLanes + lane].

@@ -1,5 +1,6 @@
 #pragma once
-// A part of a law of durations: its longest samples, or those between two lengths.
+// Parts of a distribution of durations: the components of a mixture, or the samples between two
+// quantiles.
 
 #include <cstddef>
 
@@ -7,15 +8,16 @@
 
 namespace flatline::random {
 
-/// The law as it would be drawn in its place if it is a mixture of several; else itself, with
-/// weight 1. Weights add up to 1.
+/// The components of a mixture, with nested mixtures flattened and shifts applied. Any other
+/// distribution gives itself. The weights add up to 1.
 std::vector<Distribution::Component> plain_parts(const Distribution& law);
 
 /// Pr(sample > length). REQUIRES: no mixture.
 double share_above(const Sampler& law, Duration length);
 
-/// The samples of which a share of `most` to `least` is longer, as `count` recorded values of equal
-/// weight: their quantiles. REQUIRES: no mixture, 0 <= least < most <= 1, count > 0.
+/// The part of the distribution between the upper-tail probabilities `most` and `least`, as an
+/// empirical distribution of `count` evenly spaced quantiles. REQUIRES: no mixture, 0 <= least <
+/// most <= 1, count > 0.
 Distribution longest_between(const Sampler& law, double most, double least, std::size_t count);
 
 }  // namespace flatline::random

@@ -1,6 +1,6 @@
 #pragma once
-// The samples of a law that exceed a limit, found by their draws alone. That is many times faster
-// than to make each sample.
+// Finds the samples of a distribution that exceed a limit, from their raw draws alone. That is many
+// times faster than computing each sample.
 
 #include <cstdint>
 #include <vector>

@@ -1,5 +1,5 @@
 #pragma once
-// Which watched nodes fare alike.
+// Which watched nodes the world treats alike.
 
 #include <vector>
 

@@ -9,11 +9,13 @@
 
 namespace flatline::rare {
 
-/// The scenario without crashes, gray failures and one-off faults: all that is left has a rate.
+/// The scenario without crashes, gray failures and one-off faults. Every remaining fault recurs, so
+/// its false alarms have a rate.
 scenario::Scenario steady_part(scenario::Scenario scenario);
 
-/// A run that is longer than this has every fault at a set time, and the same one-off faults as
-/// the scenario: each has had all of its repetitions. Zero if no fault has a set time.
+/// The time by which every scheduled fault has struck, and every one-off fault has had all its
+/// repetitions. A run that is longer has the same one-off faults as the scenario. Zero if no fault
+/// has a set time.
 Duration last_set_time(const scenario::Scenario& scenario);
 
 /// For each row of a tally, the one-off faults that make a false alarm: "partition at 1h".

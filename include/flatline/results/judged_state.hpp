@@ -9,10 +9,9 @@
 
 namespace flatline::results {
 
-/// The place of the state that counts among those that a setting has rows for. That is the state
-/// that is asked for, if one is. Otherwise it is the state that a cluster acts on: the first of
-/// several monitors gives the node up; else a monitor holds it dead; else a monitor suspects it.
-/// Nothing if the setting has no such state.
+/// The index in `states` of the state that counts. That is `asked`, if it is given. Otherwise it is
+/// the state that a cluster acts on: the first that is present of "first", "dead", "suspected",
+/// "acted" and "replaced". Empty if there is no such state.
 std::optional<std::size_t> judged_state(std::span<const std::string> states,
                                         std::string_view asked = {});
 

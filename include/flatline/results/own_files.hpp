@@ -47,14 +47,15 @@ struct OwnFile {
   std::string bytes;
   /// The other files are written even if a user's file has this name: the chart of a page.
   bool is_optional = false;
-  /// The caller knows that a file of this name without a digest is from an earlier flatline.
+  /// The caller knows that an existing file of this name without a digest comes from an earlier
+  /// flatline.
   bool follows_earlier = false;
 };
 
 /// What a write did.
 struct Written {
   std::vector<std::string> paths;      ///< The files that now have the new bytes, in their order.
-  std::vector<std::string> set_aside;  ///< Those of them whose earlier file has a new name.
+  std::vector<std::string> set_aside;  ///< The paths whose earlier file was renamed.
   std::vector<std::string> remarks;    ///< Sentences on the files that were kept or set aside.
 };
 
@@ -83,7 +84,7 @@ class OwnFiles {
   std::string group_;
 };
 
-/// Fails with a refusal if the rule protects the file at `path`. For a check before long work.
+/// Fails with a refusal if the rule protects the file at `path`. Call it before long work starts.
 Result<std::monostate> check_replaceable(const std::string& path);
 
 /// Writes one file under the rule. Sealed bytes need no list.

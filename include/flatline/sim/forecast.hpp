@@ -7,8 +7,9 @@
 
 namespace flatline::sim {
 
-/// False alarms of one node in a second, if a crash is noticed after so many seconds on average.
-/// It is rough: it knows nothing of what a detector learns or of what members tell each other.
+/// Returns a function from the mean detection time in seconds to the false alarms per node and
+/// second. The forecast is rough: it ignores what a detector learns and what members tell each
+/// other.
 std::function<double(double wait_s)> forecast_of(const scenario::Scenario& scenario);
 
 }  // namespace flatline::sim

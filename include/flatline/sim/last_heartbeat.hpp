@@ -13,13 +13,13 @@ namespace flatline::sim {
 /// The mean time from the sending of a heartbeat to the deadline that it sets, for each setting.
 class LastHeartbeatTimes {
  public:
-  /// A mean is taken from about so many heartbeats of each sender.
+  /// A mean is taken from about this many heartbeats of each sender.
   static constexpr std::int64_t kSample = 20'000;
 
   explicit LastHeartbeatTimes(const std::vector<JudgedSetting>& settings)
       : settings_(&settings), sums_s_(settings.size()), counts_(settings.size()) {}
 
-  /// Adds a sender, of whose about `arrivals` heartbeats those from `zero` on count.
+  /// Adds a sender with about `arrivals` heartbeats. Only those that arrive from `zero` on count.
   Result<std::monostate> add(Duration interval, LocalInstant zero, std::int64_t arrivals,
                              const Arrivals& next);
   /// Adds `beats` intervals of the first pair of a world without its crashes. REQUIRES: its nodes

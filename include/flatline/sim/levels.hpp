@@ -1,5 +1,5 @@
 #pragma once
-// The level of suspicion between heartbeats, for those who want to see it rise.
+// Records the level of suspicion between heartbeats, for plots.
 
 #include <cstddef>
 #include <vector>

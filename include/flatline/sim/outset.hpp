@@ -1,5 +1,5 @@
 #pragma once
-// How a run stands when its measured time begins, for callers that aim a fault at a node.
+// The state of a run when its measured time begins, for callers that aim a fault at a node.
 
 #include <atomic>
 #include <cstdint>
@@ -14,7 +14,7 @@ namespace flatline::sim {
 std::optional<NodeId> leader_at_outset(const PreparedWorld& world, std::uint32_t replication,
                                        const std::atomic<bool>* stop);
 
-/// The time from the begin of the warm-up to the first heartbeat that `sender` pushes, without its
+/// The time from the start of the warm-up to the first heartbeat that `sender` pushes, without its
 /// jitter.
 Duration phase_at_outset(const scenario::Scenario& scenario, std::uint32_t replication,
                          NodeId sender);

@@ -8,8 +8,8 @@
 
 namespace flatline::study {
 
-/// For the choice of a conclusion of this folder. Empty if the folder's scenario cannot be run
-/// again, as that of a replay or a plug-in cannot, or if that would take more than about a second.
+/// The episodes of the setting that the conclusion chose. Empty if the folder's scenario cannot run
+/// again (a replay or a plug-in), or if that would take more than about a second.
 std::vector<report::Episode> episodes_of(const std::string& folder,
                                          const report::Conclusion& conclusion);
 

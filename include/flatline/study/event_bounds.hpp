@@ -1,5 +1,5 @@
 #pragma once
-// False alarms that come together are less evidence than as many that come alone.
+// Intervals for clustered false alarms, which are weaker evidence than as many independent ones.
 
 #include <cmath>
 #include <cstddef>
@@ -10,8 +10,8 @@
 
 namespace flatline::study {
 
-/// Garwood's bounds on a count of alarms, for as many independent ones as their events are worth.
-/// `squares`: the sum over all events of the square of their alarms. Neither need be whole.
+/// Garwood's bounds on a count of alarms, widened for clustering. An event is a cluster of alarms.
+/// `squares`: the sum of the squared sizes of all events. Neither argument need be a whole number.
 qos::Bounds bounds_of_events(double alarms, double squares);
 
 /// The same from the number of alarms in each event.

@@ -1,5 +1,5 @@
 #pragma once
-// Many nodes that fare alike are simulated as a few.
+// Simulates a few nodes in place of many that the world treats alike.
 
 #include <cstddef>
 
@@ -7,14 +7,14 @@
 
 namespace flatline::study {
 
-/// Leaves at most `most` of the watched nodes, or a sample of a large team whose members need not
-/// know that it is one, if all of them are struck by the same troubles over
-/// the same links: what happens to each does not change, and neither do rates per node.
+/// Keeps at most `most` of the watched nodes, or a sample of a large memberlist cluster. It does so
+/// only if all nodes have the same troubles and links. So each node behaves as before, and rates
+/// per node do not change.
 void keep_few(scenario::Scenario& scenario, std::size_t most);
 
-/// Leaves a sample of the members that vote on each other, or of the nodes that a team watches.
-/// A smaller vote scatters more, so the sample is only good for figures that may err on the safe
-/// side.
+/// Keeps a sample of the members that vote on each other, or of the nodes that a team watches. A
+/// vote among fewer members varies more, so use the sample only for figures that may be
+/// pessimistic.
 void keep_few_of_team(scenario::Scenario& scenario);
 
 }  // namespace flatline::study

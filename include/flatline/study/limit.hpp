@@ -1,5 +1,5 @@
 #pragma once
-// A count of false alarms, held against a limit. `tune`, `check`, `bound` and `watch` share this
+// Compares a count of false alarms with a limit. `tune`, `check`, `bound` and `watch` share this
 // rule.
 
 #include <cstdint>
@@ -12,22 +12,24 @@
 
 namespace flatline::study {
 
-/// The false alarms of one setting in a record. A silence that outlasts the setting only by chance
-/// counts with that chance, so the numbers need not be whole.
+/// The false alarms of one setting in a record. A silence that causes an alarm only with some
+/// probability counts with that probability, so the numbers need not be whole.
 struct Count {
-  double least = 0;     ///< These are sure.
-  double expected = 0;  ///< With the false alarms whose length is not known.
-  double most = 0;      ///< With the alarms that may be false: open ones, and of unknown fate.
-  /// Of the true mean for so long a record, 95 %. Alarms that come together widen the interval.
+  double least = 0;     ///< The certain false alarms.
+  double expected = 0;  ///< Adds the false alarms of unknown length.
+  double most = 0;      ///< Adds the alarms that may be false: open, or of unknown outcome.
+  /// The 95 % interval of the true mean for a record of this length. Clustered alarms widen it.
   qos::Bounds bounds{};
-  /// The record cannot show all false alarms of so quick a setting: `bounds.hi` bounds nothing.
+  /// The setting is so quick that the record cannot show all its false alarms. `bounds.hi` is then
+  /// no upper bound.
   bool may_be_more = false;
 };
 
 /// How much was watched on each day of a record. Times count from the record's beginning.
 class WatchedDays {
  public:
-  /// So many nodes were watched in this time. A negative number takes them out again.
+  /// Records that `nodes` nodes were watched during this time. A negative number removes them
+  /// again.
   void add(Duration from, Duration to, double nodes = 1);
   [[nodiscard]] const std::vector<double>& node_seconds() const { return node_seconds_; }
 
@@ -35,8 +37,8 @@ class WatchedDays {
   std::vector<double> node_seconds_;
 };
 
-/// False alarms as they came. Alarms that come together are less evidence than as many that come
-/// alone, and so are alarms that crowd into bad days or weeks.
+/// Counts false alarms and measures their clustering. Alarms that overlap, or that crowd into bad
+/// days or weeks, are weaker evidence than as many independent ones.
 class AlarmTally {
  public:
   /// A silence that makes a false alarm with this chance. Silences that overlap are one event.
@@ -44,7 +46,7 @@ class AlarmTally {
   void add(Duration from, Duration to, double chance = 1);
 
   [[nodiscard]] double alarms() const { return alarms_; }
-  /// So many alarms tell as much as one that comes alone; at least 1.
+  /// The overdispersion: how many alarms count as one independent alarm; at least 1.
   [[nodiscard]] double lump(const WatchedDays& days) const;
   /// Whether some days or weeks have more alarms than chance explains (at a level of 0.1 %).
   [[nodiscard]] bool has_bad_days(const WatchedDays& days) const;
@@ -52,8 +54,9 @@ class AlarmTally {
   [[nodiscard]] const std::map<std::int64_t, double>& by_day() const { return by_day_; }
   /// The count, if each of these alarms is surely false.
   [[nodiscard]] Count count(const WatchedDays& days) const;
-  /// The same for somebody who looks again and again, and stops at the first proof. Its upper end
-  /// is higher, so that fewer than 5 % of such proofs are wrong even if the truth is at the limit.
+  /// The same for a sequential test, which checks again and again and stops at the first proof. The
+  /// upper end is higher, so that fewer than 5 % of such proofs are wrong even if the true rate is
+  /// at the limit.
   [[nodiscard]] Count count_at_any_look(const WatchedDays& days) const;
 
  private:
@@ -62,7 +65,7 @@ class AlarmTally {
   std::map<std::int64_t, double> by_day_;
 };
 
-/// What a count has to clear.
+/// The standard of evidence that a count must meet.
 enum class Bar : std::uint8_t {
   /// A promise for the future: the upper end of the interval is within the limit.
   proof,
@@ -76,7 +79,7 @@ enum class Bar : std::uint8_t {
 /// clear the bar, or if the record cannot show all false alarms. Else it is `met` or `undecided`.
 report::Standing hold(const Count& count, double allowed, Bar bar);
 
-/// A count of which nothing else is known: its alarms are taken for independent ones.
+/// A Count from a bare number. Its alarms are assumed to be independent.
 Count plain_count(std::int64_t alarms);
 
 }  // namespace flatline::study

@@ -8,10 +8,10 @@
 
 namespace flatline::study {
 
-/// The law as the closed forms know it; nothing for the others.
+/// The distribution in the form that the oracle's formulas take; empty if they do not cover it.
 std::optional<oracle::DelayLaw> law_of(const random::Distribution& law);
 
-/// Whether all links are the default one, on which each message has a delay of its own, and all
+/// Whether all links are the default one, on which each message has an independent delay, and all
 /// clocks are right. Losses may come in bursts.
 bool has_plain_links(const scenario::Scenario& scenario);
 

@@ -12,7 +12,8 @@ namespace flatline::study {
 /// Where `flatline init` writes it unless told otherwise.
 inline constexpr const char* kStarterFile = "scenario.json";
 
-/// What a user runs today. A time that is left out follows from the other: three heartbeats.
+/// The user's current settings. A missing time follows from the other one: the timeout is three
+/// intervals.
 struct Starter {
   std::optional<Duration> interval;  ///< Without either: 1 s.
   std::optional<Duration> timeout;

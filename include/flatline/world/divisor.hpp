@@ -1,5 +1,6 @@
 #pragma once
-// Division by a number that stays the same: two multiplications, which are several times quicker.
+// Division by a fixed divisor with two multiplications, which is several times faster than
+// dividing.
 
 #include <cstdint>
 

@@ -48,7 +48,8 @@ struct FaultIn {
   Part<random::Distribution> length = nullptr;
   Part<Duration> set_length = nullptr;
 
-  /// Takes it out of mutable faults. Later entries of the same kind are then invalid.
+  /// Removes the fault; empty for const Faults. That invalidates the later entries of the same
+  /// kind.
   std::function<void()> remove;
 
   /// Whether heartbeats of living nodes stay away for as long as it lasts.

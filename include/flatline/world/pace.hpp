@@ -1,5 +1,6 @@
 #pragma once
-// Time by one clock as time by another, exact to the nanosecond and without a division of 128 bits.
+// Converts the time of one clock to that of another, exact to the nanosecond and without a 128-bit
+// division.
 
 #include <cstdint>
 

@@ -1,6 +1,7 @@
 #pragma once
-// A run can be steered into rare trouble: somebody else then decides when faults strike, and what
-// happens to some messages. Room `rare` does that, and knows how likely each outcome was.
+// The interface for importance sampling. A Steering object decides when faults strike and what
+// happens to some messages. The room `rare` implements it, and computes the likelihood of each
+// outcome.
 
 #include <cstdint>
 #include <functional>
@@ -19,16 +20,16 @@ namespace flatline::world {
 
 /// A trouble that comes again and again, as it strikes one node, one place or one cut.
 struct Recurring {
-  const void* entry = nullptr;  ///< The same for all whom one entry of the scenario strikes.
+  const void* entry = nullptr;  ///< Identifies the scenario's entry, which may strike many nodes.
   random::Sampler length;
   double cycle_s = 0;  ///< From one start to the next, on average.
-  /// Makes its intervals as they come without steering.
+  /// Generates its intervals without steering.
   std::function<IntervalSource(const random::StreamFactory&, SimInstant begin)> source;
 };
 
-/// What a steered transmission meets.
+/// The outcome of a steered transmission.
 struct Transmission {
-  /// A delay, and the draw that gives it. Correlated delays take the draw.
+  /// A delay, and the random draw that gives it. A link with correlated delays uses the draw.
   struct Delay {
     Duration time{};
     std::uint64_t bits = 0;
@@ -43,8 +44,8 @@ class LinkSteering {
   virtual ~LinkSteering() = default;
   /// The first instant from `t` on at which messages are steered.
   [[nodiscard]] virtual SimInstant next_window(SimInstant t) const = 0;
-  /// Decides the transmission at `at` of a message that was sent at `sent` and is not cut off;
-  /// nothing leaves it to the link. REQUIRES: `sent` never goes back.
+  /// Decides the transmission at `at` of a message that was sent at `sent` and is not cut off. An
+  /// empty result leaves the decision to the link. REQUIRES: `sent` never goes back.
   virtual std::optional<Transmission> transmit(SimInstant sent, SimInstant at, bool in_burst) = 0;
   /// When the link's bursts of loss begin and end, in turn. Null if the link has none.
   [[nodiscard]] virtual std::shared_ptr<const std::vector<SimInstant>> burst_changes() const = 0;
