@@ -11,6 +11,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/spare_sentences.hpp"
 
 namespace flatline::study {
 namespace {
@@ -113,9 +114,7 @@ class Screen {
     }
     if (advice.given_up_silence && advice.basis == Basis::recording &&
         finding_.reason != Reason::own_silence)
-      say(fmt::format("What you give up: {} ({}) will make false alarms.",
-                      advice.given_up_silence->what, rounded_time(advice.given_up_silence->length)),
-          Need::much, true);
+      say(given_up_sentence(*advice.given_up_silence), Need::much, true);
     const Shipping shipping = shipping_of(system_);
     if ((shipping == Shipping::above || shipping == Shipping::below) &&
         finding_.promise != Promise::broken && finding_.reason != Reason::unshipped)
@@ -192,7 +191,8 @@ class Screen {
               ? ""
               : fmt::format(" {} machines: {}.", capital(std::string(name_of(*finding_.lost))),
                             meaning_of(*finding_.lost));
-      say(advice->choice().machines() ? "The rates are assumed, not measured." + rough : advice->assumed);
+      say(advice->choice().machines() ? "The rates are assumed, not measured." + rough
+                                      : advice->assumed);
       // No evidence changes a time.
       if (finding_.promise != Promise::broken || is_blamed())
         say(own_evidence(), finding_.promise == Promise::cannot_tell ? Need::much : Need::some);
@@ -210,25 +210,13 @@ class Screen {
     }
   }
 
-  // Those that may leave the screen, the least important first.
-  [[nodiscard]] std::vector<std::string> spare(bool is_thorough) const {
-    std::vector<std::string> out;
-    for (const Need need : {Need::little, Need::some, Need::much}) {
-      for (auto one = said_.rbegin(); one != said_.rend(); ++one) {
-        if (one->first == need && (is_thorough || need != Need::much)) out.push_back(one->second);
-      }
-    }
-    return out;
-  }
+  [[nodiscard]] const SpareSentences& spare() const { return spare_; }
 
  private:
-  // How much the screen needs a sentence.
-  enum class Need : std::uint8_t { little, some, much, always };
-
   void say(const std::string& sentence, Need need = Need::always, bool leads = false) {
     if (holds(page_.closing, sentence)) return;
     (leads ? page_.summary : page_.closing).push_back(sentence);
-    said_.emplace_back(need, sentence);
+    spare_.add(sentence, need);
   }
 
   // Whether false alarms break the promise.
@@ -281,7 +269,7 @@ class Screen {
   const Setup& setup_;
   const systems::System& system_;
   report::ChartPage& page_;
-  std::vector<std::pair<Need, std::string>> said_;
+  SpareSentences spare_;
 };
 
 }  // namespace
@@ -323,7 +311,7 @@ std::vector<std::string> write_screen(const CheckRequest& request,
             std::ranges::count(findings, Promise::broken, &Finding::promise),
             std::ranges::count(findings, Promise::cannot_tell, &Finding::promise));
       report::ChartPage trial = page;
-      if (fit_screen(trial, screen.spare(false))) break;
+      if (fit_screen(trial, screen.spare().up_to(Need::some))) break;
     }
     all.heading = "All blocks";
     all.is_aside = true;
@@ -331,7 +319,8 @@ std::vector<std::string> write_screen(const CheckRequest& request,
     if (few.rows.size() < all.rows.size()) page.tables.push_back(std::move(all));
   }
   // Doubts and what is unknown matter more than the tables.
-  for (std::size_t t = 0; !fit_screen(page, screen.spare(true)) && t < page.tables.size(); ++t)
+  for (std::size_t t = 0;
+       !fit_screen(page, screen.spare().up_to(Need::much)) && t < page.tables.size(); ++t)
     page.tables[t].is_aside = true;
 
   report::PageTable& settings = page.tables.emplace_back();

@@ -37,9 +37,7 @@ Sentences Speaker::speak() {
   close_on_question();
   for (const std::string& aside : advice_.origin.left_aside) say(out_.closing, aside, Need::some);
   for (const std::string& aside : advice_.asides) say(out_.closing, aside, Need::little);
-  std::ranges::reverse(spare_);
-  std::ranges::stable_sort(spare_, {}, &std::pair<Need, std::string>::first);
-  for (auto& [need, sentence] : spare_) out_.spare.push_back(std::move(sentence));
+  out_.spare = spare_.up_to(Need::much);
   return std::move(out_);
 }
 
@@ -73,10 +71,7 @@ void Speaker::lead_with_choice(const Candidate& one) {
       base_->monthly.mean < one.monthly.mean && is_too_slow(advice_, *base_))
     say(out_.lead, fmt::format("Today's {} makes fewer false alarms, but it is too slow.",
                                name_of(*base_, &one)));
-  if (advice_.given_up_silence)
-    say(out_.lead, fmt::format("What you give up: {} ({}) will make false alarms.",
-                               advice_.given_up_silence->what,
-                               rounded_time(advice_.given_up_silence->length)));
+  if (advice_.given_up_silence) say(out_.lead, given_up_sentence(*advice_.given_up_silence));
   constexpr double kDear = 2;
   if (base_ != nullptr && base_->detection_p99.mean > 0 &&
       one.detection_p99.mean > kDear * *base_->detection_p99.mean)
@@ -303,6 +298,11 @@ std::string beyond_text(const systems::System& system) {
     return fmt::format("{} than makers ship (only the default, {})", side, shipped_text(system));
   return fmt::format("{} than makers {} ({})", side, basis == "shipped" ? "ship" : "ship or advise",
                      shipped_text(system));
+}
+
+std::string given_up_sentence(const systems::Silence& silence) {
+  return fmt::format("What you give up: {} ({}) will make false alarms.", silence.what,
+                     rounded_time(silence.length));
 }
 
 Sentences sentences_of(const Advice& advice) {

@@ -2,12 +2,11 @@
 // Puts an advice into words. advice_sentences.cpp has the sentences above the table, and
 // advice_closing.cpp has those below it.
 
-#include <cstdint>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
+#include "tune/spare_sentences.hpp"
 #include "tune/views.hpp"
 
 namespace flatline::study {
@@ -23,13 +22,10 @@ class Speaker {
   Sentences speak();
 
  private:
-  // How much the screen needs a sentence.
-  enum class Need : std::uint8_t { little, some, much, always };
-
   void say(std::vector<std::string>& where, const std::string& sentence, Need need = Need::always) {
     if (sentence.empty()) return;
     where.push_back(sentence);
-    if (need != Need::always) spare_.emplace_back(need, sentence);
+    spare_.add(sentence, need);
   }
   [[nodiscard]] std::size_t wishes() const {
     return advice_.targets.size() + advice_.survives.size();
@@ -68,7 +64,7 @@ class Speaker {
   const systems::System* system_;
   const Candidate* base_;
   Sentences out_;
-  std::vector<std::pair<Need, std::string>> spare_;
+  SpareSentences spare_;
 };
 
 }  // namespace flatline::study
