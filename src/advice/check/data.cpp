@@ -5,6 +5,7 @@
 
 #include "check/gate.hpp"
 #include "check/words.hpp"
+#include "tune/advice_json.hpp"
 
 namespace flatline::study {
 namespace {
@@ -42,15 +43,9 @@ CheckJson targets_json(const Standings& standings) {
     const Advice& advice = *standings.advice;
     const scenario::Target* target = t < advice.targets.size() ? &advice.targets[t] : nullptr;
     const bool is_counted = target != nullptr && target->is_rate() && advice.record;
-    const qos::Estimate& figure = advice.choice().targets[t].found;
-    out.push_back(
-        {{"target", target != nullptr ? target->text
-                                      : target_text(advice.survives[t - advice.targets.size()])},
-         {"value", finite(figure.mean)},
-         {"lo", finite(figure.lo)},
-         {"hi", finite(figure.hi)},
-         {"standing", name_of(standings.each[t])},
-         {"rests_on", is_counted ? "counted" : "simulated"}});
+    out.push_back(target_json(advice, t, finite));
+    out.back()["standing"] = name_of(standings.each[t]);
+    out.back()["rests_on"] = is_counted ? "counted" : "simulated";
     if (!is_counted) continue;
     // The verdict goes by all alarms that may be false.
     const double allowed = advice.record->allowed(*target);
@@ -70,8 +65,7 @@ CheckJson facts_json(const Standings& standings) {
     out["shipped"] = name_of(shipping);
   if (!one.on_machines) return out;
   out["machines"] = name_of(*one.machines());
-  for (const systems::Machines kind : systems::kAllMachines)
-    out["on_machines"][name_of(kind)] = one.on_machines->at(static_cast<std::size_t>(kind));
+  out["on_machines"] = on_machines_json(one, finite);
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
+#include "tune/advice_json.hpp"
 #include "tune/steps.hpp"
 #include "tune/views.hpp"
 
@@ -39,10 +40,6 @@ Json json_of_cells(const Cells& cells) {
     if (std::holds_alternative<std::monostate>(cell)) out[name] = nullptr;
   }
   return out;
-}
-
-Json estimate_json(const qos::Estimate& e) {
-  return {{"value", sure_number(e.mean)}, {"lo", sure_number(e.lo)}, {"hi", sure_number(e.hi)}};
 }
 
 bool has_alarm_log(const Advice& advice) {
@@ -154,13 +151,9 @@ Cells row_of(const Advice& advice, const Candidate& one) {
 
 void add_rates(const Advice& advice, const Candidate& one, Json& out) {
   out["survives_s"] = sure_number(one.survives_s);
-  out["false_alarms_per_node_month"] = estimate_json(one.monthly);
+  out["false_alarms_per_node_month"] = estimate_json(one.monthly, sure_number);
   if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = sure_number(one.estimate);
-  for (const systems::Machines kind : systems::kAllMachines) {
-    if (one.on_machines)
-      out["on_machines"][name_of(kind)] =
-          sure_number(one.on_machines->at(static_cast<std::size_t>(kind)));
-  }
+  if (one.on_machines) out["on_machines"] = on_machines_json(one, sure_number);
   if (has_alarm_log(advice))
     out.update(json_of_cells({{"false_alarms", alarms_left_by(advice, one)}}));
 }
@@ -181,18 +174,16 @@ void add_targets(const Advice& advice, Json& out) {
   bool is_missed = false;
   for (std::size_t t = 0; t < one.targets.size(); ++t) {
     const bool is_silence = t >= advice.targets.size();
-    const std::string text = is_silence ? target_text(advice.survives[t - advice.targets.size()])
-                                        : advice.targets[t].text;
-    Json& target = out["targets"].emplace_back(Json{{"target", text}});
-    target.update(estimate_json(one.targets[t].found));
+    Json target = target_json(advice, t, sure_number);
     target["met"] = one.targets[t].standing == Standing::met;
     target["standing"] = name_of(one.targets[t].standing);
     const bool asks_patience = is_silence || advice.targets[t].is_rate();
     target["rests_on"] = asks_patience && !is_silence ? basis_name(advice, one) : "simulated";
+    out["targets"].push_back(target);
     if (is_missed) continue;
     is_missed = one.targets[t].standing == Standing::missed;
     if (is_missed || t == 0 || asks_patience == (advice.prefer == Preference::fast))
-      out["binds"] = text;
+      out["binds"] = target["target"];
   }
 }
 
