@@ -12,6 +12,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/load.hpp"
+#include "tune/set_values.hpp"
 
 namespace flatline::study {
 namespace {
@@ -119,12 +120,9 @@ void add_former(const Survey& survey, JudgedProduct& one) {
 }
 
 std::optional<std::int64_t> nodes_as_set(const std::vector<std::string>& set) {
-  constexpr std::string_view kNodes = "nodes=";
   std::optional<std::int64_t> out;
-  for (const std::string& text : set) {
-    const auto count =
-        parse_typed_count(text.starts_with(kNodes) ? text.substr(kNodes.size()) : "");
-    if (count.ok()) out = count.value();
+  for (const std::string& value : values_set_for("nodes", set)) {
+    if (const auto count = parse_typed_count(value); count.ok()) out = count.value();
   }
   return out;
 }

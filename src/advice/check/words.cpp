@@ -10,6 +10,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/set_values.hpp"
 
 namespace flatline::study {
 namespace {
@@ -232,8 +233,7 @@ NamedValue asked_value(const Setup& setup, const std::string& name) {
 }
 
 bool is_set(const CheckRequest& request, const std::string& name) {
-  return std::any_of(request.set.begin(), request.set.end(),
-                     [&](const std::string& text) { return text.starts_with(name + "="); });
+  return !values_set_for(name, request.set).empty();
 }
 
 config::Given line_of(const Finding& finding) {

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <set>
 
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
+#include "tune/set_values.hpp"
 #include "tune/steps.hpp"
 
 namespace flatline::study {
@@ -72,9 +72,7 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   systems::System system =
       with_settings(as_meant(system_of(request, *observed), request.overrides.named()), rest.set);
   const auto is_set = [&](const std::string& name) {
-    return std::ranges::any_of(request.overrides.set, [&](const std::string& text) {
-      return text.starts_with(name + "=");
-    });
+    return !values_set_for(name, request.overrides.set).empty();
   };
   TuneRequest out;
   out.origin.remarks = remarks_on(log);

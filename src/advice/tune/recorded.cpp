@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/set_values.hpp"
 #include "tune/steps.hpp"
 
 namespace flatline::study {
@@ -87,15 +88,12 @@ std::string detectors_json(const std::vector<std::string>& names) {
 }
 
 // --set nodes=60: so many has the cluster, whoever was recorded.
-constexpr std::string_view kSetsNodes = "nodes=";
-
 std::optional<std::size_t> cluster_in(const std::vector<std::string>& set) {
   std::optional<std::size_t> cluster;
-  for (const std::string& text : set) {
-    if (!text.starts_with(kSetsNodes)) continue;
-    const auto count = parse_count(std::string_view(text).substr(kSetsNodes.size()));
+  for (const std::string& value : values_set_for("nodes", set)) {
+    const auto count = parse_count(value);
     if (!count.ok() || count.value() < 1)
-      fail(kUsage, "--set " + text + ": expected the number of nodes in your cluster");
+      fail(kUsage, "--set nodes=" + value + ": expected the number of nodes in your cluster");
     cluster = static_cast<std::size_t>(count.value());
   }
   return cluster;
@@ -240,7 +238,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
     }
     std::erase(overrides.axes, "");
   } else {
-    std::erase_if(overrides.set, [](const auto& text) { return text.starts_with(kSetsNodes); });
+    std::erase_if(overrides.set, [](const auto& text) { return text.starts_with("nodes="); });
     overrides.set.insert(overrides.set.begin(), "/detectors=" + detectors_json(detectors));
   }
   Duration longest{};  // pause
