@@ -283,7 +283,7 @@ std::string shipped_text(const systems::System& system) {
   const bool is_bare =
       own.full.ends_with(')') && parse_number(own.brief).value() > 2 * size_of(system.dial_value());
   const auto text = [&](const detect::Value& value) {
-    return is_bare ? format_number(1000 * size_of(value)) : said(value);
+    return is_bare ? system.written(value) : said(value);
   };
   return values.size() == 1 ? text(values.front())
                             : text(values.front()) + " to " + text(values.back());
