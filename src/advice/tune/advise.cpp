@@ -141,11 +141,11 @@ class Adviser {
     const systems::System today = with_now(*request_.system, now_of(request_));
     const bool is_told = !now_of(request_).empty() || has_alarms();
     // A refusal comes before any sign of progress.
-    if (request_.choices.empty()) (void)site_of_product(request_);
+    const auto site = request_.choices.empty() ? site_of_product(request_) : nullptr;
     if (request_.on_look) request_.on_look("trying settings");
     if (!request_.choices.empty()) return of_choices(today, is_told, has_wish);
-    if (is_told) add_today(step_of(today, site_of_product(request_), today.turned(), today));
-    Ladder ladder = ladder_of_product(request_, today, appraiser_);
+    if (is_told) add_today(step_of(today, site, today.turned(), today));
+    Ladder ladder = ladder_of_product(request_, site, today, appraiser_);
     const Pick picked = pick(request_, question_, appraiser_, ladder);
     take(ladder, picked);
     const Candidate& start = appraiser_.step(ladder.steps[ladder.start]).candidate;

@@ -137,7 +137,9 @@ const Tolerance& Appraiser::tolerance(Id id, Interruption interruption, const st
              tolerance_of(scenario(id), row, interruption, options_.execute);
 }
 
-Tried Appraiser::tried(Id id) {
+const Tried& Appraiser::tried(Id id) {
+  std::optional<Tried>& known = entries_[id].tried;
+  if (known) return *known;
   const std::optional<systems::System>& system = step(id).candidate.system;
   Tried out{scenario(id), {}, {}, system ? system->back_after() : Duration{}};
   if (basis_ == Basis::recording) {
@@ -145,7 +147,7 @@ Tried Appraiser::tried(Id id) {
   } else {
     out.noticed_s = figures(id).detection_mean.mean;
   }
-  return out;
+  return known.emplace(std::move(out));
 }
 
 // Whether anything but stops can make a false alarm that no record has counted.
@@ -172,17 +174,24 @@ qos::Estimate Appraiser::assumed(Id id, const std::string& state, const scenario
           stopped * (1 + kCurveError) + rest.hi.value_or(0)};
 }
 
-std::optional<std::array<double, systems::kAllMachines.size()>> Appraiser::on_machines(Id id) {
-  const std::optional<systems::System>& system = step(id).candidate.system;
-  if (!system || !system->machines() || !has_stops_apart_) return std::nullopt;
-  std::array<double, systems::kAllMachines.size()> out{};
+const Appraiser::ByMachines& Appraiser::assumed_on_machines(Id id, const systems::System& system) {
+  std::optional<ByMachines>& known = entries_[id].assumed_on_machines;
+  if (known) return *known;
+  ByMachines out{};
   for (const systems::Machines kind : systems::kAllMachines) {
     const auto document =
-        value_or_fail(scenario::Document::parse(system->on(kind).scenario(), ""), kInvalid);
+        value_or_fail(scenario::Document::parse(system.on(kind).scenario(), ""), kInvalid);
     const auto stops =
         value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
     out.at(static_cast<std::size_t>(kind)) = assumed(id, "", stops).mean.value_or(0);
   }
+  return known.emplace(out);
+}
+
+std::optional<Appraiser::ByMachines> Appraiser::on_machines(Id id) {
+  const std::optional<systems::System>& system = step(id).candidate.system;
+  if (!system || !system->machines() || !has_stops_apart_) return std::nullopt;
+  const ByMachines& out = assumed_on_machines(id, *system);
   // Stops that the user has changed in the scenario are those of none of the three kinds.
   const double own = out.at(static_cast<std::size_t>(*system->machines()));
   if (own != assumed(id, "", scenario(id)).mean) return std::nullopt;
@@ -287,9 +296,10 @@ qos::Estimate Appraiser::monthly(Id id) {
   if (basis_ == Basis::scenario) return figures(id).monthly;
   if (basis_ == Basis::assumed) {
     qos::Estimate worst = assumed(id, "", scenario(id));
-    // Conditions of the scenario may differ in their stops.
-    for (const Met& met : step(id).site->worlds) {
-      const qos::Estimate here = assumed(id, "", met.world.scenario);
+    // That was the first world. The other conditions of the scenario may have other stops.
+    const std::vector<Met>& worlds = step(id).site->worlds;
+    for (std::size_t w = 1; w < worlds.size(); ++w) {
+      const qos::Estimate here = assumed(id, "", worlds[w].world.scenario);
       if (here.mean > worst.mean) worst = here;
     }
     return worst;

@@ -63,19 +63,24 @@ class Appraiser {
   Candidate candidate(Id id, int rank);
 
  private:
+  using ByMachines = std::array<double, systems::kAllMachines.size()>;
+
   struct Entry {
     Step step;
     std::optional<Figures> figures = {};
     std::optional<scenario::Scenario> scenario = {};
     std::map<std::pair<Interruption, std::string>, Tolerance> tolerances = {};
     std::optional<Count> count = {};
+    std::optional<Tried> tried = {};
+    std::optional<ByMachines> assumed_on_machines = {};
   };
 
   const scenario::Scenario& scenario(Id id);
-  Tried tried(Id id);
+  const Tried& tried(Id id);
   bool needs_network(Id id);
   qos::Estimate assumed(Id id, const std::string& state, const scenario::Scenario& stops);
-  std::optional<std::array<double, systems::kAllMachines.size()>> on_machines(Id id);
+  const ByMachines& assumed_on_machines(Id id, const systems::System& system);
+  std::optional<ByMachines> on_machines(Id id);
   bool is_more_fragile(Id id);
   Count recorded(Id id);
   Count scaled(Id id);

@@ -136,10 +136,9 @@ void show_last_alarms(Ranking& ranking, const Ladder& ladder, std::ptrdiff_t cho
 
 }  // namespace
 
-Ladder ladder_of_product(const TuneRequest& request, const systems::System& today,
-                         Appraiser& appraiser) {
+Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
+                         const systems::System& today, Appraiser& appraiser) {
   const systems::System start = start_of(request);
-  const std::shared_ptr<const Site> site = site_of_product(request);
   const std::vector<std::string> turned = start.turned();
   const auto step = [=](const systems::System& system) {
     return step_of(system, site, turned, today);

@@ -10,8 +10,8 @@
 namespace flatline::study {
 
 /// The steps of the request's product, or the values that the user gave. `today`: what runs.
-Ladder ladder_of_product(const TuneRequest& request, const systems::System& today,
-                         Appraiser& appraiser);
+Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
+                         const systems::System& today, Appraiser& appraiser);
 
 /// Round values along a line of a scenario, or its given ones. `today` may be null.
 Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Site>& site,
