@@ -18,7 +18,6 @@ struct Addend {
   double ended = 0,
          lasted_s = 0;    ///< Of the false alarms that ended: their number and whole length.
   std::int64_t seen = 0;  ///< False alarms that were simulated.
-  double monthly = 0;     ///< Of an occurrence: how often it comes.
 };
 
 /// Of a world that was simulated as it is. `alarms`: its false alarms a month.

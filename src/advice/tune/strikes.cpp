@@ -39,7 +39,6 @@ Addend Strikes::addend(std::size_t r, double seconds, double monthly, bool is_sh
     all += struck.back();
   }
   Addend out;
-  out.monthly = monthly;
   if (all <= 0) return out;
   qos::Reach reach;
   if (is_shared) reach.together = std::max(1.0, all / worlds_);
