@@ -34,8 +34,9 @@ std::optional<double> exact_wait_s(const scenario::Scenario& scenario) {
 
 // A setting that waits longer by some time spares each alarm whose node came back within that time.
 struct LongerWait {
-  LongerWait(const Tried& setting, const Tried& ran) {
-    const auto own = exact_wait_s(setting.scenario), theirs = exact_wait_s(ran.scenario);
+  // `own` and `theirs` are the exact waits of `setting` and `ran`.
+  LongerWait(const Tried& setting, std::optional<double> own, const Tried& ran,
+             std::optional<double> theirs) {
     ran_s = theirs.value_or(ran.noticed_s.value_or(0));
     const double most = kLongestTime.seconds();
     if (own && theirs) {
@@ -72,16 +73,15 @@ std::vector<const trace::Alarm*> longest_alarms(const trace::AlarmLog& log, Dura
   return out;
 }
 
-std::optional<double> estimate_of_alarms(const trace::AlarmLog& log, const LongerWait& wait) {
+// The silences behind the longest alarms. `ran_s` is the wait of the setting that wrote the log.
+std::optional<Tail> tail_of_alarms(const trace::AlarmLog& log, double ran_s) {
   Duration threshold{};
   const std::vector<const trace::Alarm*> longest = longest_alarms(log, threshold);
-  if (!tells_lengths(log) || longest.empty() || wait.ran_s <= 0 || wait.by_s < 0)
-    return std::nullopt;
-  Tail tail{wait.ran_s + threshold.seconds(), {}, tally_of(log, longest).lump(days_of(log))};
+  if (!tells_lengths(log) || longest.empty() || ran_s <= 0) return std::nullopt;
+  Tail tail{ran_s + threshold.seconds(), {}, tally_of(log, longest).lump(days_of(log))};
   for (const trace::Alarm* alarm : longest)
-    tail.lengths.push_back(wait.ran_s + Duration{alarm->length_ns}.seconds());
-  return static_cast<double>(beyond_timeout_in(log)) +
-         cautious_count(tail, {{wait.ran_s + wait.spared.seconds(), 1}});
+    tail.lengths.push_back(ran_s + Duration{alarm->length_ns}.seconds());
+  return tail;
 }
 
 // The tolerance as a few steps.
@@ -212,13 +212,36 @@ struct Record::Parts {
           "--in and --on are for logs of alarms; a recording shows itself how much was watched.");
   }
 
-  // A replay through a detector reads every heartbeat, so it is made once.
+  // A search asks for the same slow results at each of its steps.
+  template <typename Map, typename Compute>
+  const typename Map::mapped_type& cached(Map& cache, const typename Map::key_type& key,
+                                          Compute compute) const {
+    const std::lock_guard lock(mutex);
+    const auto known = cache.find(key);
+    return (known != cache.end() ? known : cache.emplace(key, compute()).first)->second;
+  }
+
   const std::optional<Silences::Alarming>& replayed(const Silences& read,
                                                     const scenario::Scenario& scenario) const {
-    const std::lock_guard lock(mutex);
-    const auto [known, is_new] = replays.try_emplace(scenario::resolved_json(scenario));
-    if (is_new) known->second = read.replayed(scenario);
-    return known->second;
+    return cached(replays, scenario::resolved_json(scenario),
+                  [&] { return read.replayed(scenario); });
+  }
+
+  LongerWait longer_wait(const Tried& setting, const Tried& ran) const {
+    const auto wait_of = [&](const scenario::Scenario& scenario) {
+      return cached(waits, scenario::resolved_json(scenario),
+                    [&] { return exact_wait_s(scenario); });
+    };
+    return {setting, wait_of(setting.scenario), ran, wait_of(ran.scenario)};
+  }
+
+  // Only a log of alarms uses `ran_s`.
+  const std::optional<TailPosterior>& posterior(double ran_s) const {
+    return cached(posteriors, ran_s, [&] {
+      std::optional<Tail> tail =
+          silences ? silences->tail() : tail_of_alarms(observed->alarms(), ran_s);
+      return tail ? std::optional(TailPosterior(std::move(*tail))) : std::nullopt;
+    });
   }
 
   Silences::Alarming alarming(const Silences& read, const Tried& setting) const {
@@ -236,6 +259,8 @@ struct Record::Parts {
   std::vector<std::string> notes;
   mutable std::mutex mutex;
   mutable std::map<std::string, std::optional<Silences::Alarming>> replays;  // by scenario
+  mutable std::map<std::string, std::optional<double>> waits;                // by scenario
+  mutable std::map<double, std::optional<TailPosterior>> posteriors;         // by `ran_s`
 };
 
 Record::Record(std::shared_ptr<const Observed> observed,
@@ -262,7 +287,7 @@ Record::Record(std::shared_ptr<const Observed> observed,
 
 Count Record::count(const Tried& setting, const Tried& ran) const {
   if (!parts_->silences) {
-    const LongerWait wait(setting, ran);
+    const LongerWait wait = parts_->longer_wait(setting, ran);
     Count out = count_beyond(observed().alarms(), wait.spared);
     out.may_be_more = wait.by_s < 0;
     return out;
@@ -277,13 +302,20 @@ Count Record::count(const Tried& setting, const Tried& ran) const {
 }
 
 std::optional<double> Record::estimate(const Tried& setting, const Tried& ran) const {
-  std::optional<double> out;
-  if (!parts_->silences) {
-    out = estimate_of_alarms(observed().alarms(), LongerWait(setting, ran));
-  } else if (const std::optional<Tail> tail = parts_->silences->tail()) {
-    out = cautious_count(*tail, hurdles_of(setting.tolerance));
+  double alarms = 0;
+  if (parts_->silences) {
+    const std::optional<TailPosterior>& tail = parts_->posterior(0);
+    if (!tail) return std::nullopt;
+    alarms = tail->cautious_count(hurdles_of(setting.tolerance));
+  } else {
+    const LongerWait wait = parts_->longer_wait(setting, ran);
+    if (wait.by_s < 0) return std::nullopt;
+    const std::optional<TailPosterior>& tail = parts_->posterior(wait.ran_s);
+    if (!tail) return std::nullopt;
+    alarms = static_cast<double>(beyond_timeout_in(observed().alarms())) +
+             tail->cautious_count({{wait.ran_s + wait.spared.seconds(), 1}});
   }
-  return out ? std::optional(std::max(*out, count(setting, ran).expected)) : std::nullopt;
+  return std::max(alarms, count(setting, ran).expected);
 }
 
 double Record::allowed(const scenario::Target& target) const {
@@ -319,7 +351,7 @@ std::vector<std::string> Record::cautions(const Tried& setting, const Tried& ran
     tally = tally_of(alarming);
   } else {
     const trace::AlarmLog& log = observed().alarms();
-    const auto alarms = alarms_beyond(log, LongerWait(setting, ran).spared);
+    const auto alarms = alarms_beyond(log, parts_->longer_wait(setting, ran).spared);
     tally = tally_of(log, alarms);
     for (const trace::Alarm* alarm : alarms) ++left[node_text(log, alarm->node)];
     Duration threshold{};

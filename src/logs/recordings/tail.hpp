@@ -21,8 +21,24 @@ struct Hurdle {
   double length = 0, chance = 0;
 };
 
-/// The false alarms in so long a record, at a high point of their posterior. The tail follows a
-/// generalised Pareto law.
-double cautious_count(const Tail& tail, const std::vector<Hurdle>& hurdles);
+/// The posterior of a generalised Pareto distribution that is fitted to a tail.
+class TailPosterior {
+ public:
+  explicit TailPosterior(Tail tail);
+
+  /// The false alarms in a record of the same length, at a high quantile of their posterior.
+  [[nodiscard]] double cautious_count(const std::vector<Hurdle>& hurdles) const;
+
+ private:
+  // A share of 1 / (1 + shape x / scale)^(1 / shape) of the silences exceeds the threshold by x.
+  struct Pareto {
+    double shape = 0, scale = 0, weight = 0;
+
+    [[nodiscard]] double log_beyond(double excess) const;
+  };
+
+  Tail tail_;
+  std::vector<Pareto> grid_;  // The weights add up to 1.
+};
 
 }  // namespace flatline::study
