@@ -17,9 +17,10 @@ namespace flatline::study {
 namespace {
 
 // Reads a trace from its beginning.
-class ArrivalReader {
+class ReplayedArrivals {
  public:
-  ArrivalReader(const TraceInput& input, const TraceScan& scan) : scan_(scan), arrivals_(input) {}
+  ReplayedArrivals(const TraceInput& input, const TraceScan& scan)
+      : scan_(scan), arrivals_(input) {}
 
   Result<std::optional<sim::Arrival>> operator()() {
     const auto next = arrivals_.next();
@@ -94,7 +95,7 @@ void write_arrivals(const std::vector<TraceInput>& inputs,
       const TraceScan found = scan(sender);
       write(std::exchange(header, ""));
       const std::string name = results::csv_field(sender_name(inputs, trace, sender));
-      ArrivalReader next(sender, found);
+      ReplayedArrivals next(sender, found);
       while (const auto arrival = value_or_fail(next(), kInvalid))
         write(name + "," + std::to_string(arrival->seq) + "," +
               (found.has_sent ? exact_seconds(arrival->sent_at) : "") + "," +
@@ -177,7 +178,7 @@ void Replay::turn_to(const Part& part) const {
 
 // REQUIRES: this outlives the result.
 sim::Arrivals Replay::Part::arrivals() const {
-  return [reading = std::make_shared<ArrivalReader>(input, scan)] { return (*reading)(); };
+  return [reading = std::make_shared<ReplayedArrivals>(input, scan)] { return (*reading)(); };
 }
 
 std::string Replay::identity(const std::string& version) const {
