@@ -94,9 +94,13 @@ CheckJson product_data(const JudgedProduct& one, results::Table& rows) {
   if (record != nullptr && weakest.now.advice)
     out["evidence"] = evidence_json(*record, *weakest.now.figures().count);
   out["doubts"] = record != nullptr ? texts_of(record->doubts()) : std::vector<std::string>{};
-  if (record != nullptr && record->kind() == trace::Kind::alarms)
+  if (record != nullptr && record->kind() == trace::Kind::alarms) {
+    // A block with an unknown value has no advice.
+    const Observed& observed = record->observed();
     out["causes"] = CheckJson::parse(
-        alarm_causes(record->observed().alarms(), record->observed().found().pauses).json);
+        weakest.now.advice ? weakest.now.advice->causes->json
+                           : alarm_causes(observed.alarms(), observed.found().pauses).json);
+  }
   for (const Finding& finding : one.findings) {
     const config::Given at = line_of(finding);
     const Standings& now = finding.now;

@@ -85,8 +85,8 @@ void hold_margin(const scenario::Target& target, Finding& finding) {
 
 class Judge {
  public:
-  Judge(const CheckRequest& request, const Configuration& now, const RecordOf& record_of)
-      : request_(request), besides_(now.besides), record_of_(record_of) {}
+  Judge(const CheckRequest& request, const Configuration& now, const RecordSource& records)
+      : request_(request), besides_(now.besides), records_(records) {}
 
   Finding finding_of(const Setup& setup, const Setup* old) {
     Finding out;
@@ -120,9 +120,7 @@ class Judge {
   // `ran` wrote the evidence, which matters only to a log of alarms.
   std::shared_ptr<const Advice> appraised(const systems::System& system,
                                           const systems::System& ran) {
-    const std::shared_ptr<const Record> record = record_of_ ? record_of_(ran) : nullptr;
-    const bool has_alarms = record && record->kind() == trace::Kind::alarms;
-    const std::string own = system.scenario(), theirs = has_alarms ? ran.scenario() : own;
+    const std::string own = system.scenario(), theirs = records_.has_alarms ? ran.scenario() : own;
     auto& known = advices_[{own, theirs, system.remarks()}];
     if (known) return known;
     const Overrides besides{besides_, {}, request_.seed, {}};
@@ -133,10 +131,10 @@ class Judge {
     asked.set_besides = besides_;
     asked.targets = request_.targets;
     asked.survives = request_.survives;
-    asked.record = record;
+    if (records_.written_by) asked.record = records_.written_by(ran);
     asked.execute = request_.execute(asked.plans.front());
     if (advices_.size() == 1 && request_.on_product) request_.on_product(system, asked.nodes());
-    if (record) asked.cluster = record->cluster();
+    if (asked.record) asked.cluster = asked.record->cluster();
     if (theirs != own) {
       const Loaded old = load(ran, besides);
       asked.choices = {{"", "", "now", *old.system, plan_of(old, false), false}};
@@ -194,7 +192,7 @@ class Judge {
     if (t >= request_.targets.size()) return change_of_patience(before.mean, now.mean);
     const Change change = change_of(before, now, is_rate(t) ? kSameRate : kSameTime);
     // A record and a mild assumption may have no silence between the two waits.
-    const bool is_blind = is_rate(t) && (record_of_ || finding.reason != Reason::figure);
+    const bool is_blind = is_rate(t) && (records_.written_by || finding.reason != Reason::figure);
     return is_blind ? std::max(change, change_of_patience(was.survives_s, is.survives_s)) : change;
   }
 
@@ -226,7 +224,7 @@ class Judge {
 
   const CheckRequest& request_;
   const std::vector<std::string>& besides_;
-  const RecordOf& record_of_;
+  const RecordSource& records_;
   std::map<std::tuple<std::string, std::string, std::vector<std::string>>,
            std::shared_ptr<const Advice>>
       advices_;
@@ -310,8 +308,8 @@ std::vector<std::string> differences(const Setup& a, const Setup& b) {
 
 std::vector<Finding> findings_of(const CheckRequest& request, const Configuration& now,
                                  const std::optional<Configuration>& before,
-                                 const RecordOf& record_of) {
-  Judge judge(request, now, record_of);
+                                 const RecordSource& records) {
+  Judge judge(request, now, records);
   std::vector<Finding> out;
   out.reserve(now.setups.size());
   for (const Setup& setup : now.setups)

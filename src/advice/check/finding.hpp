@@ -60,14 +60,18 @@ bool may_become(const std::string& old_place, const std::string& place, const Co
 /// needless.
 bool counts_leaders(const Record& record);
 
-/// The record, with the doubts that arise if this setting is taken to have written it.
-using RecordOf = std::function<std::shared_ptr<const Record>(const systems::System& ran)>;
+/// The evidence of one product.
+struct RecordSource {
+  /// Gives the record, with the doubts that arise if `ran` is taken to have written it. Empty
+  /// without evidence.
+  std::function<std::shared_ptr<const Record>(const systems::System& ran)> written_by = {};
+  bool has_alarms = false;  ///< The record is a log of alarms.
+};
 
-/// One for each setup. `record_of` is empty without evidence. REQUIRES: all arguments outlive the
-/// result.
+/// One finding for each setup. REQUIRES: all arguments outlive the result.
 std::vector<Finding> findings_of(const CheckRequest& request, const Configuration& now,
                                  const std::optional<Configuration>& before,
-                                 const RecordOf& record_of);
+                                 const RecordSource& records);
 
 /// The one that decides. REQUIRES: there is one.
 const Finding& weakest_of(const std::vector<Finding>& findings);

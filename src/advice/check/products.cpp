@@ -64,7 +64,8 @@ std::optional<Survey> former_survey(const CheckRequest& request,
                                     std::vector<std::string>& notes) {
   if (request.against.empty()) return std::nullopt;
   try {
-    if (!are_blank(request.against)) return survey_of(request.against, product, request.set);
+    Survey survey = survey_of(request.against, product, request.set);
+    if (survey.walked.has_words) return survey;
     notes.emplace_back("The earlier file is empty, so the new one is judged by itself.");
   } catch (const Failure& failure) {
     notes.push_back(note_on_refused(failure));
@@ -152,13 +153,13 @@ void judge_with_evidence(JudgedProduct& one) {
   const std::shared_ptr<const Observed> observed = observed_evidence(evidence, product);
   const SaidExtent said{evidence.time, evidence.nodes, nodes_as_set(one.request.set)};
   one.record = std::make_shared<const Record>(observed, product, said);
-  const bool names_dial =
-      observed->kind() == trace::Kind::alarms && !observed->alarms().dials.empty();
-  const RecordOf record_of = [&](const systems::System& ran) {
+  const bool has_alarms = observed->kind() == trace::Kind::alarms;
+  const bool names_dial = has_alarms && !observed->alarms().dials.empty();
+  const auto written_by = [&](const systems::System& ran) {
     return names_dial ? std::make_shared<const Record>(observed, product, said, std::vector{ran})
                       : one.record;
   };
-  one.findings = findings_of(one.request, one.now, one.before, record_of);
+  one.findings = findings_of(one.request, one.now, one.before, {written_by, has_alarms});
   if (const auto& advice = one.weakest().now.advice) one.record = advice->record;
 }
 

@@ -81,7 +81,10 @@ class Walker {
   explicit Walker(const std::function<void(Neighbours)>& take) : take_(take) {}
 
   void take(Neighbours found) {
-    for (const config::Text& text : found.texts) out_.names.push_back(text.file());
+    for (const config::Text& text : found.texts) {
+      out_.names.push_back(text.file());
+      out_.has_words = out_.has_words || !text.words().empty();
+    }
     out_.places.insert(out_.places.end(), found.places.begin(), found.places.end());
     if (!found.texts.empty()) take_(std::move(found));
   }
@@ -159,14 +162,6 @@ Walked walk(const std::vector<ConfigFile>& files, const std::function<void(Neigh
     if (is_folder(file)) walker.walk(file.path, has_several ? name.string() + "/" : "");
   }
   return std::move(walker).walked();
-}
-
-bool are_blank(const std::vector<ConfigFile>& files) {
-  bool has_word = false;
-  walk(files, [&](const Neighbours& found) {
-    for (const config::Text& text : found.texts) has_word = has_word || !text.words().empty();
-  });
-  return !has_word;
 }
 
 std::size_t most_config_bytes() {

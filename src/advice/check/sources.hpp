@@ -22,6 +22,7 @@ struct Neighbours {
 struct Walked {
   std::vector<std::string> unread;         ///< Why files that may have settings could not be read.
   std::vector<std::string> names, places;  ///< Of all that were read.
+  bool has_words = false;                  ///< False if all files are blank.
 };
 
 bool is_folder(const ConfigFile& file);
@@ -29,8 +30,5 @@ bool is_folder(const ConfigFile& file);
 /// Calls `take` with the named files, then with those of each folder, in the order of their paths.
 /// Throws Failure if a named file is no configuration, or if a folder is too large.
 Walked walk(const std::vector<ConfigFile>& files, const std::function<void(Neighbours)>& take);
-
-/// Whether none of the files has a word.
-bool are_blank(const std::vector<ConfigFile>& files);
 
 }  // namespace flatline::study

@@ -1,7 +1,7 @@
 #include "check/whose.hpp"
 
 #include <algorithm>
-#include <iterator>
+#include <map>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -121,27 +121,25 @@ std::optional<FileSight> sight_of(const FileTexts& alone, std::size_t file, cons
   return by_sign;
 }
 
-// The files of two members of a cluster have nearly the same keys. Two parts of one configuration
-// do not.
-bool are_twins(const config::Text& a, const config::Text& b) {
-  const auto keys_of = [](const config::Text& text) {
-    std::set<std::string> out;
-    for (const config::Word& word : text.words()) {
-      if (word.begins || word.assigns) out.insert(word.name);
-    }
-    return out;
-  };
-  const std::set<std::string> one = keys_of(a), other = keys_of(b);
-  std::vector<std::string> shared;
-  std::set_intersection(one.begin(), one.end(), other.begin(), other.end(),
-                        std::back_inserter(shared));
-  const auto name_of = [](const config::Text& text) {
-    std::string name(config::without_folders(text.file()));
+// What tells the files of two members of a cluster from two parts of one configuration.
+struct Fingerprint {
+  explicit Fingerprint(const config::Text& text) : name(config::without_folders(text.file())) {
     std::erase_if(name, is_digit);
-    return name;
-  };
-  return 2 * shared.size() >= std::max(one.size(), other.size()) || name_of(a) == name_of(b);
-}
+    for (const config::Word& word : text.words()) {
+      if (word.begins || word.assigns) keys.insert(word.name);
+    }
+  }
+
+  // The files of two members share half of their keys, or their names differ only in digits.
+  [[nodiscard]] bool is_like(const Fingerprint& other) const {
+    const auto shared = static_cast<std::size_t>(std::ranges::count_if(
+        keys, [&](const std::string& key) { return other.keys.contains(key); }));
+    return 2 * shared >= std::max(keys.size(), other.keys.size()) || name == other.name;
+  }
+
+  std::string name;
+  std::set<std::string> keys;
+};
 
 class Surveyor {
  public:
@@ -162,6 +160,7 @@ class Surveyor {
     are_named_ = neighbours.are_named;
     sights_.assign(sought_.size(), {});
     best_.assign(beside_->size(), Sureness::none);
+    fingerprints_.clear();
     is_used_.assign(beside_->size(), false);
     for (std::size_t file = 0; file < beside_->size(); ++file) {
       const FileTexts alone{(*beside_)[file]};
@@ -243,6 +242,8 @@ class Surveyor {
     std::erase_if(sights, [&](const FileSight& one) {
       return !shows_product(one) && best_[one.file] > Sureness::last_resort;
     });
+    for (const FileSight& sight : sights)
+      fingerprints_.try_emplace(sight.file, (*beside_)[sight.file]);
     const std::optional<System> relative = relative_of(first.product, sights);
     Sought one = relative ? sought(*relative, set_, true) : first;
     if (one.manners.size() != first.manners.size()) one = first;
@@ -293,13 +294,17 @@ class Surveyor {
     }
   }
 
+  // Whether the files belong to two members of a cluster.
+  [[nodiscard]] bool are_twins(const FileSight& a, const FileSight& b) const {
+    return fingerprints_.at(a.file).is_like(fingerprints_.at(b.file));
+  }
+
   // What one member's file says of its store does not hold for another member.
   [[nodiscard]] systems::SharedTexts own_with(const FileSight& sight,
                                               const std::vector<FileSight>& all) const {
     std::set<std::size_t> out;
     for (const FileSight& other : all) {
-      if (other.file == sight.file || !are_twins((*beside_)[sight.file], (*beside_)[other.file]))
-        out.insert(other.file);
+      if (other.file == sight.file || !are_twins(sight, other)) out.insert(other.file);
     }
     return texts_at(out);
   }
@@ -324,8 +329,7 @@ class Surveyor {
                                                 const std::vector<FileSight>& all,
                                                 const config::Way& way) const {
     const auto is_twin = [&](const FileSight& other) {
-      return other.file != sight.file && !stands_alone(way) &&
-             are_twins((*beside_)[sight.file], (*beside_)[other.file]);
+      return other.file != sight.file && !stands_alone(way) && are_twins(sight, other);
     };
     const auto sets_beside = [&](const FileSight& other) { return other.sets && is_twin(other); };
     const bool only_adds = !is_own_program(way) && std::ranges::any_of(all, &FileSight::sets) &&
@@ -364,8 +368,9 @@ class Surveyor {
   systems::SharedTexts beside_;
   std::vector<std::string> names_, places_;
   bool are_named_ = false;
-  std::vector<std::vector<FileSight>> sights_;  // by product
-  std::vector<Sureness> best_;              // by file
+  std::vector<std::vector<FileSight>> sights_;       // by product
+  std::vector<Sureness> best_;                       // by file
+  std::map<std::size_t, Fingerprint> fingerprints_;  // by file
   std::vector<bool> is_used_;
 };
 
