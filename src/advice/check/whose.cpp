@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "check/inherited_defaults.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
@@ -164,8 +165,7 @@ class Surveyor {
     is_used_.assign(beside_->size(), false);
     for (std::size_t file = 0; file < beside_->size(); ++file) {
       const FileTexts alone{(*beside_)[file]};
-      if (places_[file].ends_with(".cfg") && alone.front().mentions("defaults"))
-        with_defaults_.push_back(alone.front());
+      defaults_.note(alone.front());
       for (std::size_t p = 0; p < sought_.size(); ++p) {
         const std::optional<FileSight> sight = sight_of(alone, file, sought_[p], names_, is_told_);
         if (!sight) continue;
@@ -260,7 +260,8 @@ class Surveyor {
       if (files.empty() || !seen.emplace(sight.manner, files).second) continue;
       Reading reading{manner.system,           manner.way, {},     texts_at(files),
                       own_with(sight, sights), beside_,    places_};
-      if (manner.way.syntax == config::Syntax::haproxy) add_defaults_from_above(reading);
+      if (InheritedDefaults::applies_to(manner.way) && !are_named_)
+        reading.texts = defaults_.with_nearest(reading.texts);
       reading.found = config::find_settings(*reading.texts, manner.way, manner.wanted, names_);
       // The block of a file without a setting is still about that file.
       for (config::Block& block : reading.found.blocks) {
@@ -309,21 +310,6 @@ class Surveyor {
     return texts_at(out);
   }
 
-  // Backends in conf.d get the defaults of the nearest haproxy.cfg above them.
-  void add_defaults_from_above(Reading& reading) const {
-    const auto has_defaults = [](const config::Text& text) { return text.mentions("defaults"); };
-    if (are_named_ || std::ranges::any_of(*reading.texts, has_defaults)) return;
-    const auto lies_above = [&](const config::Text& text) {
-      return reading.texts->front().file().starts_with(
-          text.file().substr(0, text.file().rfind('/') + 1));
-    };
-    const auto above = std::find_if(with_defaults_.rbegin(), with_defaults_.rend(), lies_above);
-    if (above == with_defaults_.rend()) return;
-    FileTexts all{*above};
-    all.insert(all.end(), reading.texts->begin(), reading.texts->end());
-    reading.texts = std::make_shared<const FileTexts>(std::move(all));
-  }
-
   // The files that make one configuration with this one; none if it only adds to others.
   [[nodiscard]] std::set<std::size_t> read_with(const FileSight& sight,
                                                 const std::vector<FileSight>& all,
@@ -340,11 +326,9 @@ class Surveyor {
     for (const FileSight& other : all) {
       if (!is_twin(other) && (other.manner == sight.manner || !other.sets)) out.insert(other.file);
     }
-    // HAProxy reads all its files as one, and the first may have nothing but timeouts.
-    for (std::size_t file = 0; way.syntax == config::Syntax::haproxy && file < best_.size();
-         ++file) {
-      if (best_[file] == Sureness::none && (are_named_ || places_[file].ends_with(".cfg")) &&
-          (*beside_)[file].mentions("defaults"))
+    for (std::size_t file = 0; InheritedDefaults::applies_to(way) && file < best_.size(); ++file) {
+      if (best_[file] == Sureness::none &&
+          InheritedDefaults::is_source((*beside_)[file], are_named_))
         out.insert(file);
     }
     return out;
@@ -362,7 +346,7 @@ class Surveyor {
   std::vector<Sought> sought_;
   std::vector<Ranked> ranked_;
   Survey out_;
-  FileTexts with_defaults_;  // of all folders so far
+  InheritedDefaults defaults_;  // of all folders so far
 
   // Of the files that are being taken.
   systems::SharedTexts beside_;
