@@ -127,9 +127,9 @@ CheckJson conflict_data(const JudgedConflict& one) {
 }
 
 CheckJson time_data(const systems::Spread& time) {
-  constexpr double kMost = 0.99, kInMs = 1000;
+  constexpr double kInMs = 1000;
   const auto rounded_s = [&](double seconds) { return std::round(seconds * kInMs) / kInMs; };
-  return {{"mean", rounded_s(time.mean())}, {"p99", rounded_s(time.quantile(kMost))}};
+  return {{"mean", rounded_s(time.mean())}, {"p99", rounded_s(time.quantile(kShownQuantile))}};
 }
 
 CheckJson stack_data(const JudgedStack& one) {
@@ -174,7 +174,7 @@ void add_data(const Gate& gate, std::size_t deciding,
               {"conflicts", CheckJson::array()},
               {"end_to_end_s", nullptr},
               {"stacks", CheckJson::array()},
-              {"unread", gate.unread}});
+              {"unread", CheckJson::array()}});
   // A table must not look green where the gate is red, so all else that is not held has a row too.
   const auto add_row = [&](const std::string& system, const std::string& block,
                            const std::string& file, int line, Promise promise) {
@@ -193,8 +193,10 @@ void add_data(const Gate& gate, std::size_t deciding,
     add_row(gate.products[one.product].now.product.name(), one.recovery.title,
             one.front->block.file, one.front->block.line, one.promise);
   }
-  for (const std::string& why : gate.unread)
-    add_row("", "not read", why.substr(0, why.find(':')), 1, Promise::cannot_tell);
+  for (const UnreadFile& file : gate.unread) {
+    out["unread"].push_back(file.message);
+    add_row("", "not read", file.path, 1, Promise::cannot_tell);
+  }
   if (!gate.stacks.empty()) out["end_to_end_s"] = out["stacks"][0]["end_to_end_s"];
   checked.answer.json = out.dump(1, ' ', false, CheckJson::error_handler_t::replace) + "\n";
   checked.answer.ndjson = out.dump(-1, ' ', false, CheckJson::error_handler_t::replace) + "\n";

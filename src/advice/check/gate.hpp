@@ -32,6 +32,9 @@ struct JudgedConflict {
   bool is_excused = false;  ///< It was there before, and is no worse.
 };
 
+/// The quantile of recovery times that answers show beside the mean.
+inline constexpr double kShownQuantile = 0.99;
+
 struct JudgedStack {
   systems::Recovery recovery;
   std::size_t product = 0;
@@ -46,8 +49,8 @@ struct Gate {
   std::deque<JudgedProduct> products;     ///< At least one; as Survey::claims.
   std::vector<JudgedConflict> conflicts;  ///< The worst first.
   std::vector<JudgedStack> stacks;        ///< The weakest first.
-  std::vector<std::string> unread;        ///< Why files that may have settings were not read.
-  std::vector<std::string> notes;         ///< On no product in particular.
+  std::vector<UnreadFile> unread;
+  std::vector<std::string> notes;  ///< On no product in particular.
 };
 
 /// Reads the files and judges each product. Throws Failure.
@@ -60,6 +63,7 @@ void judge_layers(const CheckRequest& request, Gate& gate);
 struct Ruling {
   Complaint complaint;  ///< Its promise may also be `held`.
   std::size_t product = 0;
+  const JudgedConflict* conflict = nullptr;  ///< Null unless the ruling is about a conflict.
 };
 /// Those that are not held, the worst first; or one that says that all is held.
 std::vector<Ruling> rulings_of(const Gate& gate);

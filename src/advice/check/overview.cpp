@@ -109,12 +109,12 @@ std::string crash_heading(const systems::Recovery& recovery) {
 }
 
 report::PageTable table_of_steps(const systems::Recovery& recovery, bool has_all) {
-  constexpr double kMost = 0.99;
   report::PageTable table;
   table.is_early = true;
   table.columns = {crash_heading(recovery), "mean", "99 %"};
   const auto add = [&](const std::string& title, const systems::Spread& ends) {
-    table.rows.push_back({title, stack_time(ends.mean()), stack_time(ends.quantile(kMost))});
+    table.rows.push_back(
+        {title, stack_time(ends.mean()), stack_time(ends.quantile(kShownQuantile))});
   };
   for (const systems::RecoveryStep& step : recovery.steps) {
     if (has_all || &step == &recovery.steps.back()) add(step.title, step.ends);
@@ -126,7 +126,6 @@ report::PageTable table_of_steps(const systems::Recovery& recovery, bool has_all
 }
 
 report::Waterfall picture_of(const systems::Recovery& recovery) {
-  constexpr double kMost = 0.99;
   report::Waterfall out{
       "layers.svg",
       capital(crash_heading(recovery)),
@@ -138,7 +137,7 @@ report::Waterfall picture_of(const systems::Recovery& recovery) {
       recovery.steps.back().ends.mean()};
   for (const systems::RecoveryStep& step : recovery.steps)
     out.steps.push_back({step.label, stack_time(step.ends.mean()), step.begins_s, step.ends.mean(),
-                         step.ends.quantile(kMost)});
+                         step.ends.quantile(kShownQuantile)});
   return out;
 }
 
@@ -177,18 +176,16 @@ class Overview {
   }
 
   void collect(const std::vector<std::vector<std::string>>& sentences) {
-    const std::string& lead = page_.summary.front();
+    // The first line has told its conflict, also where several folders have the same one.
+    const JudgedConflict* const told = rulings_.front().conflict;
     for (const JudgedConflict& one : gate_.conflicts) {
-      if (!lead.ends_with(after_colon(one.conflict.text)))
+      if (told == nullptr || one.conflict.text != told->conflict.text)
         conflicts_.push_back(conflict_sentence(one));
     }
     for (std::size_t r = 1; r < rulings_.size(); ++r) {
-      const std::string& sentence = rulings_[r].complaint.sentence;
-      const auto tells = [&](const JudgedConflict& one) {
-        return sentence.ends_with(after_colon(one.conflict.text));
-      };
       // Without a target, each product would say the same.
-      if (std::ranges::none_of(gate_.conflicts, tells) && has_target()) close(sentence, true);
+      if (rulings_[r].conflict == nullptr && has_target())
+        close(rulings_[r].complaint.sentence, true);
     }
     for (const std::string& note : gate_.notes) close(note, false);
     if (!gate_.stacks.empty() && recovery() == nullptr && gate_.stacks.front().target == nullptr)
@@ -317,7 +314,8 @@ std::vector<Ruling> rulings_of(const Gate& gate) {
           verdict_sentence(one.promise, one.is_excused, after_colon(conflict.text)),
           conflict.file,
           conflict.line},
-         one.product});
+         one.product,
+         &one});
   }
   if (const JudgedStack* const stack = timed_stack(gate)) {
     const JudgedStack& one = *stack;
@@ -329,12 +327,12 @@ std::vector<Ruling> rulings_of(const Gate& gate) {
           block.line},
          one.product});
   }
-  for (const std::string& why : gate.unread)
+  for (const UnreadFile& file : gate.unread)
     add(Promise::cannot_tell, false,
         {{{},
           verdict_sentence(Promise::cannot_tell, false,
-                           "a file may have settings, and was not read. " + why + "."),
-          why.substr(0, why.find(':')),
+                           "a file may have settings, and was not read. " + file.message + "."),
+          file.path,
           1},
          0});
   std::ranges::stable_sort(open, [](const Ruling& a, const Ruling& b) {

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "flatline/base/holds.hpp"
+#include "flatline/base/printable.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/trace/line_reader.hpp"
@@ -97,7 +98,7 @@ class Walker {
     std::vector<fs::path> entries;
     for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error))
       entries.push_back(at->path().lexically_normal());
-    if (error) return leave(folder.string() + ": cannot read: " + error.message());
+    if (error) return leave(folder, folder.string() + ": cannot read: " + error.message());
     std::sort(entries.begin(), entries.end());
     Neighbours found;
     for (const fs::path& entry : entries) {
@@ -114,7 +115,9 @@ class Walker {
   Walked walked() && { return std::move(out_); }
 
  private:
-  void leave(const std::string& why) { out_.unread.push_back(why); }
+  void leave(const fs::path& path, const std::string& message) {
+    out_.unread.push_back({printable(path.string()), message});
+  }
 
   void read(const fs::path& path, const std::string& below, Neighbours& found) {
     std::error_code error;
@@ -129,7 +132,7 @@ class Walker {
       found.texts.push_back(read_config({path.string(), path.string()}));
       found.places.push_back(below + path.filename().string());
     } catch (const Failure& failure) {
-      if (failure.code != kInvalid || names_a_setting(path, size)) leave(failure.message);
+      if (failure.code != kInvalid || names_a_setting(path, size)) leave(path, failure.message);
     }
   }
 

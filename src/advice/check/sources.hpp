@@ -19,8 +19,14 @@ struct Neighbours {
   bool are_named = false;
 };
 
+/// A file or a folder that may have settings, but could not be read.
+struct UnreadFile {
+  std::string path;
+  std::string message;  ///< The error, which begins with the path.
+};
+
 struct Walked {
-  std::vector<std::string> unread;         ///< Why files that may have settings could not be read.
+  std::vector<UnreadFile> unread;
   std::vector<std::string> names, places;  ///< Of all that were read.
   bool has_words = false;                  ///< False if all files are blank.
 };

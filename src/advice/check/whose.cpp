@@ -387,7 +387,7 @@ Reading defaults_in(const System& product, const std::string& file, const std::s
 
 void refuse_as_foreign(const std::vector<ConfigFile>& files, const Survey& survey,
                        const std::optional<System>& product) {
-  if (!survey.walked.unread.empty()) fail(kInvalid, survey.walked.unread.front());
+  if (!survey.walked.unread.empty()) fail(kInvalid, survey.walked.unread.front().message);
   std::vector<std::string> names;
   names.reserve(files.size());
   for (const ConfigFile& file : files) names.push_back(file.name);
