@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "check/whose.hpp"
+#include "check/product_detection.hpp"
 
 namespace flatline::study {
 
@@ -18,8 +18,8 @@ struct Setup {
   std::vector<systems::Case> cases = {};
   /// The same with its one unknown setting at each end of its range; or empty.
   std::vector<Setup> extremes = {};
-  std::size_t reading = 0;  ///< Among those of its configuration.
-  std::string place = {};   ///< What its file is called in another version.
+  std::size_t reading = 0;     ///< Among those of its configuration.
+  std::string place = {};      ///< What its file is called in another version.
   bool is_connection = false;  ///< A client and a server may each give a part of its settings.
 };
 

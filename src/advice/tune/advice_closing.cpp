@@ -6,7 +6,7 @@
 
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "tune/speaker.hpp"
+#include "tune/advice_writer.hpp"
 
 namespace flatline::study {
 

@@ -8,8 +8,8 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/advice_writer.hpp"
 #include "tune/choosing.hpp"
-#include "tune/speaker.hpp"
 
 namespace flatline::study {
 namespace {

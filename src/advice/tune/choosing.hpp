@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "tune/appraiser.hpp"
+#include "tune/setting_evaluator.hpp"
 
 namespace flatline::study {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "tune/appraiser.hpp"
+#include "tune/setting_evaluator.hpp"
 
 namespace flatline::study {
 

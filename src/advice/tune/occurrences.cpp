@@ -11,7 +11,7 @@
 #include "flatline/random/exponential_times.hpp"
 #include "flatline/random/part.hpp"
 #include "flatline/study/months.hpp"
-#include "tune/trouble.hpp"
+#include "tune/random_faults.hpp"
 
 namespace flatline::study {
 namespace {

@@ -9,9 +9,9 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/random_faults.hpp"
 #include "tune/space.hpp"
 #include "tune/steps.hpp"
-#include "tune/trouble.hpp"
 
 namespace flatline::study {
 namespace {

@@ -8,7 +8,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
-#include "tune/trouble.hpp"
+#include "tune/random_faults.hpp"
 
 namespace flatline::study {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
-#include "tune/measured.hpp"
-#include "tune/strikes.hpp"
+#include "tune/occurrence_tally.hpp"
+#include "tune/trial_results.hpp"
 #include "tune/trial_worlds.hpp"
 
 namespace flatline::study {

@@ -7,9 +7,9 @@
 #include "flatline/sim/run.hpp"
 #include "flatline/study/few_nodes.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "tune/analytic_bound.hpp"
 #include "tune/occurrences.hpp"
-#include "tune/quiet_bound.hpp"
-#include "tune/trouble.hpp"
+#include "tune/random_faults.hpp"
 
 namespace flatline::study {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "fit/loss_chain.hpp"
 #include "fit/maximise.hpp"
-#include "fit/steady.hpp"
+#include "fit/rounded_bounds.hpp"
 #include "flatline/base/portable.hpp"
 
 namespace flatline::fit {

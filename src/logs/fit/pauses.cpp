@@ -5,7 +5,7 @@
 
 #include "fit/correlation.hpp"
 #include "fit/features.hpp"
-#include "fit/steady.hpp"
+#include "fit/rounded_bounds.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 

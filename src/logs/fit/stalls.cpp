@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "fit/correlation.hpp"
-#include "fit/steady.hpp"
+#include "fit/rounded_bounds.hpp"
 #include "flatline/base/check.hpp"
 
 namespace flatline::fit {

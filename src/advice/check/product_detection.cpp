@@ -1,4 +1,4 @@
-#include "check/whose.hpp"
+#include "check/product_detection.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "tune/strikes.hpp"
+#include "tune/occurrence_tally.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "tune/appraiser.hpp"
+#include "tune/setting_evaluator.hpp"
 
 #include <algorithm>
 #include <cmath>

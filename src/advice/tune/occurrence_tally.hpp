@@ -7,7 +7,7 @@
 
 #include "flatline/qos/cause.hpp"
 #include "flatline/qos/tally.hpp"
-#include "tune/adding_up.hpp"
+#include "tune/rate_sum.hpp"
 
 namespace flatline::study {
 

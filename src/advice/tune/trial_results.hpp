@@ -7,9 +7,9 @@
 #include "flatline/qos/measures.hpp"
 #include "flatline/qos/tally.hpp"
 #include "flatline/sim/run.hpp"
-#include "tune/adding_up.hpp"
-#include "tune/quiet_bound.hpp"
-#include "tune/strikes.hpp"
+#include "tune/analytic_bound.hpp"
+#include "tune/occurrence_tally.hpp"
+#include "tune/rate_sum.hpp"
 #include "tune/trial.hpp"
 #include "tune/trial_worlds.hpp"
 

@@ -1,4 +1,4 @@
-#include "tune/quiet_bound.hpp"
+#include "tune/analytic_bound.hpp"
 
 #include <algorithm>
 #include <cmath>

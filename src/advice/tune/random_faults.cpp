@@ -1,4 +1,4 @@
-#include "tune/trouble.hpp"
+#include "tune/random_faults.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "tune/measured.hpp"
+#include "tune/trial_results.hpp"
 
 #include <algorithm>
 #include <cmath>

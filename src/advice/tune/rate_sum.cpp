@@ -1,4 +1,4 @@
-#include "tune/adding_up.hpp"
+#include "tune/rate_sum.hpp"
 
 #include <cmath>
 
