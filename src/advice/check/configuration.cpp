@@ -180,7 +180,7 @@ void note_includes(const std::vector<config::Text>& texts, std::vector<std::stri
 }
 
 // A setting with a slip in its name has the default, which its author does not expect.
-void note_slips(const std::vector<config::Text>& texts, const Reading& reading,
+void note_typos(const std::vector<config::Text>& texts, const Reading& reading,
                 std::vector<std::string>& notes) {
   constexpr std::size_t kShortest = 8,
                         kLong = 16;  // Short names are a letter away from many words.
@@ -190,15 +190,15 @@ void note_slips(const std::vector<config::Text>& texts, const Reading& reading,
     const std::string name = lower_case(wanted.name.substr(wanted.name.rfind('.') + 1));
     if (name.size() < kShortest || std::any_of(blocks.begin(), blocks.end(), has_it)) continue;
     const std::size_t most = name.size() < kLong ? 1 : 2;
-    const auto is_slip = [&](const config::Word& word) {
+    const auto is_typo = [&](const config::Word& word) {
       const std::string_view own = std::string_view(word.name).substr(word.name.rfind('.') + 1);
       return own != name && own.size() <= name.size() + most && name.size() <= own.size() + most &&
              edit_distance(own, name) <= most && !reading.system.has(word.text);
     };
     for (const config::Text& text : texts) {
-      const auto slip = std::find_if(text.words().begin(), text.words().end(), is_slip);
-      if (slip != text.words().end())
-        notes.push_back(text.file() + ":" + std::to_string(slip->line) + " has " + slip->text +
+      const auto typo = std::find_if(text.words().begin(), text.words().end(), is_typo);
+      if (typo != text.words().end())
+        notes.push_back(text.file() + ":" + std::to_string(typo->line) + " has " + typo->text +
                         ", which is not read. Did you mean " + wanted.name + "?");
     }
   }
@@ -234,8 +234,9 @@ void add_extremes(Setup& setup) {
 
 }  // namespace
 
-Configuration configuration_of(const Claim& claim, const std::vector<std::string>& set) {
-  Configuration out{claim.product, claim.readings, {}, {}, {}};
+Configuration configuration_of(const DetectedProduct& detected,
+                               const std::vector<std::string>& set) {
+  Configuration out{detected.product, detected.readings, {}, {}, {}};
   std::set<std::string> scenarios;
   std::set<std::set<std::string>> connections;
   for (std::size_t r = 0; r < out.readings.size(); ++r) {
@@ -259,7 +260,7 @@ Configuration configuration_of(const Claim& claim, const std::vector<std::string
     out.notes.insert(out.notes.end(), reading.found.notes.begin(), reading.found.notes.end());
     if (!reading.texts) continue;
     note_includes(*reading.texts, out.notes);
-    note_slips(*reading.texts, reading, out.notes);
+    note_typos(*reading.texts, reading, out.notes);
   }
   for (Setup& setup : out.setups) {
     if (out.setups.size() > 1) name_by_client(setup);

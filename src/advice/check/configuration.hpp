@@ -32,7 +32,8 @@ struct Configuration {
 };
 
 /// Throws Failure if the files give a value that the product refuses.
-Configuration configuration_of(const Claim& claim, const std::vector<std::string>& set);
+Configuration configuration_of(const DetectedProduct& detected,
+                               const std::vector<std::string>& set);
 
 /// What the reader remarks on this block alone.
 std::vector<std::string> remarks_on(const Setup& setup);

@@ -18,7 +18,7 @@ CheckJson finite(const std::optional<double>& value) {
 
 CheckJson settings_json(const CheckRequest& request, const Setup& setup) {
   CheckJson out = CheckJson::object();
-  for (const Shown& one : settings_of(request, setup))
+  for (const ShownSetting& one : settings_of(request, setup))
     out[one.name] = one.is_known ? CheckJson(one.value) : CheckJson(nullptr);
   return out;
 }

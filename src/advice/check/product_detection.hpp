@@ -25,14 +25,14 @@ struct Reading {
   [[nodiscard]] std::string place_of(const std::string& file) const;
 };
 
-struct Claim {
+struct DetectedProduct {
   systems::System product;
   std::vector<Reading> readings;  ///< At least one.
 };
 
 struct Survey {
-  std::vector<Claim> claims;  ///< The product of which the files show most comes first.
-  Walked walked;
+  std::vector<DetectedProduct> products;  ///< The product of which the files show most comes first.
+  WalkedFiles walked;
   std::vector<std::string> unclaimed;  ///< Files that were named and configure nothing.
 };
 

@@ -17,10 +17,11 @@
 namespace flatline::study {
 namespace {
 
-const Claim* claim_of(const Survey& survey, const systems::System& product) {
-  const auto found = std::ranges::find_if(
-      survey.claims, [&](const Claim& one) { return one.product.name() == product.name(); });
-  return found == survey.claims.end() ? nullptr : &*found;
+const DetectedProduct* find_product(const Survey& survey, const systems::System& product) {
+  const auto found = std::ranges::find_if(survey.products, [&](const DetectedProduct& one) {
+    return one.product.name() == product.name();
+  });
+  return found == survey.products.end() ? nullptr : &*found;
 }
 
 // A setting goes to the products that have it. "etcd.nodes=5" goes to one of them.
@@ -29,23 +30,23 @@ std::vector<std::string> set_for(const systems::System& product, const Survey& s
   std::vector<std::string> out;
   for (const std::string& text : set) {
     const std::string key = key_value(text, "--set").first;
-    const auto has_it = [](const Claim& claim, const std::string& name) {
-      return claim.product.has(name) || claim.readings.front().system.has(name);
+    const auto has_it = [](const DetectedProduct& detected, const std::string& name) {
+      return detected.product.has(name) || detected.readings.front().system.has(name);
     };
-    const auto is_named = [&](const Claim& claim) {
-      const std::string& name = claim.product.name();
-      return key.starts_with(name + ".") && !has_it(claim, key) &&
-             has_it(claim, key.substr(name.size() + 1));
+    const auto is_named = [&](const DetectedProduct& detected) {
+      const std::string& name = detected.product.name();
+      return key.starts_with(name + ".") && !has_it(detected, key) &&
+             has_it(detected, key.substr(name.size() + 1));
     };
-    const auto is_others = [&](const Claim& claim) {
-      return has_it(claim, key) || is_named(claim);
+    const auto is_others = [&](const DetectedProduct& detected) {
+      return has_it(detected, key) || is_named(detected);
     };
-    const Claim& own = *claim_of(survey, product);
+    const DetectedProduct& own = *find_product(survey, product);
     // The nodes of a cluster are not the candidates of a lease that is configured in its files.
-    if (key == "nodes" && stands_beside(own.product) && &own != &survey.claims.front()) continue;
+    if (key == "nodes" && stands_beside(own.product) && &own != &survey.products.front()) continue;
     if (is_named(own)) {
       out.push_back(text.substr(product.name().size() + 1));
-    } else if (has_it(own, key) || std::ranges::none_of(survey.claims, is_others)) {
+    } else if (has_it(own, key) || std::ranges::none_of(survey.products, is_others)) {
       out.push_back(text);
     }
   }
@@ -77,17 +78,17 @@ std::optional<Survey> former_survey(const CheckRequest& request,
 void add_what_vanished(const CheckRequest& request, const Survey& from, Survey& to,
                        const std::vector<ConfigFile>& files) {
   // Files that are compared one with one may have any names.
-  const bool is_pair = to.claims.empty() && std::ranges::none_of(request.files, is_folder) &&
+  const bool is_pair = to.products.empty() && std::ranges::none_of(request.files, is_folder) &&
                        std::ranges::none_of(request.against, is_folder);
-  for (const Claim& claim : from.claims) {
-    for (const Reading& reading : claim.readings) {
+  for (const DetectedProduct& detected : from.products) {
+    for (const Reading& reading : detected.readings) {
       // A block that is gone watches nothing any more.
       const bool has_defaults = !reading.way.each && reading.way.syntax == config::Syntax::any;
       const config::Block& block = reading.found.blocks.front();
       const std::string place =
           reading.place_of(block.settings.empty() ? block.file : block.settings[0].file);
       const auto file = std::ranges::find(to.walked.places, place);
-      const Claim* const known = claim_of(to, claim.product);
+      const DetectedProduct* const known = find_product(to, detected.product);
       const auto reads_it = [&](const Reading& one) {
         return !one.texts || std::ranges::any_of(*one.texts, [&](const config::Text& text) {
           return one.place_of(text.file()) == place;
@@ -95,10 +96,11 @@ void add_what_vanished(const CheckRequest& request, const Survey& from, Survey& 
       };
       if (known != nullptr && (is_pair || std::ranges::any_of(known->readings, reads_it))) continue;
       if (!is_pair && (!has_defaults || file == to.walked.places.end())) continue;
-      if (known == nullptr) to.claims.push_back({claim.product, {}});
-      const auto at = static_cast<std::size_t>(claim_of(to, claim.product) - to.claims.data());
-      to.claims[at].readings.push_back(defaults_in(
-          claim.product,
+      if (known == nullptr) to.products.push_back({detected.product, {}});
+      const auto at =
+          static_cast<std::size_t>(find_product(to, detected.product) - to.products.data());
+      to.products[at].readings.push_back(defaults_in(
+          detected.product,
           is_pair ? files.front().name
                   : to.walked.names[static_cast<std::size_t>(file - to.walked.places.begin())],
           place));
@@ -107,10 +109,10 @@ void add_what_vanished(const CheckRequest& request, const Survey& from, Survey& 
 }
 
 void add_former(const Survey& survey, JudgedProduct& one) {
-  const Claim* const claim = claim_of(survey, one.now.product);
-  if (claim == nullptr) return;
+  const DetectedProduct* const detected = find_product(survey, one.now.product);
+  if (detected == nullptr) return;
   try {
-    one.before = configuration_of(*claim, one.request.set);
+    one.before = configuration_of(*detected, one.request.set);
     if (std::ranges::all_of(one.before->setups,
                             [](const Setup& setup) { return setup.block.settings.empty(); }))
       one.now.notes.push_back("The earlier file has no setting of " + one.now.product.name() +
@@ -238,20 +240,20 @@ void choose_for_rules(Gate& gate) {
 void judge_products(const CheckRequest& request, Gate& gate) {
   Survey now = survey_of(request.files, request.system, request.set);
   // One earlier file need not show whose it is.
-  const bool is_sole = now.claims.size() == 1 && std::ranges::none_of(request.against, is_folder);
+  const bool is_sole = now.products.size() == 1 && std::ranges::none_of(request.against, is_folder);
   std::optional<Survey> before =
-      former_survey(request, is_sole ? now.claims.front().product : request.system, gate.notes);
+      former_survey(request, is_sole ? now.products.front().product : request.system, gate.notes);
   if (before) {
     add_what_vanished(request, *before, now, request.files);
     add_what_vanished(request, now, *before, request.against);
   }
-  if (now.claims.empty()) refuse_as_foreign(request.files, now, request.system);
+  if (now.products.empty()) refuse_as_foreign(request.files, now, request.system);
   gate.unread = now.walked.unread;
-  for (const Claim& claim : now.claims) {
+  for (const DetectedProduct& detected : now.products) {
     CheckRequest own = request;
-    own.set = set_for(claim.product, now, request.set);
-    own.is_explained = request.is_explained && now.claims.size() == 1;
-    Configuration configuration = configuration_of(claim, own.set);
+    own.set = set_for(detected.product, now, request.set);
+    own.is_explained = request.is_explained && now.products.size() == 1;
+    Configuration configuration = configuration_of(detected, own.set);
     gate.products.push_back({std::move(own), std::move(configuration)});
     if (before) add_former(*before, gate.products.back());
   }

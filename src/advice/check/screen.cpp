@@ -124,7 +124,7 @@ class Screen {
 
   void close_on_files(const Configuration& configuration) {
     std::vector<std::string> read;
-    for (const Shown& one : settings_of(request_, setup_)) {
+    for (const ShownSetting& one : settings_of(request_, setup_)) {
       if (one.from == "assumed") {
         say(
             fmt::format("The file does not say how many {0} there are, so {1} are assumed; "
@@ -327,7 +327,7 @@ std::vector<std::string> write_screen(const CheckRequest& request,
   settings.heading = "Where the values are from";
   settings.is_aside = true;
   settings.columns = {"setting", "value", "from"};
-  for (const Shown& one : settings_of(request, *weakest.now.setup))
+  for (const ShownSetting& one : settings_of(request, *weakest.now.setup))
     settings.rows.push_back({one.name, one.value, one.from});
   if (shown) {
     page.sections.push_back(certainty(*shown));

@@ -79,9 +79,9 @@ bool names_a_setting(const fs::path& path, std::uintmax_t size) {
 
 class Walker {
  public:
-  explicit Walker(const std::function<void(Neighbours)>& take) : take_(take) {}
+  explicit Walker(const std::function<void(FileGroup)>& take) : take_(take) {}
 
-  void take(Neighbours found) {
+  void take(FileGroup found) {
     for (const config::Text& text : found.texts) {
       out_.names.push_back(text.file());
       out_.has_words = out_.has_words || !text.words().empty();
@@ -100,7 +100,7 @@ class Walker {
       entries.push_back(at->path().lexically_normal());
     if (error) return leave(folder, folder.string() + ": cannot read: " + error.message());
     std::sort(entries.begin(), entries.end());
-    Neighbours found;
+    FileGroup found;
     for (const fs::path& entry : entries) {
       if (fs::is_regular_file(entry, error)) read(entry, below, found);
     }
@@ -112,14 +112,14 @@ class Walker {
     }
   }
 
-  Walked walked() && { return std::move(out_); }
+  WalkedFiles walked() && { return std::move(out_); }
 
  private:
   void leave(const fs::path& path, const std::string& message) {
     out_.unread.push_back({printable(path.string()), message});
   }
 
-  void read(const fs::path& path, const std::string& below, Neighbours& found) {
+  void read(const fs::path& path, const std::string& below, FileGroup& found) {
     std::error_code error;
     const std::uintmax_t size = fs::file_size(path, error);
     if (size > kLargestSearched || is_passed_over(path)) return;
@@ -136,8 +136,8 @@ class Walker {
     }
   }
 
-  const std::function<void(Neighbours)>& take_;
-  Walked out_;
+  const std::function<void(FileGroup)>& take_;
+  WalkedFiles out_;
   std::set<fs::path> seen_;
   std::size_t files_ = 0;
   std::uintmax_t bytes_ = 0;
@@ -150,8 +150,8 @@ bool is_folder(const ConfigFile& file) {
   return fs::is_directory(file.path, error);
 }
 
-Walked walk(const std::vector<ConfigFile>& files, const std::function<void(Neighbours)>& take) {
-  Neighbours named{{}, {}, true};
+WalkedFiles walk(const std::vector<ConfigFile>& files, const std::function<void(FileGroup)>& take) {
+  FileGroup named{{}, {}, true};
   for (const ConfigFile& file : files) {
     if (is_folder(file)) continue;
     named.texts.push_back(read_config(file));

@@ -12,7 +12,7 @@
 namespace flatline::study {
 
 /// Files that may add up to one configuration: all that were named, or those of one folder.
-struct Neighbours {
+struct FileGroup {
   std::vector<config::Text> texts;
   /// For each file, what it is called in another version: its path below the folder that was given.
   std::vector<std::string> places;
@@ -25,7 +25,7 @@ struct UnreadFile {
   std::string message;  ///< The error, which begins with the path.
 };
 
-struct Walked {
+struct WalkedFiles {
   std::vector<UnreadFile> unread;
   std::vector<std::string> names, places;  ///< Of all that were read.
   bool has_words = false;                  ///< False if all files are blank.
@@ -35,6 +35,6 @@ bool is_folder(const ConfigFile& file);
 
 /// Calls `take` with the named files, then with those of each folder, in the order of their paths.
 /// Throws Failure if a named file is no configuration, or if a folder is too large.
-Walked walk(const std::vector<ConfigFile>& files, const std::function<void(Neighbours)>& take);
+WalkedFiles walk(const std::vector<ConfigFile>& files, const std::function<void(FileGroup)>& take);
 
 }  // namespace flatline::study

@@ -163,8 +163,8 @@ const char* name_of(Promise promise) {
   return kNames.at(static_cast<std::size_t>(promise));
 }
 
-std::vector<Shown> settings_of(const CheckRequest& request, const Setup& setup) {
-  std::vector<Shown> out;
+std::vector<ShownSetting> settings_of(const CheckRequest& request, const Setup& setup) {
+  std::vector<ShownSetting> out;
   for (const systems::Parameter& one : setup.system.parameters()) {
     if (const config::Given* given = setup.block.find(one.name)) {
       out.push_back(
@@ -182,7 +182,7 @@ std::vector<Shown> settings_of(const CheckRequest& request, const Setup& setup) 
 
 std::vector<std::string> defaults_of(const CheckRequest& request, const Setup& setup) {
   std::vector<std::string> out;
-  for (const Shown& one : settings_of(request, setup)) {
+  for (const ShownSetting& one : settings_of(request, setup)) {
     if (one.from == "default") out.push_back(one.name);
   }
   return out;

@@ -23,11 +23,11 @@ std::string some_of(std::vector<std::string> names);
 bool is_set(const CheckRequest& request, const std::string& name);
 
 /// A setting with where its value is from.
-struct Shown {
+struct ShownSetting {
   std::string name, value, from;
   bool is_known = true;
 };
-std::vector<Shown> settings_of(const CheckRequest& request, const Setup& setup);
+std::vector<ShownSetting> settings_of(const CheckRequest& request, const Setup& setup);
 
 /// The names of the settings that neither the file nor --set has.
 std::vector<std::string> defaults_of(const CheckRequest& request, const Setup& setup);

@@ -10,7 +10,7 @@
 
 namespace flatline::study {
 
-void Speaker::close_on_causes() {
+void AdviceWriter::close_on_causes() {
   for (std::size_t c = blames_a_node() ? 1 : 0;
        advice_.causes && c < advice_.causes->sentences.size(); ++c)
     say(out_.closing, advice_.causes->sentences[c], c == 0 ? Need::much : Need::little);
@@ -19,7 +19,7 @@ void Speaker::close_on_causes() {
     say(out_.closing, caution, blames_a_node() ? Need::some : Need::much);
 }
 
-void Speaker::close_on_basis() {
+void AdviceWriter::close_on_basis() {
   const bool has_cure = system_ != nullptr && !system_->cure().first_look.empty();
   const std::string look = has_cure ? system_->cure().first_look : "";
   switch (advice_.basis) {
@@ -60,7 +60,7 @@ void Speaker::close_on_basis() {
     say(out_.closing, "To find the cause, " + look, Need::some);
 }
 
-void Speaker::close_on_recording() {
+void AdviceWriter::close_on_recording() {
   const bool is_refuted = advice_.standing == Standing::missed &&
                           advice_.choice().count->least > 0 &&
                           is_above_limit(advice_.choice().monthly.lo);
@@ -84,7 +84,7 @@ void Speaker::close_on_recording() {
   }
 }
 
-void Speaker::close_on_alarms() {
+void AdviceWriter::close_on_alarms() {
   const AlarmExtent& extent = advice_.record->extent();
   if (const auto unsure = std::llround(base_->count->most - base_->count->expected); unsure > 0)
     say(out_.closing, so_many(unsure, "more alarm") + " without a known end may be false too.",
@@ -119,7 +119,7 @@ void Speaker::close_on_alarms() {
         Need::some);
 }
 
-void Speaker::close_on_length(double node_months, double nodes) {
+void AdviceWriter::close_on_length(double node_months, double nodes) {
   constexpr double kFewWeeks = 3 * kWeek;
   nodes = std::max(1.0, nodes);
   const double seconds = node_months * kMonth / nodes;
@@ -139,7 +139,7 @@ void Speaker::close_on_length(double node_months, double nodes) {
   }
 }
 
-void Speaker::close_on_question() {
+void AdviceWriter::close_on_question() {
   constexpr std::size_t kMany = 10;
   // Most people count for the whole cluster.
   if (advice_.seen && !advice_.seen->count.says_whose && advice_.nodes > 1)

@@ -23,7 +23,7 @@ bool is_too_slow(const Advice& advice, const Candidate& one) {
 
 }  // namespace
 
-Sentences Speaker::speak() {
+Sentences AdviceWriter::write() {
   if (advice_.chosen) {
     lead_with_choice(advice_.choice());
   } else {
@@ -41,7 +41,7 @@ Sentences Speaker::speak() {
   return std::move(out_);
 }
 
-void Speaker::lead_with_range() {
+void AdviceWriter::lead_with_range() {
   const auto [quick, slow] = std::ranges::minmax(advice_.candidates, {}, [](const Candidate& one) {
     return one.detection_p99.mean.value_or(1e300);
   });
@@ -56,7 +56,7 @@ void Speaker::lead_with_range() {
                   first == last ? first : first + " to " + last));
 }
 
-void Speaker::lead_with_choice(const Candidate& one) {
+void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (blames_a_node()) say(out_.lead, advice_.causes->sentences.front());
   say(out_.lead, answer(one));
   std::string facts = fmt::format("It {}.", facts_of(advice_, one));
@@ -72,9 +72,9 @@ void Speaker::lead_with_choice(const Candidate& one) {
     say(out_.lead, fmt::format("Today's {} makes fewer false alarms, but it is too slow.",
                                name_of(*base_, &one)));
   if (advice_.given_up_silence) say(out_.lead, given_up_sentence(*advice_.given_up_silence));
-  constexpr double kDear = 2;
+  constexpr double kNotablySlower = 2;
   if (base_ != nullptr && base_->detection_p99.mean > 0 &&
-      one.detection_p99.mean > kDear * *base_->detection_p99.mean)
+      one.detection_p99.mean > kNotablySlower * *base_->detection_p99.mean)
     say(out_.lead,
         fmt::format("The price: a crash goes unnoticed {} times as long as {}.",
                     rounded(*one.detection_p99.mean / *base_->detection_p99.mean),
@@ -84,7 +84,7 @@ void Speaker::lead_with_choice(const Candidate& one) {
         Need::some);
 }
 
-std::string Speaker::among_values(const Candidate& one, const std::string& name) const {
+std::string AdviceWriter::among_values(const Candidate& one, const std::string& name) const {
   const auto is_low = [&](const Candidate& any) {
     return is_unshipped(advice_, any) && shipping_of(*any.system) == Shipping::below;
   };
@@ -100,7 +100,7 @@ std::string Speaker::among_values(const Candidate& one, const std::string& name)
                      is_unshipped(advice_, one) ? " It is " + beyond_text(*one.system) + "." : "");
 }
 
-std::string Speaker::answer(const Candidate& one) const {
+std::string AdviceWriter::answer(const Candidate& one) const {
   const std::string name = name_of(one, base_);
   if (system_ != nullptr && !system_->fixed().empty()) {
     const char* does = advice_.standing == Standing::met      ? "meets"
@@ -130,7 +130,7 @@ std::string Speaker::answer(const Candidate& one) const {
 }
 
 // Evidence may lead out of the range that makers ship. The reader should know when it does.
-std::string Speaker::unusual(const Candidate& one) const {
+std::string AdviceWriter::unusual(const Candidate& one) const {
   if (advice_.basis == Basis::assumed || advice_.keeps() || !one.system) return "";
   const Shipping shipping = shipping_of(*one.system);
   const bool rises = base_ != nullptr && base_->dial <= one.dial;
@@ -141,7 +141,7 @@ std::string Speaker::unusual(const Candidate& one) const {
 }
 
 // Why the choice is no promise, or why it changes nothing.
-std::string Speaker::reservation(const Candidate& one) const {
+std::string AdviceWriter::reservation(const Candidate& one) const {
   if (wishes() == 0 && !advice_.weighs_losses && advice_.keeps() && one.count &&
       one.count->expected >= 1) {
     const bool is_few = are_few(one.count->expected, *advice_.node_months, advice_.nodes);
@@ -184,13 +184,13 @@ std::string Speaker::reservation(const Candidate& one) const {
   return " That is an estimate: the record is too short to prove your limit.";
 }
 
-bool Speaker::is_above_limit(const std::optional<double>& monthly) const {
+bool AdviceWriter::is_above_limit(const std::optional<double>& monthly) const {
   return std::ranges::any_of(advice_.targets, [&](const scenario::Target& target) {
     return target.is_rate() && monthly > target.most * monthly_per(target, advice_.nodes);
   });
 }
 
-bool Speaker::holds_as_read(const Candidate& one) const {
+bool AdviceWriter::holds_as_read(const Candidate& one) const {
   return std::ranges::all_of(advice_.targets, [&](const scenario::Target& target) {
     return !target.is_rate() || !advice_.record ||
            advice_.record->as_read(*one.count, target, Bar::proof) == Standing::met;
@@ -198,7 +198,7 @@ bool Speaker::holds_as_read(const Candidate& one) const {
 }
 
 // The facts have the 99 % quantile. Targets on other times, and on cuts, need their own figures.
-void Speaker::say_other_times(const Candidate& one) {
+void AdviceWriter::say_other_times(const Candidate& one) {
   for (std::size_t t = 0; t < advice_.targets.size(); ++t) {
     const scenario::Target& target = advice_.targets[t];
     const bool is_usual =
@@ -217,7 +217,7 @@ void Speaker::say_other_times(const Candidate& one) {
   }
 }
 
-std::string Speaker::watched_text() const {
+std::string AdviceWriter::watched_text() const {
   const AlarmExtent& extent = advice_.record->extent();
   if (advice_.basis == Basis::recording && !advice_.origin.known.empty())
     return advice_.origin.known;
@@ -226,7 +226,7 @@ std::string Speaker::watched_text() const {
 }
 
 // "The log has 20 changes of the leader in 19 hours"
-std::string Speaker::logged_text() const {
+std::string AdviceWriter::logged_text() const {
   const bool is_of_leader = advice_.record->observed().alarms().leader_changes.has_value();
   return fmt::format("The log has {}{} in {}",
                      so_many(std::llround(base_->count->most), is_of_leader ? "change" : "alarm"),
@@ -234,12 +234,12 @@ std::string Speaker::logged_text() const {
 }
 
 // "0.082" a month is what the user wrote as 1/year.
-std::string Speaker::rare_limit() const {
+std::string AdviceWriter::rare_limit() const {
   const auto rate = std::ranges::find_if(advice_.targets, &scenario::Target::is_rate);
   return rate->of_cluster() || rate->most >= 0.1 ? "" : " (" + often(rate->most) + ")";
 }
 
-std::string Speaker::rate_sentence(const Candidate& one) const {
+std::string AdviceWriter::rate_sentence(const Candidate& one) const {
   const std::string limit =
       rates_.limit().empty() ? "" : "; your limit is " + rates_.limit() + rare_limit();
   const std::string rate = rates_.phrase(one.monthly);
@@ -279,7 +279,7 @@ std::string Speaker::rate_sentence(const Candidate& one) const {
                      limit.empty() ? "" : fmt::format(" That is {}{}.", rate, limit));
 }
 
-std::string Speaker::other_end(const Candidate& other) const {
+std::string AdviceWriter::other_end(const Candidate& other) const {
   const char* suffices = !advice_.survives.empty() ? "waits long enough"
                          : advice_.seen            ? "is quiet enough if your count was a lucky one"
                                                    : "is quiet enough";
@@ -306,7 +306,7 @@ std::string given_up_sentence(const systems::Silence& silence) {
 }
 
 Sentences sentences_of(const Advice& advice) {
-  return Speaker(advice).speak();
+  return AdviceWriter(advice).write();
 }
 
 }  // namespace flatline::study

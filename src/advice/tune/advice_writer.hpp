@@ -11,15 +11,15 @@
 
 namespace flatline::study {
 
-class Speaker {
+class AdviceWriter {
  public:
-  explicit Speaker(const Advice& advice)
+  explicit AdviceWriter(const Advice& advice)
       : advice_(advice),
         rates_(advice),
         system_(advice.system()),
         base_(advice.base ? &advice.candidates[*advice.base] : nullptr) {}
 
-  Sentences speak();
+  Sentences write();
 
  private:
   void say(std::vector<std::string>& where, const std::string& sentence, Need need = Need::always) {

@@ -49,7 +49,7 @@ class Adviser {
       : request_(prepared(request)),
         question_(question_of(request_)),
         options_(scaled_options()),
-        appraiser_(request_, question_, options_, bar) {}
+        evaluator_(request_, question_, options_, bar) {}
 
   Advice advise() {
     const bool has_wish = request_.has_wish();
@@ -74,16 +74,16 @@ class Adviser {
   Advice appraise() {
     if (request_.system) {
       const std::vector<std::string> turned = request_.system->turned();
-      chosen_ = appraiser_.add(
+      chosen_ = evaluator_.add(
           step_of(*request_.system, site_of_product(request_), turned, *request_.system));
-      appraiser_.set_today(*chosen_);
+      evaluator_.set_today(*chosen_);
       rows_ = {{*chosen_, 0}};
       for (const Choice& choice : request_.choices)
         rows_.emplace_back(add_choice(choice, turned, *request_.system), 0);
     } else {
       const Space space = space_of(request_, longest_time(request_, question_), {});
       const Line& line = space.lines.front();
-      chosen_ = appraiser_.add(
+      chosen_ = evaluator_.add(
           step_of(request_, std::make_shared<const Site>(space.sites.front()), line, line.judged));
       rows_ = {{*chosen_, 0}};
     }
@@ -106,15 +106,15 @@ class Adviser {
     return out;
   }
 
-  Appraiser::Id add_today(Step step) {
+  SettingEvaluator::Id add_today(Step step) {
     step.candidate.is_now = true;
-    base_ = appraiser_.add(std::move(step));
-    appraiser_.set_today(*base_);
+    base_ = evaluator_.add(std::move(step));
+    evaluator_.set_today(*base_);
     return *base_;
   }
 
-  Appraiser::Id add_choice(const Choice& choice, const std::vector<std::string>& turned,
-                           const systems::System& today) {
+  SettingEvaluator::Id add_choice(const Choice& choice, const std::vector<std::string>& turned,
+                                  const systems::System& today) {
     TuneRequest own;
     own.plans = {choice.plan};
     own.system = choice.system;
@@ -125,7 +125,7 @@ class Adviser {
       step.candidate.values = {{choice.name, choice.value, choice.value}};
     if (choice.whose == "default" && step.candidate.default_of.empty())
       step.candidate.default_of = choice.whose;
-    return choice.whose == "now" ? add_today(std::move(step)) : appraiser_.add(std::move(step));
+    return choice.whose == "now" ? add_today(std::move(step)) : evaluator_.add(std::move(step));
   }
 
   void take(const Ladder& ladder, const Pick& pick) {
@@ -134,7 +134,7 @@ class Adviser {
     if (pick.is_held_up) advice_.kept_silence = request_.system->own_silence();
     advice_.ends_list =
         ladder.is_given && ladder.steps.size() > 1 && pick.chosen + 1 == ladder.steps.size();
-    rows_ = rows_around(request_, ladder, pick, appraiser_);
+    rows_ = rows_around(request_, ladder, pick, evaluator_);
   }
 
   void of_product(bool has_wish) {
@@ -145,10 +145,10 @@ class Adviser {
     if (request_.on_look) request_.on_look("trying settings");
     if (!request_.choices.empty()) return of_choices(today, is_told, has_wish);
     if (is_told) add_today(step_of(today, site, today.turned(), today));
-    Ladder ladder = ladder_of_product(request_, site, today, appraiser_);
-    const Pick picked = pick(request_, question_, appraiser_, ladder);
+    Ladder ladder = ladder_of_product(request_, site, today, evaluator_);
+    const Pick picked = pick(request_, question_, evaluator_, ladder);
     take(ladder, picked);
-    const Candidate& start = appraiser_.step(ladder.steps[ladder.start]).candidate;
+    const Candidate& start = evaluator_.step(ladder.steps[ladder.start]).candidate;
     if (!is_told && start.dial == today.dial_value()) base_ = ladder.steps[ladder.start];
   }
 
@@ -157,10 +157,10 @@ class Adviser {
     const std::vector<std::string> turned{advice_.axis};
     if (is_told) add_today(step_of(today, site_of_product(request_), turned, today));
     // Of a log without lengths, the only row that is counted comes first.
-    if (has_alarms() && appraiser_.basis() == Basis::count) rows_.emplace_back(*base_, 0);
+    if (has_alarms() && evaluator_.basis() == Basis::count) rows_.emplace_back(*base_, 0);
     Ladder ladder{{}, 0, true};
     for (const Choice& choice : request_.choices) {
-      const Appraiser::Id id = add_choice(choice, turned, today);
+      const SettingEvaluator::Id id = add_choice(choice, turned, today);
       if (!holds(rows_, Row{id, 0})) rows_.emplace_back(id, 0);
       if (!is_told && choice.whose == "default") base_ = id;
       if (!choice.is_asked) continue;
@@ -172,26 +172,27 @@ class Adviser {
     if (!has_wish && !has_alarms()) advice_.form = Advice::Form::choices;
     // Nobody chooses the size of a cluster, its release or its machines by these figures.
     if (advice_.form == Advice::Form::choices && !is_setting(today, advice_.axis)) return;
-    appraiser_.simulate(ladder.steps);
-    std::ranges::stable_sort(ladder.steps, {}, [&](Appraiser::Id id) { return noticed(id); });
+    evaluator_.simulate(ladder.steps);
+    std::ranges::stable_sort(ladder.steps, {},
+                             [&](SettingEvaluator::Id id) { return noticed(id); });
     if (base_ && holds(ladder.steps, *base_))
       ladder.start =
           static_cast<std::size_t>(std::ranges::find(ladder.steps, *base_) - ladder.steps.begin());
     if (advice_.form == Advice::Form::choices) return choose_without_limit(ladder);
-    const Pick picked = pick(request_, question_, appraiser_, ladder);
+    const Pick picked = pick(request_, question_, evaluator_, ladder);
     chosen_ = ladder.steps[picked.chosen];
     if (picked.other_end) other_end_ = ladder.steps[*picked.other_end];
   }
 
   // The quickest with less than one false alarm a month on all nodes, else the one with the fewest.
   void choose_without_limit(const Ladder& ladder) {
-    for (const Appraiser::Id id : ladder.steps) {
-      if (!appraiser_.figures(id).detection_mean.mean) continue;
-      const double monthly = appraiser_.monthly(id).mean.value_or(0);
-      if (!chosen_ || monthly < appraiser_.monthly(*chosen_).mean) chosen_ = id;
+    for (const SettingEvaluator::Id id : ladder.steps) {
+      if (!evaluator_.figures(id).detection_mean.mean) continue;
+      const double monthly = evaluator_.monthly(id).mean.value_or(0);
+      if (!chosen_ || monthly < evaluator_.monthly(*chosen_).mean) chosen_ = id;
       // An assumption must not undercut what makers ship.
-      const bool is_low = appraiser_.basis() == Basis::assumed &&
-                          shipping_of(*appraiser_.step(id).candidate.system) == Shipping::below;
+      const bool is_low = evaluator_.basis() == Basis::assumed &&
+                          shipping_of(*evaluator_.step(id).candidate.system) == Shipping::below;
       if (monthly * static_cast<double>(request_.nodes()) < 1 && !is_low) return;
     }
   }
@@ -204,13 +205,13 @@ class Adviser {
       TrialOptions options = options_;
       options.monthly = 0;
       for (auto& [step, figures] : offer(request_, options, longest_time(request_, question_))) {
-        const bool is_counted = appraiser_.basis() == Basis::recording;
+        const bool is_counted = evaluator_.basis() == Basis::recording;
         rows_.emplace_back(
-            appraiser_.add(std::move(step), is_counted ? std::nullopt : std::optional(figures)), 0);
+            evaluator_.add(std::move(step), is_counted ? std::nullopt : std::optional(figures)), 0);
       }
       if (rows_.empty() && !base_) fail_as_useless();
       advice_.form = Advice::Form::offer;
-    } else if (appraiser_.basis() == Basis::recording || !request_.survives.empty() ||
+    } else if (evaluator_.basis() == Basis::recording || !request_.survives.empty() ||
                (request_.seen && !request_.search_interval && !request_.losses)) {
       on_each_line(today ? &*today : nullptr);
     } else {
@@ -229,10 +230,10 @@ class Adviser {
     std::optional<std::pair<Ladder, Pick>> best;
     std::pair<Standing, double> least;
     for (const Line& line : space.lines) {
-      Ladder ladder = ladder_of_line(request_, sites[line.site], line, today, appraiser_);
-      const Pick picked = pick(request_, question_, appraiser_, ladder);
-      const Candidate one = appraiser_.candidate(ladder.steps[picked.chosen], 0);
-      Figures figures = appraiser_.figures(ladder.steps[picked.chosen]);
+      Ladder ladder = ladder_of_line(request_, sites[line.site], line, today, evaluator_);
+      const Pick picked = pick(request_, question_, evaluator_, ladder);
+      const Candidate one = evaluator_.candidate(ladder.steps[picked.chosen], 0);
+      Figures figures = evaluator_.figures(ladder.steps[picked.chosen]);
       figures.monthly = one.monthly;
       const bool is_by_alarms = one.standing != Standing::met && one.monthly.mean > 0;
       const std::pair own{one.standing,
@@ -264,8 +265,8 @@ class Adviser {
       const auto is_it = [&](const Option& other) {
         return other.setting.setting == option.setting.setting;
       };
-      const Appraiser::Id id =
-          appraiser_.add(step_of(request_, site, verdict.line, option.setting), option.figures);
+      const SettingEvaluator::Id id =
+          evaluator_.add(step_of(request_, site, verdict.line, option.setting), option.figures);
       if (is_it(taken)) chosen_ = id;
       if (!other_end_ && chosen_ && id != chosen_ && !question_.is_beyond() &&
           question_.standing(taken.figures, 1, true) != Standing::met &&
@@ -283,7 +284,7 @@ class Adviser {
       for (auto i = at + direction; i >= 0 && i < std::ssize(rows_) && rank <= 4; i += direction) {
         auto& [id, own] = rows_[static_cast<std::size_t>(i)];
         const double ratio = noticed(id) / last;
-        if (own > Candidate::kAside || appraiser_.figures(id).always_suspects ||
+        if (own > Candidate::kAside || evaluator_.figures(id).always_suspects ||
             std::max(ratio, 1 / ratio) < kNotable)
           continue;
         own = std::min(own, rank);
@@ -297,32 +298,32 @@ class Adviser {
       advice_.asides.push_back(chen);
   }
 
-  double noticed(Appraiser::Id id) {
-    return appraiser_.figures(id).detection_mean.mean.value_or(1e300);
+  double noticed(SettingEvaluator::Id id) {
+    return evaluator_.figures(id).detection_mean.mean.value_or(1e300);
   }
 
   // Turns the rows into candidates, and gives their steps.
   std::vector<const Step*> finish() {
-    std::vector<Appraiser::Id> ids;
+    std::vector<SettingEvaluator::Id> ids;
     for (const auto& [id, rank] : rows_) ids.push_back(id);
     if (base_) ids.push_back(*base_);
-    appraiser_.simulate(ids);
+    evaluator_.simulate(ids);
     if (base_ && std::ranges::count(ids, *base_) == 1) {
       const auto is_slower = [&](const Row& row) { return noticed(row.first) > noticed(*base_); };
       rows_.insert(std::ranges::find_if(rows_, is_slower), {*base_, 0});
     }
     std::vector<const Step*> steps;
     for (const auto& [id, rank] : rows_) {
-      if (holds(steps, &appraiser_.step(id))) continue;
+      if (holds(steps, &evaluator_.step(id))) continue;
       if (id == chosen_) advice_.chosen = steps.size();
       if (id == base_) advice_.base = steps.size();
       if (id == other_end_) advice_.other_end = steps.size();
-      steps.push_back(&appraiser_.step(id));
-      advice_.candidates.push_back(appraiser_.candidate(id, id == base_ ? 0 : rank));
+      steps.push_back(&evaluator_.step(id));
+      advice_.candidates.push_back(evaluator_.candidate(id, id == base_ ? 0 : rank));
     }
-    for (const Appraiser::Id id : asked_)
+    for (const SettingEvaluator::Id id : asked_)
       advice_.asked.push_back(
-          static_cast<std::size_t>(std::ranges::find(steps, &appraiser_.step(id)) - steps.begin()));
+          static_cast<std::size_t>(std::ranges::find(steps, &evaluator_.step(id)) - steps.begin()));
     describe();
     if (chosen_) describe_choice();
     add_assumptions(request_, options_, advice_);
@@ -330,7 +331,7 @@ class Adviser {
   }
 
   void describe() {
-    advice_.basis = appraiser_.basis();
+    advice_.basis = evaluator_.basis();
     advice_.title = request_.system ? request_.system->title() : request_.base().name;
     advice_.nodes = request_.nodes();
     advice_.targets = request_.targets;
@@ -340,7 +341,7 @@ class Adviser {
     advice_.is_today_told = !now_of(request_).empty();
     advice_.record = request_.record;
     advice_.seen = request_.seen;
-    advice_.node_months = appraiser_.node_months();
+    advice_.node_months = evaluator_.node_months();
     if (const auto evidence = request_.evidence(); evidence && !request_.record)
       advice_.evidence = evidence;
     advice_.origin = request_.origin;
@@ -364,13 +365,13 @@ class Adviser {
     if (rests_on_count && may_be_more(request_.origin.doubts))
       advice_.standing = std::max(advice_.standing, Standing::undecided);
     advice_.survival = survival_of(
-        appraiser_.tolerance(*chosen_),
-        [&] { return appraiser_.tolerance(*chosen_, Interruption::cut); },
+        evaluator_.tolerance(*chosen_),
+        [&] { return evaluator_.tolerance(*chosen_, Interruption::cut); },
         request_.system && request_.system->lacks_jvm());
-    advice_.cautions = appraiser_.cautions(*chosen_);
-    if (!advice_.keeps() && !outlasts_own_silence(appraiser_, *chosen_))
+    advice_.cautions = evaluator_.cautions(*chosen_);
+    if (!advice_.keeps() && !outlasts_own_silence(evaluator_, *chosen_))
       advice_.given_up_silence = request_.system->own_silence();
-    if (const auto& majority = appraiser_.figures(*chosen_).majority;
+    if (const auto& majority = evaluator_.figures(*chosen_).majority;
         majority && !request_.system && !request_.record)
       advice_.majority = {"most of the monitors have to agree", majority->detection_p99,
                           majority->monthly};
@@ -379,10 +380,10 @@ class Adviser {
   TuneRequest request_;
   Question question_;
   TrialOptions options_;
-  Appraiser appraiser_;
+  SettingEvaluator evaluator_;
   std::vector<Row> rows_;
-  std::vector<Appraiser::Id> asked_;
-  std::optional<Appraiser::Id> chosen_, base_, other_end_;
+  std::vector<SettingEvaluator::Id> asked_;
+  std::optional<SettingEvaluator::Id> chosen_, base_, other_end_;
   Advice advice_;
 };
 

@@ -34,7 +34,7 @@ Duration longest_reconnect(const world::Model& model) {
   return std::min(hours(1), Duration{random::compile(model.reconnect->takes).value().max_ns()});
 }
 
-QuietBound::QuietBound(const scenario::Scenario& scenario)
+AnalyticBound::AnalyticBound(const scenario::Scenario& scenario)
     : interval_s_(scenario.push.interval.seconds()) {
   const world::Model& model = scenario.world;
   applies_ = !scenario.team && !scenario.push.asks && !scenario.push.gossips && !model.zones &&
@@ -80,15 +80,16 @@ QuietBound::QuietBound(const scenario::Scenario& scenario)
   for (const auto& busy : model.faults.overloads) add_pause(busy.strikes.length, busy.growth);
 }
 
-double QuietBound::later_than(double seconds) const {
+double AnalyticBound::later_than(double seconds) const {
   if (seconds <= 0) return 1;
   const Duration time{static_cast<std::int64_t>(std::min(seconds, 1e9) * 1e9)};
   double share = 0;
-  for (const auto& [weight, law] : delays_) share += weight * random::share_above(law, time);
+  for (const auto& [weight, distribution] : delays_)
+    share += weight * random::share_above(distribution, time);
   return std::min(1.0, share);
 }
 
-std::optional<double> QuietBound::chance(double silence) const {
+std::optional<double> AnalyticBound::chance(double silence) const {
   if (!applies_) return std::nullopt;
   // Two pauses may meet; what is left of the silence has to come from heartbeats that are lost or
   // late, each by itself: all that were due in it.
@@ -100,12 +101,12 @@ std::optional<double> QuietBound::chance(double silence) const {
   return all;
 }
 
-std::optional<double> QuietBound::monthly(double silence) const {
+std::optional<double> AnalyticBound::monthly(double silence) const {
   const std::optional<double> each = chance(silence);
   return each ? std::optional(*each * kMonth / interval_s_) : std::nullopt;
 }
 
-std::optional<double> QuietBound::beside(double silence, double longest) const {
+std::optional<double> AnalyticBound::beside(double silence, double longest) const {
   // The heartbeat that was due when it began may be late by an interval, and so may the first
   // after.
   const double left = silence - longest - reconnect_s_ - 2 * interval_s_;

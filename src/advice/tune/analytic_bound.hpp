@@ -10,9 +10,9 @@ namespace flatline::study {
 /// False alarms a month of one pair, at most, of a detector that bears a silence of `silence`
 /// seconds. Nothing if heartbeats depend on one another there, or if something happens that no
 /// formula covers.
-class QuietBound {
+class AnalyticBound {
  public:
-  explicit QuietBound(const scenario::Scenario& scenario);
+  explicit AnalyticBound(const scenario::Scenario& scenario);
 
   [[nodiscard]] std::optional<double> monthly(double silence) const;
   /// Pr(what is left of that silence after a trouble of `longest` seconds comes from heartbeats

@@ -14,12 +14,13 @@ constexpr std::size_t kTenfold = 14, kFourfold = 8;
 
 class Picker {
  public:
-  Picker(const TuneRequest& request, const Question& question, Appraiser& appraiser, Ladder& ladder)
-      : request_(request), question_(question), appraiser_(appraiser), ladder_(ladder) {}
+  Picker(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
+         Ladder& ladder)
+      : request_(request), question_(question), evaluator_(evaluator), ladder_(ladder) {}
 
   Pick pick() {
     const bool has_wish = request_.has_wish();
-    if (!has_wish && appraiser_.node_months()) return {std::max(lowest(), worth_it())};
+    if (!has_wish && evaluator_.node_months()) return {std::max(lowest(), worth_it())};
     const std::size_t least = lowest();
     const std::size_t from = stays() ? std::max(least, ladder_.start) : least;
     std::size_t wanted = first_patient(from);
@@ -27,24 +28,24 @@ class Picker {
     if (request_.losses) wanted = least_loss(wanted);
     if (wants_margin()) wanted = with_margin(wanted);
     const bool is_held_up = wanted == least && least > 0 &&
-                            appraiser_.basis() == Basis::recording && !ladder_.is_given &&
+                            evaluator_.basis() == Basis::recording && !ladder_.is_given &&
                             is_patient(least - 1);
     return {wanted, {}, is_held_up};
   }
 
  private:
-  [[nodiscard]] Appraiser::Id id(std::size_t i) const { return ladder_.steps[i]; }
+  [[nodiscard]] SettingEvaluator::Id id(std::size_t i) const { return ladder_.steps[i]; }
   [[nodiscard]] std::size_t size() const { return ladder_.steps.size(); }
   [[nodiscard]] const std::optional<systems::System>& system(std::size_t i) const {
-    return appraiser_.step(id(i)).candidate.system;
+    return evaluator_.step(id(i)).candidate.system;
   }
   [[nodiscard]] bool asks(bool for_rate) const {
     return std::ranges::any_of(request_.targets,
                                [&](const auto& target) { return target.is_rate() == for_rate; });
   }
-  bool is_quick(std::size_t i) { return appraiser_.is_quick(id(i)); }
+  bool is_quick(std::size_t i) { return evaluator_.is_quick(id(i)); }
   bool is_patient(std::size_t i) {
-    return appraiser_.survives_enough(id(i)) && appraiser_.is_quiet(id(i));
+    return evaluator_.survives_enough(id(i)) && evaluator_.is_quiet(id(i));
   }
 
   // The first step in [from, to) for which `holds`, or `to`. The search begins at `near` and takes
@@ -71,26 +72,26 @@ class Picker {
   // setting that does what is asked.
   [[nodiscard]] bool stays() const {
     if (request_.prefer || request_.losses) return false;
-    const bool is_known = appraiser_.step(id(ladder_.start)).candidate.is_now;
+    const bool is_known = evaluator_.step(id(ladder_.start)).candidate.is_now;
     if (ladder_.is_given) return is_known;
-    return is_known || (request_.system && (appraiser_.basis() != Basis::recording || !asks(true) ||
-                                            !appraiser_.can_prove()));
+    return is_known || (request_.system && (evaluator_.basis() != Basis::recording || !asks(true) ||
+                                            !evaluator_.can_prove()));
   }
 
   // Only --within leads below this step: a count knows nothing of quicker settings, and an
   // assumption must not undercut what makers ship, nor the product's own silence.
   std::size_t lowest() {
-    if (appraiser_.is_counted_today()) return ladder_.start;
+    if (evaluator_.is_counted_today()) return ladder_.start;
     if (!request_.system) return 0;
     std::size_t out = 0;
-    while (appraiser_.basis() == Basis::assumed && out < size() &&
+    while (evaluator_.basis() == Basis::assumed && out < size() &&
            shipping_of(*system(out)) == Shipping::below)
       ++out;
     // The user has listed nothing that makers ship.
     if (out == size()) return 0;
     if (!request_.system->own_silence()) return out;
     return first_where(out, size() - 1, ladder_.start,
-                       [&](std::size_t i) { return outlasts_own_silence(appraiser_, id(i)); });
+                       [&](std::size_t i) { return outlasts_own_silence(evaluator_, id(i)); });
   }
 
   // Alarms that outlast ten times today's wait are no matter of timeouts, unless the user allows so
@@ -98,7 +99,7 @@ class Picker {
   std::size_t highest() {
     const std::size_t far = ladder_.start + kTenfold;
     // A scenario's troubles may be of any length.
-    if (!appraiser_.is_counted_today() || !request_.system || ladder_.is_given || far + 1 >= size())
+    if (!evaluator_.is_counted_today() || !request_.system || ladder_.is_given || far + 1 >= size())
       return size() - 1;
     if (!asks(false) || !is_quick(far)) return far;
     return first_where(far, size(), far, [&](std::size_t i) { return !is_quick(i); }) - 1;
@@ -106,24 +107,24 @@ class Picker {
 
   std::size_t first_patient(std::size_t from) {
     from = first_where(from, size() - 1, ladder_.start,
-                       [&](std::size_t i) { return appraiser_.survives_enough(id(i)); });
-    if (!asks(true) || appraiser_.is_quiet(id(std::max(from, ladder_.start))))
+                       [&](std::size_t i) { return evaluator_.survives_enough(id(i)); });
+    if (!asks(true) || evaluator_.is_quiet(id(std::max(from, ladder_.start))))
       return first_where(from, std::max(from, ladder_.start), asks(true) ? ladder_.start : from,
-                         [&](std::size_t i) { return appraiser_.is_quiet(id(i)); });
+                         [&](std::size_t i) { return evaluator_.is_quiet(id(i)); });
     const std::size_t top = std::max(from, highest());
-    const bool is_counted = appraiser_.is_counted_in_record();
-    if (!is_counted || appraiser_.can_prove()) {
+    const bool is_counted = evaluator_.is_counted_in_record();
+    if (!is_counted || evaluator_.can_prove()) {
       const std::size_t quiet = first_where(
-          from, top + 1, ladder_.start, [&](std::size_t i) { return appraiser_.is_quiet(id(i)); });
+          from, top + 1, ladder_.start, [&](std::size_t i) { return evaluator_.is_quiet(id(i)); });
       if (quiet <= top) return quiet;
       if (!is_counted) return top;
     }
     // Nothing can be proved. Outlast all that can be outlasted, and then go by the tail.
-    const double least = appraiser_.basis() == Basis::alarms ? appraiser_.count(id(top)).most : 0;
+    const double least = evaluator_.basis() == Basis::alarms ? evaluator_.count(id(top)).most : 0;
     return first_where(from, top, ladder_.start, [&](std::size_t i) {
       constexpr double kNone = 1e-6;
-      return appraiser_.count(id(i)).most <= least + kNone &&
-             (least > 0 || appraiser_.seems_quiet(id(i)) || is_far_beyond_record(i));
+      return evaluator_.count(id(i)).most <= least + kNone &&
+             (least > 0 || evaluator_.seems_quiet(id(i)) || is_far_beyond_record(i));
     });
   }
 
@@ -137,7 +138,7 @@ class Picker {
                            size_of(system(i)->dial_value()) >= size_of(shipped->values.back());
     const std::optional<Duration> longest = request_.record->longest_silence();
     if (!longest) return is_at_end;
-    const std::optional<double> survives = appraiser_.tolerance(id(i)).survives_s();
+    const std::optional<double> survives = evaluator_.tolerance(id(i)).survives_s();
     return !survives || *survives >= (is_at_end ? kFarEnough : kFar) * longest->seconds();
   }
 
@@ -147,15 +148,15 @@ class Picker {
     std::size_t slow = first_where(0, wanted, std::min(wanted, ladder_.start), is_slow);
     if (slow == 0) {
       const std::size_t usable = first_where(
-          0, wanted, 0, [&](std::size_t i) { return !appraiser_.figures(id(i)).always_suspects; });
+          0, wanted, 0, [&](std::size_t i) { return !evaluator_.figures(id(i)).always_suspects; });
       const bool has_other_end = !is_patient(usable) && is_patient(wanted);
       return {usable, has_other_end ? std::optional(wanted) : std::nullopt};
     }
     if (!is_patient(slow - 1) && ladder_.between) {
       const std::size_t from = slow;
       std::size_t added = 0;
-      for (Step& step : ladder_.between(appraiser_.step(id(slow - 1)), appraiser_.step(id(slow)))) {
-        const Appraiser::Id fine = appraiser_.add(std::move(step));
+      for (Step& step : ladder_.between(evaluator_.step(id(slow - 1)), evaluator_.step(id(slow)))) {
+        const SettingEvaluator::Id fine = evaluator_.add(std::move(step));
         if (std::ranges::count(ladder_.steps, fine) > 0) continue;
         ladder_.steps.insert(ladder_.steps.begin() + static_cast<std::ptrdiff_t>(from + added++),
                              fine);
@@ -174,8 +175,8 @@ class Picker {
     Pick out{slow - 1};
     if (is_patient(wanted)) out.other_end = wanted;
     // A longer wait that spares no alarm of the log is no gain.
-    const auto left = [&](std::size_t i) { return appraiser_.count(id(i)).most; };
-    if (appraiser_.basis() == Basis::alarms && request_.survives.empty() &&
+    const auto left = [&](std::size_t i) { return evaluator_.count(id(i)).most; };
+    if (evaluator_.basis() == Basis::alarms && request_.survives.empty() &&
         out.chosen > ladder_.start && left(out.chosen) > 0)
       out.chosen = first_where(ladder_.start, out.chosen, out.chosen,
                                [&](std::size_t i) { return left(i) <= left(slow - 1); });
@@ -187,18 +188,18 @@ class Picker {
   [[nodiscard]] bool wants_margin() const {
     if (request_.losses) return false;
     const bool has_end =
-        ladder_.is_given || (appraiser_.basis() == Basis::assumed && request_.system->shipped());
+        ladder_.is_given || (evaluator_.basis() == Basis::assumed && request_.system->shipped());
     if (request_.prefer == Preference::quiet) return asks(false) || has_end;
     if (!asks(false)) return false;
     if (request_.system)
       return !stays() && !request_.prefer && !asks(true) && request_.survives.empty();
-    return !appraiser_.can_prove() ||
+    return !evaluator_.can_prove() ||
            (!request_.prefer && !asks(true) && request_.survives.empty() && !stays());
   }
 
   std::size_t with_margin(std::size_t from) {
     const auto is_too_much = [&](std::size_t i) {
-      const bool is_assumed = appraiser_.basis() == Basis::assumed && !ladder_.is_given;
+      const bool is_assumed = evaluator_.basis() == Basis::assumed && !ladder_.is_given;
       return (is_assumed && shipping_of(*system(i)) == Shipping::above) || !is_quick(i);
     };
     return first_where(from + 1, size(), from + 1, is_too_much) - 1;
@@ -206,10 +207,10 @@ class Picker {
 
   std::size_t least_loss(std::size_t from) {
     const auto loss = [&](std::size_t i) {
-      Figures figures = appraiser_.figures(id(i));
-      figures.monthly = appraiser_.monthly(id(i));
+      Figures figures = evaluator_.figures(id(i));
+      figures.monthly = evaluator_.monthly(id(i));
       // A record without a false alarm does not prove that there are none.
-      if (appraiser_.basis() == Basis::recording && figures.monthly.hi)
+      if (evaluator_.basis() == Basis::recording && figures.monthly.hi)
         figures.monthly.mean.reset();
       return question_.rank(figures);
     };
@@ -217,7 +218,7 @@ class Picker {
     for (std::size_t i = from + 1; i < size() && is_quick(i); ++i) {
       if (loss(i) < loss(best)) best = i;
       // From here on, late detection alone loses more than the best does in all.
-      Figures flawless = appraiser_.figures(id(i));
+      Figures flawless = evaluator_.figures(id(i));
       flawless.monthly = {0, 0, 0};
       if (question_.rank(flawless) >= loss(best)) break;
     }
@@ -234,13 +235,13 @@ class Picker {
            shipping_of(*system(top + 1)) != Shipping::above && system(top + 1)->shipped())
       ++top;
     // What a longer wait spares of a bare count is assumed, and must not lead beyond the makers.
-    while (appraiser_.basis() == Basis::count && !ladder_.is_given && top > ladder_.start &&
+    while (evaluator_.basis() == Basis::count && !ladder_.is_given && top > ladder_.start &&
            system(top) && shipping_of(*system(top)) == Shipping::above &&
            system(top)->shipped()->values.size() > 1)
       --top;
-    const auto left = [&](std::size_t i) { return appraiser_.count(id(i)).expected; };
+    const auto left = [&](std::size_t i) { return evaluator_.count(id(i)).expected; };
     const double today = left(ladder_.start);
-    if (are_few(today, *appraiser_.node_months(), request_.nodes()) || 2 * left(top) > today)
+    if (are_few(today, *evaluator_.node_months(), request_.nodes()) || 2 * left(top) > today)
       return ladder_.start;
     const double enough = std::min(today / 2, today - kNearlyAll * (today - left(top)));
     return first_where(ladder_.start, top, ladder_.start + kFourfold / 2,
@@ -249,7 +250,7 @@ class Picker {
 
   const TuneRequest& request_;
   const Question& question_;
-  Appraiser& appraiser_;
+  SettingEvaluator& evaluator_;
   Ladder& ladder_;
 };
 
@@ -260,17 +261,17 @@ bool are_few(double alarms, double node_months, std::size_t nodes) {
   return alarms < kFew || alarms * static_cast<double>(nodes) < node_months;
 }
 
-bool outlasts_own_silence(Appraiser& appraiser, Appraiser::Id id) {
-  const std::optional<systems::System>& system = appraiser.step(id).candidate.system;
+bool outlasts_own_silence(SettingEvaluator& evaluator, SettingEvaluator::Id id) {
+  const std::optional<systems::System>& system = evaluator.step(id).candidate.system;
   const auto silence = system ? system->own_silence() : std::nullopt;
   // The makers count such a silence from the last heartbeat, so it need not be survived at any
   // phase.
-  return !silence || appraiser.tolerance(id).chance(silence->length.seconds()) < 0.5;
+  return !silence || evaluator.tolerance(id).chance(silence->length.seconds()) < 0.5;
 }
 
-Pick pick(const TuneRequest& request, const Question& question, Appraiser& appraiser,
+Pick pick(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
           Ladder& ladder) {
-  return Picker(request, question, appraiser, ladder).pick();
+  return Picker(request, question, evaluator, ladder).pick();
 }
 
 }  // namespace flatline::study

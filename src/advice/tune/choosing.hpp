@@ -12,7 +12,7 @@ namespace flatline::study {
 
 /// Settings from quick to patient.
 struct Ladder {
-  std::vector<Appraiser::Id> steps;
+  std::vector<SettingEvaluator::Id> steps;
   std::size_t start = 0;  ///< The setting as it is: today's, the user's or the default.
   bool is_given = false;  ///< The user has listed the steps.
   /// Finer steps between two neighbours; may be empty.
@@ -27,7 +27,7 @@ struct Pick {
 };
 
 /// May add steps to the ladder.
-Pick pick(const TuneRequest& request, const Question& question, Appraiser& appraiser,
+Pick pick(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
           Ladder& ladder);
 
 /// Whether so many counted false alarms are too few to change a setting for, where no limit is
@@ -35,6 +35,6 @@ Pick pick(const TuneRequest& request, const Question& question, Appraiser& appra
 bool are_few(double alarms, double node_months, std::size_t nodes);
 
 /// Whether the setting outlasts the silence that belongs to its product, if there is one.
-bool outlasts_own_silence(Appraiser& appraiser, Appraiser::Id id);
+bool outlasts_own_silence(SettingEvaluator& evaluator, SettingEvaluator::Id id);
 
 }  // namespace flatline::study

@@ -60,8 +60,8 @@ std::vector<detect::Value> round_values(const Line& line) {
 // Gives steps their ranks, the most telling first.
 class Ranking {
  public:
-  Ranking(const Ladder& ladder, std::size_t chosen, Appraiser& appraiser)
-      : ladder_(ladder), chosen_(static_cast<std::ptrdiff_t>(chosen)), appraiser_(appraiser) {}
+  Ranking(const Ladder& ladder, std::size_t chosen, SettingEvaluator& evaluator)
+      : ladder_(ladder), chosen_(static_cast<std::ptrdiff_t>(chosen)), evaluator_(evaluator) {}
 
   void put(std::ptrdiff_t at, int rank) {
     if (at < 0 || at >= std::ssize(ladder_.steps)) return;
@@ -73,7 +73,7 @@ class Ranking {
     if (ranks_.size() < most) put(at, static_cast<int>(ranks_.size()) + 1);
   }
   [[nodiscard]] const Candidate& at(std::ptrdiff_t place) const {
-    return appraiser_.step(ladder_.steps[static_cast<std::size_t>(place)]).candidate;
+    return evaluator_.step(ladder_.steps[static_cast<std::size_t>(place)]).candidate;
   }
   // The steps at which a value that makers ship or a default first stands, the nearest first.
   [[nodiscard]] std::vector<std::ptrdiff_t> shipped(std::ptrdiff_t direction) const {
@@ -97,7 +97,7 @@ class Ranking {
  private:
   const Ladder& ladder_;
   std::ptrdiff_t chosen_;
-  Appraiser& appraiser_;
+  SettingEvaluator& evaluator_;
   std::map<std::ptrdiff_t, int> ranks_;
 };
 
@@ -121,11 +121,11 @@ void show_shipped(Ranking& ranking, std::ptrdiff_t chosen, std::size_t most) {
 
 // Rows without a false alarm all look alike, so the table shows where the record's alarms end.
 void show_last_alarms(Ranking& ranking, const Ladder& ladder, std::ptrdiff_t chosen,
-                      Appraiser& appraiser) {
+                      SettingEvaluator& evaluator) {
   constexpr double kHalf = 0.5;
-  const auto quiet =
-      std::partition_point(ladder.steps.begin(), ladder.steps.begin() + chosen,
-                           [&](Appraiser::Id id) { return appraiser.count(id).expected >= kHalf; });
+  const auto quiet = std::partition_point(
+      ladder.steps.begin(), ladder.steps.begin() + chosen,
+      [&](SettingEvaluator::Id id) { return evaluator.count(id).expected >= kHalf; });
   const std::ptrdiff_t first = quiet - ladder.steps.begin();
   // Nobody runs what is below the lowest value that makers ship.
   const std::optional<systems::System>& system = ranking.at(first).system;
@@ -137,7 +137,7 @@ void show_last_alarms(Ranking& ranking, const Ladder& ladder, std::ptrdiff_t cho
 }  // namespace
 
 Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                         const systems::System& today, Appraiser& appraiser) {
+                         const systems::System& today, SettingEvaluator& evaluator) {
   const systems::System start = start_of(request);
   const std::vector<std::string> turned = start.turned();
   const auto step = [=](const systems::System& system) {
@@ -150,13 +150,13 @@ Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const
   if (out.is_given && !now_of(request).empty()) given.push_back(start.dial_value());
   for (const detect::Value& value : ascending(given)) {
     const auto system = value == start.dial_value() ? std::optional(start) : start.dialled(value);
-    if (system) out.steps.push_back(appraiser.add(step(*system)));
+    if (system) out.steps.push_back(evaluator.add(step(*system)));
     if (size_of(value) <= size_of(start.dial_value()) && system) out.start = out.steps.size() - 1;
   }
   if (!out.steps.empty()) return out;
-  const Appraiser::Id own = appraiser.add(step(start));
+  const SettingEvaluator::Id own = evaluator.add(step(start));
   for (const systems::System& system : start.steps()) {
-    out.steps.push_back(appraiser.add(step(system)));
+    out.steps.push_back(evaluator.add(step(system)));
     if (out.steps.back() == own) out.start = out.steps.size() - 1;
   }
   out.between = [=](const Step& below, const Step& above) {
@@ -175,7 +175,7 @@ Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const
 }
 
 Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                      const Line& line, const Step* today, Appraiser& appraiser) {
+                      const Line& line, const Step* today, SettingEvaluator& evaluator) {
   const auto step = [&request, site, line](const detect::Value& value) {
     scenario::JudgedSetting judged = line.judged;
     judged.setting[*line.dial] = value;
@@ -184,7 +184,7 @@ Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Si
   Ladder out;
   out.is_given = line.given || !line.dial;
   if (!line.dial) {
-    out.steps = {appraiser.add(step_of(request, site, line, line.judged))};
+    out.steps = {evaluator.add(step_of(request, site, line, line.judged))};
     return out;
   }
   std::vector<detect::Value> values = round_values(line);
@@ -194,7 +194,7 @@ Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Si
   out.start = values.size() / 3;
   for (const detect::Value& value : values) {
     if (has_today && value <= *today->candidate.dial) out.start = out.steps.size();
-    out.steps.push_back(appraiser.add(step(value)));
+    out.steps.push_back(evaluator.add(step(value)));
   }
   if (line.given) return out;
   out.between = [step, line](const Step& below, const Step& above) {
@@ -208,10 +208,10 @@ Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Si
 }
 
 std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, const Pick& pick,
-                             Appraiser& appraiser) {
+                             SettingEvaluator& evaluator) {
   const auto chosen = static_cast<std::ptrdiff_t>(pick.chosen);
   const auto start = static_cast<std::ptrdiff_t>(ladder.start);
-  Ranking ranking(ladder, pick.chosen, appraiser);
+  Ranking ranking(ladder, pick.chosen, evaluator);
   ranking.put(chosen, 0);
   for (std::ptrdiff_t i = 0; ladder.is_given && i < std::ssize(ladder.steps); ++i)
     ranking.put(
@@ -221,10 +221,10 @@ std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, c
   if (request.system || ranking.at(start).is_now) ranking.put(start, 0);
 
   // Where members judge each other, each row takes about a second.
-  const bool is_dear = request.base().team != nullptr;
-  const std::size_t most = is_dear ? 4 : 5;
-  const bool begins_today = appraiser.is_counted_today();
-  if (appraiser.basis() == Basis::assumed) {
+  const bool is_costly = request.base().team != nullptr;
+  const std::size_t most = is_costly ? 4 : 5;
+  const bool begins_today = evaluator.is_counted_today();
+  if (evaluator.basis() == Basis::assumed) {
     show_shipped(ranking, chosen, most);
   } else if (begins_today) {
     // A user who upgrades wants to know of the new default.
@@ -234,13 +234,13 @@ std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, c
     if (chosen > start + 1) ranking.show((start + chosen) / 2, most);
     for (const std::ptrdiff_t more : {2, 5, 8}) ranking.show(chosen + more, most);
   } else {
-    if (appraiser.basis() == Basis::recording && !is_dear)
-      show_last_alarms(ranking, ladder, chosen, appraiser);
+    if (evaluator.basis() == Basis::recording && !is_costly)
+      show_last_alarms(ranking, ladder, chosen, evaluator);
     for (const std::ptrdiff_t apart : {-1, 2, -3, 5}) ranking.show(chosen + apart, most);
   }
   const bool is_offer = request.targets.empty() && request.survives.empty();
-  const std::ptrdiff_t aside = is_dear ? 0 : is_offer && !begins_today ? 4 : 2;
-  const std::ptrdiff_t reach = !request.in_detail ? aside : is_dear ? 2 : 10;
+  const std::ptrdiff_t aside = is_costly ? 0 : is_offer && !begins_today ? 4 : 2;
+  const std::ptrdiff_t reach = !request.in_detail ? aside : is_costly ? 2 : 10;
   for (std::ptrdiff_t apart = -reach; apart <= reach; ++apart) {
     if (begins_today && chosen + apart < start) continue;
     ranking.put(chosen + apart,

@@ -11,17 +11,17 @@ namespace flatline::study {
 
 /// The steps of the request's product, or the values that the user gave. `today`: what runs.
 Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                         const systems::System& today, Appraiser& appraiser);
+                         const systems::System& today, SettingEvaluator& evaluator);
 
 /// Round values along a line of a scenario, or its given ones. `today` may be null.
 Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                      const Line& line, const Step* today, Appraiser& appraiser);
+                      const Line& line, const Step* today, SettingEvaluator& evaluator);
 
 /// A candidate of an answer, and its Candidate::rank.
-using Row = std::pair<Appraiser::Id, int>;
+using Row = std::pair<SettingEvaluator::Id, int>;
 
 /// The chosen step and those that tell most beside it, in the order of the ladder.
 std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, const Pick& pick,
-                             Appraiser& appraiser);
+                             SettingEvaluator& evaluator);
 
 }  // namespace flatline::study

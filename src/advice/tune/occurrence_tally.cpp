@@ -5,7 +5,7 @@
 
 namespace flatline::study {
 
-void Strikes::add(const qos::Tally& tally, std::uint32_t worlds) {
+void OccurrenceTally::add(const qos::Tally& tally, std::uint32_t worlds) {
   rows_.resize(tally.rows.size());
   pair_rows_ = tally.pair_rows;
   worlds_ += worlds;
@@ -29,7 +29,8 @@ void Strikes::add(const qos::Tally& tally, std::uint32_t worlds) {
   }
 }
 
-Addend Strikes::addend(std::size_t r, double seconds, double monthly, bool is_shared) const {
+Addend OccurrenceTally::addend(std::size_t r, double seconds, double monthly,
+                               bool is_shared) const {
   if (rows_.empty()) return {};
   const Row& row = rows_[r];
   std::vector<double> struck;  // so many nodes or pairs were there
@@ -56,16 +57,16 @@ Addend Strikes::addend(std::size_t r, double seconds, double monthly, bool is_sh
   return out;
 }
 
-std::vector<double> worlds_wanted(const std::vector<Doubt>& parts, double wanted) {
+std::vector<double> worlds_wanted(const std::vector<PartUncertainty>& parts, double wanted) {
   // Of those that made false alarms the doubt shrinks with the root of their number, and each is
   // worth what it costs to have less of it (Neyman 1934, Journal of the Royal Statistical Society
   // 97).
   double sum = 0;
-  for (const Doubt& part : parts)
+  for (const PartUncertainty& part : parts)
     sum += part.is_seen ? part.above * std::sqrt(part.worlds * part.cost) : 0;
   std::vector<double> out;
   out.reserve(parts.size());
-  for (const Doubt& part : parts) {
+  for (const PartUncertainty& part : parts) {
     // Where none was seen it shrinks with the number itself.
     out.push_back(part.is_seen
                       ? part.above * std::sqrt(part.worlds / part.cost) * sum / (wanted * wanted)

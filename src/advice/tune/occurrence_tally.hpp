@@ -13,7 +13,7 @@ namespace flatline::study {
 
 /// Sums over short worlds in each of which a trouble strikes once: whole numbers, which add up in
 /// any order.
-class Strikes {
+class OccurrenceTally {
  public:
   /// `worlds` of them, in one tally.
   void add(const qos::Tally& tally, std::uint32_t worlds);
@@ -38,7 +38,7 @@ class Strikes {
 };
 
 /// What the occurrences of one trouble leave open.
-struct Doubt {
+struct PartUncertainty {
   double worlds = 0;     ///< That were simulated.
   double cost = 1;       ///< Of each.
   bool is_seen = false;  ///< Some made a false alarm.
@@ -47,6 +47,6 @@ struct Doubt {
 
 /// How many worlds each part should have in all, so that the doubts of all parts together shrink to
 /// `wanted` at the least cost.
-std::vector<double> worlds_wanted(const std::vector<Doubt>& parts, double wanted);
+std::vector<double> worlds_wanted(const std::vector<PartUncertainty>& parts, double wanted);
 
 }  // namespace flatline::study

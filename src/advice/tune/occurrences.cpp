@@ -29,12 +29,12 @@ constexpr double kFarRarer = 30;
 constexpr Duration kBeyondAnyRun = kLongestTime / 4;
 constexpr Duration kLongestGap = kLongestTime / 64;  // on average, so that all samples are times
 
-random::Sampler compiled(const Distribution& law) {
-  return random::compile(law).value();
+random::Sampler compiled(const Distribution& distribution) {
+  return random::compile(distribution).value();
 }
 
 // Whom a trouble strikes in each of some short worlds.
-struct Struck {
+struct FaultVictims {
   std::optional<world::FaultTarget> target;  // nothing: whom the scenario says
   double times = 1;                          // so many others are struck as this one is
   std::size_t at_once = 1;                   // each by himself
@@ -42,7 +42,8 @@ struct Struck {
   std::optional<std::size_t> sender;         // the only one that is watched there
 };
 
-std::vector<Struck> struck_by(const Trouble& trouble, const scenario::Scenario& scenario) {
+std::vector<FaultVictims> victims_of(const RandomFault& trouble,
+                                     const scenario::Scenario& scenario) {
   if (trouble.is_of_each()) return {{{}, 1, scenario::watched_at_once(scenario), false, {}}};
   const world::FaultTarget* target = trouble.target();
   if (target == nullptr) return {{}};
@@ -50,7 +51,7 @@ std::vector<Struck> struck_by(const Trouble& trouble, const scenario::Scenario& 
   const auto watches = [&](NodeId node) {
     return scenario.team || std::find(monitors.begin(), monitors.end(), node) != monitors.end();
   };
-  std::vector<Struck> out;
+  std::vector<FaultVictims> out;
   world::FaultTarget apart = *target, watching = *target;
   apart.places.clear();
   apart.nodes.clear();
@@ -101,7 +102,7 @@ struct Band {
 };
 
 std::vector<Band> bands_of(const random::Sampler& length, double most, double negligible,
-                           const Scope& scope) {
+                           const SplitOptions& scope) {
   std::vector<Band> out;
   if (most <= negligible) return out;
   const auto at = [&](double above) {
@@ -123,27 +124,27 @@ std::vector<Band> bands_of(const random::Sampler& length, double most, double ne
   return out;
 }
 
-class TakingApart {
+class ScenarioSplitter {
  public:
-  TakingApart(const scenario::Scenario& scenario, const Scope& scope)
+  ScenarioSplitter(const scenario::Scenario& scenario, const SplitOptions& scope)
       : scenario_(scenario),
         scope_(scope),
         nodes_(static_cast<double>(scenario::watched_at_once(scenario))),
         parts_{scenario, {}} {}
 
-  Parts take() {
+  SplitScenario take() {
     scenario::Scenario original = scenario_;
-    const std::vector<Trouble> troubles = troubles_of(original.world);
+    const std::vector<RandomFault> troubles = random_faults_of(original.world);
     for (std::size_t t = troubles.size(); t-- > 0;) take(troubles[t], t);
     return std::move(parts_);
   }
 
  private:
-  void take(const Trouble& trouble, std::size_t number) {
+  void take(const RandomFault& trouble, std::size_t number) {
     const double cycle_s = trouble.cycle_s();
-    const std::vector<Struck> struck = struck_by(trouble, scenario_);
+    const std::vector<FaultVictims> struck = victims_of(trouble, scenario_);
     double all = 0;
-    for (const Struck& one : struck) all += one.times * static_cast<double>(one.at_once);
+    for (const FaultVictims& one : struck) all += one.times * static_cast<double>(one.at_once);
     // So many strikes would be seen in the simulation of everything.
     const double seen = all * scope_.node_seconds / nodes_ / cycle_s;
     const auto components = random::plain_parts(trouble.length());
@@ -164,7 +165,7 @@ class TakingApart {
         share_kept += share;
       }
       const double often = kMonth / cycle_s * component.weight;
-      for (const Struck& one : struck) {
+      for (const FaultVictims& one : struck) {
         const double each = often * one.times * static_cast<double>(one.at_once) / nodes_;
         ++kind_;
         const double negligible = scope_.rarest / std::max(each, 1e-12) / kFarRarer;
@@ -172,7 +173,7 @@ class TakingApart {
           add(number, one, length, band, often * one.times * (band.most - band.least));
       }
     }
-    const Trouble calm = troubles_of(parts_.calm.world)[number];
+    const RandomFault calm = random_faults_of(parts_.calm.world)[number];
     if (cycle_s >= share_kept * kLongestGap.seconds()) return calm.remove();
     kept.family = random::Family::mixture;
     if (kept.mixture.size() == 1) kept = Distribution(kept.mixture.front().of);
@@ -180,7 +181,7 @@ class TakingApart {
     calm.set(random::exponential_law(Duration{static_cast<std::int64_t>(gap_s * 1e9)}), kept);
   }
 
-  void add(std::size_t number, const Struck& struck, const random::Sampler& length,
+  void add(std::size_t number, const FaultVictims& struck, const random::Sampler& length,
            const Band& band, double monthly) {
     Distribution lengths = random::longest_between(length, band.most, band.least, kLengths);
     const std::int64_t shortest = *std::min_element(lengths.values.begin(), lengths.values.end());
@@ -197,7 +198,7 @@ class TakingApart {
     const Duration lasts = scope_.phases + longest + scope_.patience;
     // The second strike would come as long after the first as that after the begin: too late.
     out.warm_up = std::max(out.warm_up, scope_.phases + spread + scope_.patience);
-    const Trouble trouble = troubles_of(out.scenario.world)[number];
+    const RandomFault trouble = random_faults_of(out.scenario.world)[number];
     trouble.set(any_time_between(out.warm_up, out.warm_up + scope_.phases), lengths);
     if (struck.target) *trouble.target() = *struck.target;
     if (struck.sender) {
@@ -215,20 +216,20 @@ class TakingApart {
   }
 
   const scenario::Scenario& scenario_;
-  const Scope& scope_;
+  const SplitOptions& scope_;
   double nodes_;
-  Parts parts_;
+  SplitScenario parts_;
   std::size_t kind_ = 0;
 };
 
 }  // namespace
 
 random::Distribution any_time_between(Duration from, Duration to) {
-  Distribution law;
-  law.family = random::Family::uniform;
-  law.value = from;
-  law.second = to;
-  return law;
+  Distribution distribution;
+  distribution.family = random::Family::uniform;
+  distribution.value = from;
+  distribution.second = to;
+  return distribution;
 }
 
 std::size_t at_once_among(std::size_t members) {
@@ -242,8 +243,8 @@ std::uint32_t worlds_at_least(const scenario::Scenario& scenario) {
   return scenario.team && scenario.team->members.size() > kMany ? kOfMany : kUsual;
 }
 
-Parts parts_of(const scenario::Scenario& scenario, const Scope& scope) {
-  return TakingApart(scenario, scope).take();
+SplitScenario parts_of(const scenario::Scenario& scenario, const SplitOptions& scope) {
+  return ScenarioSplitter(scenario, scope).take();
 }
 
 }  // namespace flatline::study

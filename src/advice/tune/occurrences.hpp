@@ -9,7 +9,7 @@
 namespace flatline::study {
 
 /// What decides how a scenario is taken apart.
-struct Scope {
+struct SplitOptions {
   double node_seconds = 0;  ///< Simulated of everything that is frequent, over all watched nodes.
   double rarest = 1e-3;     ///< False alarms a month of one node: what is rarer does not matter.
   Duration shortest{};      ///< No shorter trouble makes a false alarm by itself.
@@ -24,15 +24,15 @@ struct Scope {
 struct Occurrence {
   scenario::Scenario scenario;
   Duration warm_up{};
-  double monthly = 0;      ///< How often a month each of these worlds comes true.
-  bool is_shared = false;  ///< It strikes all who are watched at once.
-  Duration longest{};      ///< That it lasts.
-  std::size_t kind = 0;    ///< The same for all lengths of one trouble, which ascend.
+  double monthly = 0;       ///< How often a month each of these worlds comes true.
+  bool is_shared = false;   ///< It strikes all who are watched at once.
+  Duration longest{};       ///< That it lasts.
+  std::size_t kind = 0;     ///< The same for all lengths of one trouble, which ascend.
   std::size_t trouble = 0;  ///< Its place in troubles_of().
 };
 
 /// A scenario taken apart.
-struct Parts {
+struct SplitScenario {
   scenario::Scenario calm;  ///< All that is frequent.
   std::vector<Occurrence> rare;
 };
@@ -49,6 +49,6 @@ std::uint32_t worlds_at_least(const scenario::Scenario& scenario);
 /// Takes out of a scenario what strikes so rarely that `scope.node_seconds` would hardly see it:
 /// pauses, partitions, hold-ups, overload and bursts of loss. The sum of false alarms over the
 /// parts is that of the whole. Of a team one member is struck for all.
-Parts parts_of(const scenario::Scenario& scenario, const Scope& scope);
+SplitScenario parts_of(const scenario::Scenario& scenario, const SplitOptions& scope);
 
 }  // namespace flatline::study

@@ -11,22 +11,22 @@ namespace {
 
 constexpr double kMostLost = 0.9;
 
-Duration shared_out(Duration time, double times) {
+Duration divided_time(Duration time, double times) {
   constexpr Duration kMost = kLongestTime / 64;
   const double ns = static_cast<double>(time.ns) / times;
   return Duration{static_cast<std::int64_t>(std::clamp(ns, 1.0, static_cast<double>(kMost.ns)))};
 }
 
 void come_sooner(random::Distribution& between, double times) {
-  between.value = shared_out(between.value, times);
-  between.second = shared_out(between.second, times);
-  between.plus = between.plus.ns == 0 ? between.plus : shared_out(between.plus, times);
-  for (std::int64_t& value : between.values) value = shared_out({value}, times).ns;
+  between.value = divided_time(between.value, times);
+  between.second = divided_time(between.second, times);
+  between.plus = between.plus.ns == 0 ? between.plus : divided_time(between.plus, times);
+  for (std::int64_t& value : between.values) value = divided_time({value}, times).ns;
   for (random::Distribution::Component& part : between.mixture) come_sooner(part.of, times);
 }
 
 void come_sooner(Duration& mean, world::Variation& variation, double times) {
-  mean = shared_out(mean, times);
+  mean = divided_time(mean, times);
   if (variation.between) come_sooner(*variation.between, times);
 }
 
@@ -35,18 +35,18 @@ void lose_more_often(world::Loss& loss, double times) {
   if (loss.bursts) loss.bursts->loss_good = std::min(kMostLost, loss.bursts->loss_good * times);
 }
 
-double mean_seconds_of(const random::Distribution& law) {
-  return random::compile(law).value().mean_seconds();
+double mean_seconds_of(const random::Distribution& distribution) {
+  return random::compile(distribution).value().mean_seconds();
 }
 
 }  // namespace
 
-Trouble::Trouble(world::Loss& loss)
+RandomFault::RandomFault(world::Loss& loss)
     : loss_(&loss), remove_([&loss] {
         loss = world::Loss{loss.bursts->loss_good, {}};
       }) {}
 
-double Trouble::cycle_s() const {
+double RandomFault::cycle_s() const {
   if (loss_ == nullptr) {
     const double between =
         variation_->between ? mean_seconds_of(*variation_->between) : mean_->seconds();
@@ -57,13 +57,14 @@ double Trouble::cycle_s() const {
   return mean_seconds_of(bursts.laws->good) + mean_seconds_of(bursts.laws->bad);
 }
 
-random::Distribution Trouble::length() const {
+random::Distribution RandomFault::length() const {
   if (loss_ == nullptr) return *length_;
   const world::GilbertElliott& bursts = *loss_->bursts;
   return bursts.laws ? bursts.laws->bad : random::exponential_law(bursts.bad_mean);
 }
 
-void Trouble::set(const random::Distribution& between, const random::Distribution& length) const {
+void RandomFault::set(const random::Distribution& between,
+                      const random::Distribution& length) const {
   if (loss_ != nullptr) {
     loss_->bursts->laws = world::GilbertElliott::Laws{between, length};
     return;
@@ -72,14 +73,14 @@ void Trouble::set(const random::Distribution& between, const random::Distributio
   *length_ = length;
 }
 
-void Trouble::come_more_often(double times) const {
+void RandomFault::come_more_often(double times) const {
   if (loss_ == nullptr) return come_sooner(*mean_, *variation_, times);
-  loss_->bursts->good_mean = shared_out(loss_->bursts->good_mean, times);
+  loss_->bursts->good_mean = divided_time(loss_->bursts->good_mean, times);
   if (loss_->bursts->laws) come_sooner(loss_->bursts->laws->good, times);
 }
 
-std::vector<Trouble> troubles_of(world::Model& model) {
-  std::vector<Trouble> out;
+std::vector<RandomFault> random_faults_of(world::Model& model) {
+  std::vector<RandomFault> out;
   for (const auto& fault : list_of(model.faults)) {
     if (fault.silences() && !fault.at)
       out.emplace_back(*fault.mean_time_between, *fault.variation, *fault.length, fault.target,
@@ -93,13 +94,14 @@ std::vector<Trouble> troubles_of(world::Model& model) {
   return out;
 }
 
-void come_more_often(world::Model& model, double times, const std::vector<bool>& whose) {
+void come_more_often(world::Model& model, double times, const std::vector<bool>& selected) {
   if (times == 1) return;
-  const std::vector<Trouble> troubles = troubles_of(model);
+  const std::vector<RandomFault> troubles = random_faults_of(model);
   for (std::size_t t = 0; t < troubles.size(); ++t) {
-    if (whose.empty() || (t < whose.size() && whose[t])) troubles[t].come_more_often(times);
+    if (selected.empty() || (t < selected.size() && selected[t]))
+      troubles[t].come_more_often(times);
   }
-  if (!whose.empty()) return;
+  if (!selected.empty()) return;
   for (auto& fault : model.faults.route_changes) {
     if (!fault.strikes.at)
       come_sooner(fault.strikes.mean_time_between, fault.strikes.variation, times);
@@ -117,7 +119,7 @@ std::vector<bool> lasting_as_long(const scenario::Scenario& scenario, double sil
   world::Model model = scenario.world;
   const Duration interval = scenario.push.interval;
   std::vector<double> often;  // alarms of such lengths
-  for (const Trouble& trouble : troubles_of(model)) {
+  for (const RandomFault& trouble : random_faults_of(model)) {
     double share = 0;
     for (const auto& part : random::plain_parts(trouble.length())) {
       const random::Sampler length = random::compile(part.of).value();

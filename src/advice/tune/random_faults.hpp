@@ -12,17 +12,18 @@
 namespace flatline::study {
 
 /// One trouble of a model: when it strikes, for how long and whom.
-class Trouble {
+class RandomFault {
  public:
   /// `remove` takes it out of the model.
-  Trouble(Duration& mean_time_between, world::Variation& variation, random::Distribution& length,
-          world::FaultTarget* target, std::function<void()> remove)
+  RandomFault(Duration& mean_time_between, world::Variation& variation,
+              random::Distribution& length, world::FaultTarget* target,
+              std::function<void()> remove)
       : mean_(&mean_time_between),
         variation_(&variation),
         length_(&length),
         target_(target),
         remove_(std::move(remove)) {}
-  explicit Trouble(world::Loss& loss);
+  explicit RandomFault(world::Loss& loss);
 
   /// From one strike to the next, on average.
   [[nodiscard]] double cycle_s() const;
@@ -52,12 +53,12 @@ class Trouble {
 
 /// All troubles that come at random and last, always in the same order. To take several out, begin
 /// with the last.
-std::vector<Trouble> troubles_of(world::Model& model);
+std::vector<RandomFault> random_faults_of(world::Model& model);
 
 /// Makes everything that goes wrong by itself so many times as frequent; nothing lasts longer.
 /// Crashes, and what happens at set times, stay. `whose`: of troubles_of() only these; empty: all,
 /// and single losses.
-void come_more_often(world::Model& model, double times, const std::vector<bool>& whose);
+void come_more_often(world::Model& model, double times, const std::vector<bool>& selected);
 
 /// Which of troubles_of() cause false alarms that last so long, if a node is suspected after
 /// `silence_s`; empty if none does.

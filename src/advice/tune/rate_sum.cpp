@@ -15,7 +15,7 @@ const std::vector<qos::CommonBatch>& common_of(const qos::Tally& tally, std::siz
 }
 
 // Everything but the false alarms themselves, if the whole tally stands for `monthly` of a month.
-Addend weighed(const qos::Tally& tally, std::size_t row, double monthly) {
+Addend scaled_to_month(const qos::Tally& tally, std::size_t row, double monthly) {
   Addend out;
   const qos::RowTally& counts = tally.rows[row];
   for (std::size_t c = 0; c < qos::kCauses; ++c)
@@ -34,7 +34,7 @@ Addend of_time(const qos::Tally& tally, std::size_t row, const qos::Estimate& al
   double watched_s = 0;
   for (const qos::CommonBatch& batch : common_of(tally, row))
     watched_s += static_cast<double>(batch.both_up_ns) * 1e-9;
-  Addend out = watched_s > 0 ? weighed(tally, row, kMonth / watched_s) : Addend{};
+  Addend out = watched_s > 0 ? scaled_to_month(tally, row, kMonth / watched_s) : Addend{};
   out.alarms = alarms;
   return out;
 }

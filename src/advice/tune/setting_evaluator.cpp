@@ -46,8 +46,8 @@ double share_longer(const std::vector<Lengths>& alarms, double longer_s) {
 
 }  // namespace
 
-Appraiser::Appraiser(const TuneRequest& request, const Question& question,
-                     const TrialOptions& options, Bar bar)
+SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& question,
+                                   const TrialOptions& options, Bar bar)
     : request_(request),
       question_(question),
       options_(options),
@@ -71,7 +71,7 @@ Appraiser::Appraiser(const TuneRequest& request, const Question& question,
   }
 }
 
-Appraiser::Id Appraiser::add(Step step, std::optional<Figures> figures) {
+SettingEvaluator::Id SettingEvaluator::add(Step step, std::optional<Figures> figures) {
   const auto known = std::ranges::find_if(entries_, [&](const Entry& one) {
     return one.step.candidate.setting == step.candidate.setting &&
            one.step.candidate.values == step.candidate.values;
@@ -88,7 +88,7 @@ Appraiser::Id Appraiser::add(Step step, std::optional<Figures> figures) {
   return static_cast<Id>(known - entries_.begin());
 }
 
-void Appraiser::simulate(const std::vector<Id>& ids) {
+void SettingEvaluator::simulate(const std::vector<Id>& ids) {
   std::vector<Id> wanted;
   std::vector<Site> sites;
   std::vector<Line> lines;
@@ -117,18 +117,19 @@ void Appraiser::simulate(const std::vector<Id>& ids) {
   for (std::size_t i = 0; i < wanted.size(); ++i) entries_[wanted[i]].figures = all[i].front();
 }
 
-const Figures& Appraiser::figures(Id id) {
+const Figures& SettingEvaluator::figures(Id id) {
   simulate({id});
   return *entries_[id].figures;
 }
 
-const scenario::Scenario& Appraiser::scenario(Id id) {
+const scenario::Scenario& SettingEvaluator::scenario(Id id) {
   Entry& entry = entries_[id];
   if (!entry.scenario) entry.scenario = entry.step.scenario();
   return *entry.scenario;
 }
 
-const Tolerance& Appraiser::tolerance(Id id, Interruption interruption, const std::string& state) {
+const Tolerance& SettingEvaluator::tolerance(Id id, Interruption interruption,
+                                             const std::string& state) {
   const std::string& row = state.empty() ? options_.state : state;
   auto& known = entries_[id].tolerances;
   const auto found = known.find({interruption, row});
@@ -137,7 +138,7 @@ const Tolerance& Appraiser::tolerance(Id id, Interruption interruption, const st
              tolerance_of(scenario(id), row, interruption, options_.execute);
 }
 
-const Tried& Appraiser::tried(Id id) {
+const Tried& SettingEvaluator::tried(Id id) {
   std::optional<Tried>& known = entries_[id].tried;
   if (known) return *known;
   const std::optional<systems::System>& system = step(id).candidate.system;
@@ -151,7 +152,7 @@ const Tried& Appraiser::tried(Id id) {
 }
 
 // Whether anything but stops can make a false alarm that no record has counted.
-bool Appraiser::needs_network(Id id) {
+bool SettingEvaluator::needs_network(Id id) {
   if (basis_ == Basis::recording && request_.record->replays(tried(id))) return false;
   if (step(id).site->worlds.size() > 1 && request_.plans.size() == 1) return true;
   scenario::Scenario rest = scenario(id);
@@ -159,7 +160,8 @@ bool Appraiser::needs_network(Id id) {
   return may_err_by_itself(rest) || tolerance(id).survives_s() == 0.0;
 }
 
-qos::Estimate Appraiser::assumed(Id id, const std::string& state, const scenario::Scenario& stops) {
+qos::Estimate SettingEvaluator::assumed(Id id, const std::string& state,
+                                        const scenario::Scenario& stops) {
   const double stopped = tolerance(id, Interruption::stop, state).monthly(stops);
   qos::Estimate rest;
   if (needs_network(id)) {
@@ -174,7 +176,8 @@ qos::Estimate Appraiser::assumed(Id id, const std::string& state, const scenario
           stopped * (1 + kCurveError) + rest.hi.value_or(0)};
 }
 
-const Appraiser::ByMachines& Appraiser::assumed_on_machines(Id id, const systems::System& system) {
+const SettingEvaluator::ByMachines& SettingEvaluator::assumed_on_machines(
+    Id id, const systems::System& system) {
   std::optional<ByMachines>& known = entries_[id].assumed_on_machines;
   if (known) return *known;
   ByMachines out{};
@@ -188,7 +191,7 @@ const Appraiser::ByMachines& Appraiser::assumed_on_machines(Id id, const systems
   return known.emplace(out);
 }
 
-std::optional<Appraiser::ByMachines> Appraiser::on_machines(Id id) {
+std::optional<SettingEvaluator::ByMachines> SettingEvaluator::on_machines(Id id) {
   const std::optional<systems::System>& system = step(id).candidate.system;
   if (!system || !system->machines() || !has_stops_apart_) return std::nullopt;
   const ByMachines& out = assumed_on_machines(id, *system);
@@ -199,14 +202,14 @@ std::optional<Appraiser::ByMachines> Appraiser::on_machines(Id id) {
 }
 
 // Rarer heartbeats make a setting wait longer on average, and yet it may survive less.
-bool Appraiser::is_more_fragile(Id id) {
+bool SettingEvaluator::is_more_fragile(Id id) {
   constexpr double kNoise = 0.9;
   if (scenario(id).push.interval <= scenario(today_).push.interval) return false;
   const auto here = tolerance(id).survives_s(), today = tolerance(today_).survives_s();
   return here && today && *here < kNoise * *today;
 }
 
-Count Appraiser::recorded(Id id) {
+Count SettingEvaluator::recorded(Id id) {
   if (basis_ == Basis::alarms && is_more_fragile(id)) {
     Count today = count(today_);
     today.may_be_more = true;
@@ -232,7 +235,7 @@ Count Appraiser::recorded(Id id) {
 
 // How many times as many false alarms as today the troubles make. Of the three kinds of machines,
 // the one counts on which a longer wait helps least.
-double Appraiser::share_of_today(Id id) {
+double SettingEvaluator::share_of_today(Id id) {
   const auto ratio = [](double here, double today) { return today > 0 ? here / today : 1; };
   if (!has_stops_apart_)
     return ratio(figures(id).monthly.mean.value_or(0), count(today_).expected / *node_months_);
@@ -247,14 +250,14 @@ double Appraiser::share_of_today(Id id) {
 }
 
 // Seconds, against today's setting.
-double Appraiser::waits_longer(Id id) {
+double SettingEvaluator::waits_longer(Id id) {
   const auto noticed = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
   return noticed(id) - noticed(today_);
 }
 
 // A count proves that a longer wait makes no more false alarms, and a shorter one no fewer. How
 // many it makes is an estimate, unless the wait outlasts all lengths that the user has told.
-Count Appraiser::scaled(Id id) {
+Count SettingEvaluator::scaled(Id id) {
   if (id == today_) {
     return request_.seen ? plain_count(whole_events(*request_.seen)) : recorded(id);
   }
@@ -287,12 +290,12 @@ Count Appraiser::scaled(Id id) {
   return out;
 }
 
-Count Appraiser::count(Id id) {
+Count SettingEvaluator::count(Id id) {
   if (!entries_[id].count) entries_[id].count = basis_ == Basis::count ? scaled(id) : recorded(id);
   return *entries_[id].count;
 }
 
-qos::Estimate Appraiser::monthly(Id id) {
+qos::Estimate SettingEvaluator::monthly(Id id) {
   if (basis_ == Basis::scenario) return figures(id).monthly;
   if (basis_ == Basis::assumed) {
     qos::Estimate worst = assumed(id, "", scenario(id));
@@ -310,29 +313,29 @@ qos::Estimate Appraiser::monthly(Id id) {
       1 / *node_months_);
 }
 
-double Appraiser::allowed(const scenario::Target& target) const {
+double SettingEvaluator::allowed(const scenario::Target& target) const {
   if (request_.record && !request_.seen) return request_.record->allowed(target);
   return target.most * monthly_per(target, request_.nodes()) * *node_months_;
 }
 
-bool Appraiser::can_prove() const {
+bool SettingEvaluator::can_prove() const {
   return !node_months_ || std::ranges::all_of(request_.targets, [&](const auto& target) {
     return !target.is_rate() || hold(plain_count(0), allowed(target), bar_) == Standing::met;
   });
 }
 
-std::optional<double> Appraiser::estimate(Id id) {
+std::optional<double> SettingEvaluator::estimate(Id id) {
   if (!is_counted_in_record()) return std::nullopt;
   return request_.record->estimate(tried(id), tried(basis_ == Basis::alarms ? today_ : id));
 }
 
-std::vector<std::string> Appraiser::cautions(Id id) {
+std::vector<std::string> SettingEvaluator::cautions(Id id) {
   if (!is_counted_in_record()) return {};
   return request_.record->cautions(tried(id), tried(basis_ == Basis::alarms ? today_ : id),
                                    request_.targets);
 }
 
-JudgedFigure Appraiser::judged_rate(Id id, std::size_t t) {
+JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
   const scenario::Target& target = request_.targets[t];
   if (basis_ == Basis::scenario) {
     const Standing standing = question_.standing_of_wish(figures(id), t);
@@ -360,26 +363,26 @@ JudgedFigure Appraiser::judged_rate(Id id, std::size_t t) {
   return out;
 }
 
-JudgedFigure Appraiser::judged_silence(Id id, const systems::Silence& silence) {
+JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& silence) {
   const auto survived =
       tolerance(id, silence.is_cut ? Interruption::cut : Interruption::stop).survives_s();
   const bool holds = !survived || *survived >= silence.length.seconds();
   return {{survived, {}, {}}, holds ? Standing::met : Standing::missed};
 }
 
-bool Appraiser::is_quick(Id id) {
+bool SettingEvaluator::is_quick(Id id) {
   const auto is_rate = [](const scenario::Target& target) { return target.is_rate(); };
   return std::ranges::all_of(request_.targets, is_rate) ||
          question_.standing(figures(id), 1, false) == Standing::met;
 }
 
-bool Appraiser::survives_enough(Id id) {
+bool SettingEvaluator::survives_enough(Id id) {
   return std::ranges::all_of(request_.survives, [&](const systems::Silence& silence) {
     return judged_silence(id, silence).standing == Standing::met;
   });
 }
 
-bool Appraiser::is_quiet(Id id) {
+bool SettingEvaluator::is_quiet(Id id) {
   for (std::size_t t = 0; t < request_.targets.size(); ++t) {
     const scenario::Target& target = request_.targets[t];
     if (!target.is_rate()) continue;
@@ -405,14 +408,14 @@ bool Appraiser::is_quiet(Id id) {
   return true;
 }
 
-bool Appraiser::seems_quiet(Id id) {
+bool SettingEvaluator::seems_quiet(Id id) {
   const double alarms = estimate(id).value_or(0);
   return std::ranges::all_of(request_.targets, [&](const scenario::Target& target) {
     return !target.is_rate() || alarms <= allowed(target);
   });
 }
 
-Candidate Appraiser::candidate(Id id, int rank) {
+Candidate SettingEvaluator::candidate(Id id, int rank) {
   Candidate out = step(id).candidate;
   out.rank = rank;
 

@@ -13,13 +13,13 @@
 
 namespace flatline::study {
 
-class Appraiser {
+class SettingEvaluator {
  public:
   using Id = std::size_t;
 
   /// REQUIRES: the arguments outlive this.
-  Appraiser(const TuneRequest& request, const Question& question, const TrialOptions& options,
-            Bar bar);
+  SettingEvaluator(const TuneRequest& request, const Question& question,
+                   const TrialOptions& options, Bar bar);
 
   /// A setting that was added before keeps its id. `figures`: what a search has simulated of it.
   Id add(Step step, std::optional<Figures> figures = {});

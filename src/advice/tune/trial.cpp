@@ -37,12 +37,12 @@ class Trial {
     for (const Line& line : lines) found_.emplace_back(line.size());
     for (std::size_t s = 0; s < sites.size(); ++s) {
       intervals_.push_back(sites[s].interval());
-      crowds_.push_back(crowd_at(s, lines));
-      if (crowds_.back().cells.empty()) continue;
+      batches_.push_back(batch_at(s, lines));
+      if (batches_.back().cells.empty()) continue;
       for (TrialWorld& one : trial_worlds(sites[s], s, lines, node_seconds, number, options))
         worlds_.push_back(std::move(one));
     }
-    strikes_.resize(worlds_.size());
+    occurrences_.resize(worlds_.size());
     for (std::size_t w = 0; w < worlds_.size(); ++w) {
       Condition& condition = conditions_[{worlds_[w].site, worlds_[w].condition}];
       (worlds_[w].is_rare() ? condition.rare : condition.lasting).push_back(w);
@@ -59,7 +59,7 @@ class Trial {
     }
     simulate(first, 0);
     for (const auto& [whose, condition] : conditions_) {
-      const Measured frequent = measured(condition);
+      const TrialResults frequent = measured(condition);
       for (const std::size_t w : condition.rare)
         if (!frequent.may_err(worlds_[w])) runs[w].count = 0;
     }
@@ -120,7 +120,7 @@ class Trial {
       while (plan.worlds[w].first_cell != world.first_cell) ++w;
       const TrialWorld& own = worlds_[numbers[w]];
       if (own.is_rare()) {
-        strikes_[numbers[w]].add(tally, runs[numbers[w]].count);
+        occurrences_[numbers[w]].add(tally, runs[numbers[w]].count);
       } else {
         conditions_[{own.site, own.condition}].tally.merge(tally);
       }
@@ -136,9 +136,9 @@ class Trial {
                              static_cast<std::int64_t>(runs[condition.lasting.front()].times);
   }
 
-  [[nodiscard]] Measured measured(const Condition& condition) const {
+  [[nodiscard]] TrialResults measured(const Condition& condition) const {
     std::vector<RarePart> parts;
-    for (const std::size_t w : condition.rare) parts.push_back({&worlds_[w], &strikes_[w]});
+    for (const std::size_t w : condition.rare) parts.push_back({&worlds_[w], &occurrences_[w]});
     return {worlds_[condition.lasting.front()], condition.tally, condition.simulated,
             std::move(parts), options_};
   }
@@ -155,8 +155,8 @@ class Trial {
   [[nodiscard]] std::vector<Runs> still_wanted() const {
     std::vector<Runs> out(worlds_.size());
     for (const auto& [whose, condition] : conditions_) {
-      const Measured all = measured(condition);
-      const std::vector<double> wanted = all.wanted_for(crowds_[whose.first]);
+      const TrialResults all = measured(condition);
+      const std::vector<double> wanted = all.wanted_for(batches_[whose.first]);
       double cost = 0;
       for (std::size_t p = 0; p < wanted.size(); ++p) cost += wanted[p] * all.cost_of_part(p);
       const std::size_t typical =
@@ -166,7 +166,8 @@ class Trial {
       for (std::size_t p = 0; p < condition.rare.size(); ++p) {
         const std::size_t w = condition.rare[p];
         const double more = share * wanted[p + 1];
-        if (more > kWorthIt * strikes_[w].worlds()) out[w] = in_portions(more, worlds_[w].lasts);
+        if (more > kWorthIt * occurrences_[w].worlds())
+          out[w] = in_portions(more, worlds_[w].lasts);
       }
       // Longer runs, not more of them, so that their pieces can be added to those before.
       const double times = share * wanted.front();
@@ -185,10 +186,10 @@ class Trial {
   }
 
   void take(std::size_t site, const Condition& condition) {
-    const Measured all = measured(condition);
-    const Crowd& crowd = crowds_[site];
-    for (std::size_t c = 0; c < crowd.cells.size(); ++c) {
-      std::optional<Figures>& figures = found_[crowd.whose[c].first][crowd.whose[c].second];
+    const TrialResults all = measured(condition);
+    const SettingBatch& batch = batches_[site];
+    for (std::size_t c = 0; c < batch.cells.size(); ++c) {
+      std::optional<Figures>& figures = found_[batch.origins[c].first][batch.origins[c].second];
       Figures here = all.figures(c);
       here.interval = intervals_[site];
       figures ? take_worst(*figures, here) : void(figures = here);
@@ -197,9 +198,9 @@ class Trial {
 
   const TrialOptions& options_;
   std::vector<Duration> intervals_;  // by site
-  std::vector<Crowd> crowds_;        // by site
+  std::vector<SettingBatch> batches_;  // by site
   std::vector<TrialWorld> worlds_;
-  std::vector<Strikes> strikes_;                                         // by world
+  std::vector<OccurrenceTally> occurrences_;                             // by world
   std::map<std::pair<std::size_t, std::size_t>, Condition> conditions_;  // by site and condition
   std::vector<std::vector<std::optional<Figures>>> found_;               // by line and setting
 };

@@ -77,15 +77,15 @@ double steepness_between(const Figures& a, const Figures& b) {
 
 }  // namespace
 
-Measured::Measured(const TrialWorld& lasting, const qos::Tally& tally, Duration simulated,
-                   std::vector<RarePart> rare, const TrialOptions& options)
+TrialResults::TrialResults(const TrialWorld& lasting, const qos::Tally& tally, Duration simulated,
+                           std::vector<RarePart> rare, const TrialOptions& options)
     : lasting_(lasting),
       world_(lasting.world),
       simulated_(simulated),
       options_(options),
       tally_(tally),
       rare_(std::move(rare)),
-      quiet_(world_.scenario),
+      analytic_(world_.scenario),
       rows_(sweep::judged_rows(world_)),
       measures_(tally.rows.size()) {
   const qos::Measurer measurer(tally, sim::knowledge_of(world_.scenario));
@@ -93,13 +93,13 @@ Measured::Measured(const TrialWorld& lasting, const qos::Tally& tally, Duration 
     measures_[row.tallied] = measurer.measure(row.tallied, simulated, world_.scenario.replications);
 }
 
-std::size_t Measured::row_that_counts(std::size_t cell) const {
+std::size_t TrialResults::row_that_counts(std::size_t cell) const {
   scenario::Target usual;
   usual.state = options_.state;
   return judged_row(rows_, cell, usual);
 }
 
-Figures Measured::figures(std::size_t cell) const {
+Figures TrialResults::figures(std::size_t cell) const {
   const std::size_t counts = row_that_counts(cell);
   const std::vector<Estimate> main = row(counts);
   Figures out;
@@ -124,7 +124,7 @@ Figures Measured::figures(std::size_t cell) const {
 
 // Whether crashes of members that judge by themselves were over before anybody noticed: those
 // that were not tell nothing of how soon.
-bool Measured::is_too_late(std::size_t row) const {
+bool TrialResults::is_too_late(std::size_t row) const {
   if (!world_.scenario.team || options_.state.empty()) return false;
   qos::Wide crashes = 0, unseen = 0;
   for (std::size_t b = 0; b < tally_.of_nodes.size(); ++b) {
@@ -136,13 +136,13 @@ bool Measured::is_too_late(std::size_t row) const {
   return static_cast<double>(unseen) > kTooLate * static_cast<double>(crashes) + cut_off;
 }
 
-Sight Measured::sight(const std::vector<Estimate>& all) const {
+Sight TrialResults::sight(const std::vector<Estimate>& all) const {
   return {of(all, "detection_time_mean_s"), of(all, "detection_time_p99_s"),
           of(all, "false_alarms_per_node_month")};
 }
 
 // How long nothing is heard of a node before it is suspected; nothing if no crash is noticed.
-std::optional<double> Measured::silence_of(const std::vector<Estimate>& all) const {
+std::optional<double> TrialResults::silence_of(const std::vector<Estimate>& all) const {
   const auto& noticed = all[qos::measure_index("detection_time_mean_s")].mean;
   if (!noticed) return std::nullopt;
   return *noticed + world_.scenario.push.interval.seconds() / 2;
@@ -150,20 +150,20 @@ std::optional<double> Measured::silence_of(const std::vector<Estimate>& all) con
 
 // Nothing if no formula knows. A pause that is over long before a crash would have been noticed
 // makes nobody err.
-std::optional<double> Measured::chance_of(const TrialWorld& rare, double silence) const {
+std::optional<double> TrialResults::chance_of(const TrialWorld& rare, double silence) const {
   constexpr double kLongBefore = 0.35;
-  if (quiet_.is_silent() && rare.longest.seconds() < kLongBefore * silence) return 0;
-  return quiet_.beside(silence, rare.longest.seconds());
+  if (analytic_.is_silent() && rare.longest.seconds() < kLongBefore * silence) return 0;
+  return analytic_.beside(silence, rare.longest.seconds());
 }
 
-bool Measured::may_err(const TrialWorld& rare) const {
+bool TrialResults::may_err(const TrialWorld& rare) const {
   return std::any_of(rows_.begin(), rows_.end(), [&](const sim::JudgedRow& row) {
     return chance_of(rare, silence_of(measures_[row.tallied]).value_or(0)) != 0.0;
   });
 }
 
 // The false alarms of what is frequent come first, then those of each rare part.
-std::vector<Addend> Measured::parts_of_row(std::size_t tallied) const {
+std::vector<Addend> TrialResults::parts_of_row(std::size_t tallied) const {
   const std::vector<Estimate>& frequent = measures_[tallied];
   Estimate monthly = frequent[qos::measure_index("false_alarms_per_node_month")];
   // Where nothing was seen, a formula may know that there is less than the simulation can tell.
@@ -171,12 +171,12 @@ std::vector<Addend> Measured::parts_of_row(std::size_t tallied) const {
     if (!none_seen.mean && most) none_seen.hi = std::min(none_seen.hi.value_or(*most), *most);
   };
   const double silence = silence_of(frequent).value_or(0);
-  bound(monthly, quiet_.monthly(silence));
-  std::vector<Addend> parts{quiet_.is_silent() ? Addend{} : of_time(tally_, tallied, monthly)};
+  bound(monthly, analytic_.monthly(silence));
+  std::vector<Addend> parts{analytic_.is_silent() ? Addend{} : of_time(tally_, tallied, monthly)};
   for (const RarePart& part : rare_) {
     const TrialWorld& own = *part.own;
     Addend& sum = parts.emplace_back(
-        part.strikes->addend(tallied, own.lasts.seconds(), own.monthly, own.is_shared));
+        part.occurrences->addend(tallied, own.lasts.seconds(), own.monthly, own.is_shared));
     const auto chance = chance_of(own, silence);
     bound(sum.alarms, chance ? std::optional(*chance * own.monthly) : std::nullopt);
   }
@@ -194,7 +194,7 @@ std::vector<Addend> Measured::parts_of_row(std::size_t tallied) const {
 
 // A record tells how often its troubles come only as well as its length allows, however many of
 // them are simulated.
-void Measured::add_doubt_of_record(std::vector<Addend>& parts) const {
+void TrialResults::add_doubt_of_record(std::vector<Addend>& parts) const {
   if (!world_.scenario.evidence || rare_.empty()) return;
   const double months = world_.scenario.evidence->worth.seconds() / kMonth;
   double monthly = 0;
@@ -209,7 +209,7 @@ void Measured::add_doubt_of_record(std::vector<Addend>& parts) const {
 }
 
 // The user's count says nothing of troubles that last otherwise than the counted alarms.
-Estimate Measured::partly_as_counted(const std::vector<Addend>& parts) const {
+Estimate TrialResults::partly_as_counted(const std::vector<Addend>& parts) const {
   std::vector<Addend> counted, others;
   for (std::size_t p = 0; p < parts.size(); ++p) {
     const bool is_other = p > 0 && p <= rare_.size() && !rare_[p - 1].own->is_as_counted;
@@ -219,7 +219,7 @@ Estimate Measured::partly_as_counted(const std::vector<Addend>& parts) const {
   return sum_of(others).alarms;
 }
 
-std::vector<Estimate> Measured::row(std::size_t r) const {
+std::vector<Estimate> TrialResults::row(std::size_t r) const {
   const std::size_t tallied = rows_[r].tallied;
   std::vector<Estimate> all = measures_[tallied];
   std::vector<Addend> parts = parts_of_row(tallied);
@@ -235,7 +235,7 @@ std::vector<Estimate> Measured::row(std::size_t r) const {
   return all;
 }
 
-std::vector<double> Measured::parts_wanted(std::size_t cell, double steepness) const {
+std::vector<double> TrialResults::parts_wanted(std::size_t cell, double steepness) const {
   const std::size_t tallied = rows_[row_that_counts(cell)].tallied;
   const std::vector<Addend> parts = parts_of_row(tallied);
   const double monthly = sum_of(parts).alarms.mean.value_or(0);
@@ -246,11 +246,11 @@ std::vector<double> Measured::parts_wanted(std::size_t cell, double steepness) c
   const double wanted =
       matters > 0 ? std::max(precision * matters, kOfDistance * std::fabs(matters - monthly))
                   : std::max(precision * monthly, options_.rarest);
-  std::vector<Doubt> doubts;
+  std::vector<PartUncertainty> doubts;
   for (std::size_t p = 0; p < parts.size(); ++p) {
     const Estimate& alarms = parts[p].alarms;
     const double mean = alarms.mean.value_or(0);
-    const double done = p == 0 ? 1 : rare_[p - 1].strikes->worlds();
+    const double done = p == 0 ? 1 : rare_[p - 1].occurrences->worlds();
     doubts.push_back(
         {done, cost_of_part(p), alarms.mean.has_value(), alarms.hi.value_or(mean) - mean});
   }
@@ -259,15 +259,15 @@ std::vector<double> Measured::parts_wanted(std::size_t cell, double steepness) c
   return out;
 }
 
-std::vector<double> Measured::wanted_for(const Crowd& crowd) const {
+std::vector<double> TrialResults::wanted_for(const SettingBatch& batch) const {
   std::vector<double> out(1 + rare_.size());
   std::vector<Figures> figures;
-  for (std::size_t c = 0; c < crowd.cells.size(); ++c) figures.push_back(this->figures(c));
+  for (std::size_t c = 0; c < batch.cells.size(); ++c) figures.push_back(this->figures(c));
   for (std::size_t c = 0; c < figures.size(); ++c) {
     constexpr double kUsual = 2;
     const auto beside = [&](std::size_t a, std::size_t b) {
       return a < figures.size() && b < figures.size() &&
-             crowd.whose[a].first == crowd.whose[b].first;
+             batch.origins[a].first == batch.origins[b].first;
     };
     const double before = beside(c - 1, c) ? steepness_between(figures[c - 1], figures[c]) : kUsual;
     const double after = beside(c, c + 1) ? steepness_between(figures[c], figures[c + 1]) : before;
@@ -288,11 +288,11 @@ std::vector<double> Measured::wanted_for(const Crowd& crowd) const {
   return out;
 }
 
-double Measured::cost_of_part(std::size_t part) const {
+double TrialResults::cost_of_part(std::size_t part) const {
   return part == 0 ? lasting_.cost() * world_.scenario.replications : rare_[part - 1].own->cost();
 }
 
-Estimate Measured::of(const std::vector<Estimate>& all, std::string_view measure) const {
+Estimate TrialResults::of(const std::vector<Estimate>& all, std::string_view measure) const {
   if (!measure.starts_with("false_alarms")) return all[qos::measure_index(measure)];
   // Several hosts are one tally, which does not know how many they are.
   const double unit =
@@ -304,7 +304,7 @@ Estimate Measured::of(const std::vector<Estimate>& all, std::string_view measure
 
 // False alarms per node and month. Where the record has more silences that long than the model of
 // it makes, the record is right.
-Estimate Measured::held_against_record(const std::vector<Estimate>& all) const {
+Estimate TrialResults::held_against_record(const std::vector<Estimate>& all) const {
   const Estimate& modelled = all[qos::measure_index("false_alarms_per_node_month")];
   const std::optional<double> silence = silence_of(all);
   if (options_.silences == nullptr || !silence) return modelled;

@@ -18,15 +18,15 @@ namespace flatline::study {
 /// A rare trouble of one length, and what it did.
 struct RarePart {
   const TrialWorld* own;
-  const Strikes* strikes;
+  const OccurrenceTally* occurrences;
 };
 
-class Measured {
+class TrialResults {
  public:
   /// `lasting` and `tally`: of everything that is frequent, `simulated` in each run. All have to
   /// outlive this.
-  Measured(const TrialWorld& lasting, const qos::Tally& tally, Duration simulated,
-           std::vector<RarePart> rare, const TrialOptions& options);
+  TrialResults(const TrialWorld& lasting, const qos::Tally& tally, Duration simulated,
+               std::vector<RarePart> rare, const TrialOptions& options);
 
   [[nodiscard]] Figures figures(std::size_t cell) const;
 
@@ -35,7 +35,7 @@ class Measured {
 
   /// What would tell the false alarms of all settings well enough: first how many times as long as
   /// so far the frequent part should go on, then how many more worlds each rare one needs.
-  [[nodiscard]] std::vector<double> wanted_for(const Crowd& crowd) const;
+  [[nodiscard]] std::vector<double> wanted_for(const SettingBatch& batch) const;
   /// In the same order: the cost of one of what wanted_for() counts, in heartbeats.
   [[nodiscard]] double cost_of_part(std::size_t part) const;
 
@@ -60,7 +60,7 @@ class Measured {
   const TrialOptions& options_;
   const qos::Tally& tally_;
   std::vector<RarePart> rare_;
-  QuietBound quiet_;
+  AnalyticBound analytic_;
   std::vector<sim::JudgedRow> rows_;
   std::vector<std::vector<qos::Estimate>> measures_;  ///< Of everything frequent, by tallied row.
 };

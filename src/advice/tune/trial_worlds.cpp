@@ -133,9 +133,9 @@ void outlast(world::Faults& faults, Duration patience) {
 
 // Where members suspect each other only because of crashes, each run has one: of a fixed member, or
 // of a few out of many, while everything else is drawn anew.
-bool crashes_once(Scenario& calm, const Scope& scope, Duration& warm_up) {
+bool crashes_once(Scenario& calm, const SplitOptions& scope, Duration& warm_up) {
   world::Faults& faults = calm.world.faults;
-  if (!QuietBound(calm).is_silent() || faults.random_crashes.size() != 1) return false;
+  if (!AnalyticBound(calm).is_silent() || faults.random_crashes.size() != 1) return false;
   world::RandomCrashes& crashes = faults.random_crashes.front();
   if (crashes.target.nodes.empty() || !crashes.target.places.empty()) return false;
   const std::size_t few = at_once_among(crashes.target.nodes.size());
@@ -151,12 +151,13 @@ bool crashes_once(Scenario& calm, const Scope& scope, Duration& warm_up) {
   return true;
 }
 
-Scope scope_of(const sweep::World& world, double node_seconds, const TrialOptions& options) {
+SplitOptions split_options_of(const sweep::World& world, double node_seconds,
+                              const TrialOptions& options) {
   const auto time = [](double seconds) {
     return Duration{static_cast<std::int64_t>(std::min(seconds, 1e8) * 1e9)};
   };
   const double interval = world.scenario.push.interval.seconds();
-  Scope scope;
+  SplitOptions scope;
   scope.node_seconds = node_seconds;
   scope.rarest = options.rarest;
   scope.warm_up = std::min(world.warm_up, time(kWarmIntervals * interval));
@@ -204,28 +205,28 @@ bool may_err_by_itself(const Scenario& scenario) {
   world::Model model = scenario.world;
   const auto is_trouble = [](const auto& fault) { return fault.kind != world::FaultKind::crash; };
   return is_unsteady(model, scenario.push.interval) || model.default_link.stretches ||
-         model.zones || !model.clocks.empty() || !troubles_of(model).empty() ||
+         model.zones || !model.clocks.empty() || !random_faults_of(model).empty() ||
          std::ranges::any_of(list_of(model.faults), is_trouble);
 }
 
-Crowd crowd_at(std::size_t site, const std::vector<Line>& lines) {
-  Crowd crowd;
+SettingBatch batch_at(std::size_t site, const std::vector<Line>& lines) {
+  SettingBatch batch;
   for (std::size_t l = 0; l < lines.size(); ++l) {
     if (lines[l].site != site) continue;
     for (std::size_t i = 0; i < lines[l].size(); ++i) {
-      crowd.cells.push_back({lines[l].detector, lines[l].setting(i)});
-      crowd.whose.emplace_back(l, i);
-      const scenario::JudgedSetting& judged = crowd.cells.back().judged;
-      crowd.samples = std::max(crowd.samples, detect::samples_wanted(*judged.info, judged.setting));
+      batch.cells.push_back({lines[l].detector, lines[l].setting(i)});
+      batch.origins.emplace_back(l, i);
+      const scenario::JudgedSetting& judged = batch.cells.back().judged;
+      batch.samples = std::max(batch.samples, detect::samples_wanted(*judged.info, judged.setting));
     }
   }
-  return crowd;
+  return batch;
 }
 
 std::vector<sweep::World> worlds_of(const Site& site, std::size_t place,
                                     const std::vector<Line>& lines, double node_seconds,
                                     std::uint64_t number) {
-  const Crowd crowd = crowd_at(place, lines);
+  const SettingBatch batch = batch_at(place, lines);
   std::vector<sweep::World> worlds;
   std::uint64_t host = 0;
   for (const Met& met : site.worlds) {
@@ -234,9 +235,9 @@ std::vector<sweep::World> worlds_of(const Site& site, std::size_t place,
     set_extent(scenario, node_seconds * met.share);
     // Hosts have troubles of their own; settings at other sites meet the same.
     scenario.seed += number * kOtherSeed + (met.share < 1 ? ++host << 32 : 0);
-    world.cells = crowd.cells;
+    world.cells = batch.cells;
     world.warm_up =
-        scenario.warm_up.value_or(sim::automatic_warm_up(crowd.samples, scenario.push.interval));
+        scenario.warm_up.value_or(sim::automatic_warm_up(batch.samples, scenario.push.interval));
   }
   return worlds;
 }
@@ -256,17 +257,17 @@ std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
     interval += std::max(nanoseconds(1), interval / kApart);
     const double most = node_seconds * met->share;
     if (world.scenario.team)
-      outlast(world.scenario.world.faults, scope_of(world, most, options).patience);
+      outlast(world.scenario.world.faults, split_options_of(world, most, options).patience);
     // How long what is frequent should go on is seen in the first part of it.
     const double seconds = std::min(most, first_seconds(world.scenario) * met->share);
-    const Scope scope = scope_of(world, seconds, options);
+    const SplitOptions scope = split_options_of(world, seconds, options);
     const auto taken_apart = [&](Scenario scenario) {
       set_extent(scenario, seconds);
       return parts_of(scenario, scope);
     };
     Scenario whole = world.scenario;
     keep_few(world.scenario, kAlike);
-    Parts parts = taken_apart(world.scenario);
+    SplitScenario parts = taken_apart(world.scenario);
     // News takes longer among all members than in a sample of them.
     if (options.is_final && whole.team) parts.calm = taken_apart(std::move(whole)).calm;
     const double useful = std::min(most, seconds_that_tell(parts.calm) * met->share);

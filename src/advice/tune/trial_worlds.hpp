@@ -11,12 +11,12 @@
 namespace flatline::study {
 
 /// The settings of all lines at one site, as cells of its worlds.
-struct Crowd {
+struct SettingBatch {
   std::vector<sweep::Cell> cells;
-  std::vector<std::pair<std::size_t, std::size_t>> whose;  ///< Line and setting.
+  std::vector<std::pair<std::size_t, std::size_t>> origins;  ///< Line and setting.
   std::int64_t samples = 0;  ///< That some detector wants to see first.
 };
-Crowd crowd_at(std::size_t site, const std::vector<Line>& lines);
+SettingBatch batch_at(std::size_t site, const std::vector<Line>& lines);
 
 /// A world that is simulated, and what its false alarms count for.
 struct TrialWorld {

@@ -196,7 +196,8 @@ Duration in_seconds(double s) {
 /// The loss ratio and its interval, the heartbeats telling no more than one in `clustering`
 /// independent ones.
 Parameter ratio_of(double lost, double sent, double clustering) {
-  const qos::Bounds bounds = steady(qos::clopper_pearson(lost / clustering, sent / clustering));
+  const qos::Bounds bounds =
+      rounded_bounds(qos::clopper_pearson(lost / clustering, sent / clustering));
   return {"loss", false, lost / sent, bounds.lo, bounds.hi};
 }
 

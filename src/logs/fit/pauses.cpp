@@ -21,7 +21,7 @@ Parameter between(const trace::PauseLog& log, double stalled_s) {
   const auto gaps = static_cast<std::int64_t>(log.pauses.size()) - (log.ends_at_pauses ? 1 : 0);
   const double watched = std::max(log.watched.seconds(), 1e-9 * static_cast<double>(gaps));
   const double free = std::max(watched - stalled_s, kLeastFree * watched);
-  const qos::Bounds rate = steady(qos::garwood(gaps, free));
+  const qos::Bounds rate = rounded_bounds(qos::garwood(gaps, free));
   return {"mean_time_between", true, std::max(free / static_cast<double>(gaps), 1e-9), 1 / rate.hi,
           1 / rate.lo};
 }

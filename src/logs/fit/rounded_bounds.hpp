@@ -7,7 +7,7 @@
 namespace flatline::fit {
 
 /// `bounds` in ten digits. Their last ones come from libm, and depend on the processor.
-inline qos::Bounds steady(const qos::Bounds& bounds) {
+inline qos::Bounds rounded_bounds(const qos::Bounds& bounds) {
   const auto in_ten = [](double x) { return parse_number(format_number(x, 10)).value(); };
   return {in_ten(bounds.lo), in_ten(bounds.hi)};
 }

@@ -115,7 +115,7 @@ StallFit fit_stalls(std::span<const SeenStall> seen, std::int64_t begin_ns, std:
   fit.dispersion_p_value = dispersion_p_value(at, begin_ns, end_ns);
   if (seen.empty()) {
     fit.mean_time_between = {"mean_time_between", true, kNever,
-                             fit.observed_s / steady(qos::garwood(0, 1)).hi, kNever};
+                             fit.observed_s / rounded_bounds(qos::garwood(0, 1)).hi, kNever};
     return fit;
   }
   std::sort(late.begin(), late.end());
@@ -138,7 +138,7 @@ StallFit fit_stalls(std::span<const SeenStall> seen, std::int64_t begin_ns, std:
   // Stalls that fill the record leave no time between them, but for one interval each.
   const double least = std::min(fit.observed_s, interval.seconds() * (all + 1));
   const double mean = std::max(fit.observed_s - stalled_s, least) / all;
-  const qos::Bounds count = steady(qos::garwood(fit.seen, static_cast<double>(fit.seen)));
+  const qos::Bounds count = rounded_bounds(qos::garwood(fit.seen, static_cast<double>(fit.seen)));
   fit.mean_time_between = {"mean_time_between", true, mean, mean / count.hi, mean / count.lo};
   return fit;
 }

@@ -19,17 +19,17 @@ double time_of(const report::Row& row) {
 }
 
 // Rows of one state, by their numbers.
-struct Duel {
+struct RowPair {
   std::size_t own = 0, other = 0;
 };
 
 // The choice looks at times alone, so that it does not favour a setting that was lucky.
-std::vector<Duel> duels_in(const report::Rows& all) {
+std::vector<RowPair> row_pairs_in(const report::Rows& all) {
   const std::vector<report::Row>& rows = all.rows;
   const auto takes_part = [](const report::Row& row) {
     return row.counts && std::isfinite(time_of(row)) && !row.always_suspects();
   };
-  std::vector<Duel> out;
+  std::vector<RowPair> out;
   for (const std::string& label : all.labels) {
     for (std::size_t other = 0; other < rows.size(); ++other) {
       if (rows[other].label == label || !takes_part(rows[other])) continue;
@@ -86,18 +86,19 @@ results::Table traces_table(const std::vector<TraceResult>& traces) {
 
 results::Table wins_table(const results::Table& pooled, const std::vector<TraceResult>& traces) {
   const report::Rows rows = value_or_fail(report::read_rows(pooled), kFailed);
-  const std::vector<Duel> duels = duels_in(rows);
+  const std::vector<RowPair> row_pairs = row_pairs_in(rows);
   qos::Reach reach;
-  reach.level = 1 - (1 - qos::kLevel) / static_cast<double>(std::max<std::size_t>(1, duels.size()));
+  reach.level =
+      1 - (1 - qos::kLevel) / static_cast<double>(std::max<std::size_t>(1, row_pairs.size()));
   results::Table out{
       {"label", "setting", "cell", "other_label", "other_setting", "other_cell",
        "detection_time_mean_s", "other_detection_time_mean_s", "mistakes", "other_mistakes",
        "ratio", "ratio_lo", "ratio_hi", "traces_with_fewer", "traces_with_more", "verdict"},
       {}};
-  for (const Duel& duel : duels) {
-    const report::Row &own = rows.rows[duel.own], &other = rows.rows[duel.other];
-    const qos::OverTime mine = in_all_traces(traces, duel.own);
-    const qos::OverTime theirs = in_all_traces(traces, duel.other);
+  for (const RowPair& row_pair : row_pairs) {
+    const report::Row &own = rows.rows[row_pair.own], &other = rows.rows[row_pair.other];
+    const qos::OverTime mine = in_all_traces(traces, row_pair.own);
+    const qos::OverTime theirs = in_all_traces(traces, row_pair.other);
     const qos::Estimate ratio =
         qos::ratio_of_rates(qos::EventsOverTime{theirs.mistakes, theirs.watched_s},
                             qos::EventsOverTime{mine.mistakes, mine.watched_s}, reach)
@@ -105,7 +106,7 @@ results::Table wins_table(const results::Table& pooled, const std::vector<TraceR
     std::int64_t fewer = 0, more = 0;
     for (const TraceResult& trace : traces) {
       const std::int64_t apart =
-          mistakes_in(trace.over_time[duel.own]) - mistakes_in(trace.over_time[duel.other]);
+          mistakes_in(trace.over_time[row_pair.own]) - mistakes_in(trace.over_time[row_pair.other]);
       fewer += apart < 0 ? 1 : 0;
       more += apart > 0 ? 1 : 0;
     }

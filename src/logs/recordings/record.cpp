@@ -85,9 +85,9 @@ std::optional<Tail> tail_of_alarms(const trace::AlarmLog& log, double ran_s) {
 }
 
 // The tolerance as a few steps.
-std::vector<Hurdle> hurdles_of(const Tolerance& tolerance) {
+std::vector<SilenceThreshold> thresholds_of(const Tolerance& tolerance) {
   constexpr double kSteps = 16;
-  std::vector<Hurdle> out;
+  std::vector<SilenceThreshold> out;
   for (std::size_t i = 1; i < tolerance.points.size(); ++i) {
     const Tolerance::Point &from = tolerance.points[i - 1], &to = tolerance.points[i];
     const double rise = to.chance - from.chance, steps = std::ceil(rise * kSteps);
@@ -306,7 +306,7 @@ std::optional<double> Record::estimate(const Tried& setting, const Tried& ran) c
   if (parts_->silences) {
     const std::optional<TailPosterior>& tail = parts_->posterior(0);
     if (!tail) return std::nullopt;
-    alarms = tail->cautious_count(hurdles_of(setting.tolerance));
+    alarms = tail->cautious_count(thresholds_of(setting.tolerance));
   } else {
     const LongerWait wait = parts_->longer_wait(setting, ran);
     if (wait.by_s < 0) return std::nullopt;

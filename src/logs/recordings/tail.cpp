@@ -28,7 +28,7 @@ TailPosterior::TailPosterior(Tail tail) : tail_(std::move(tail)) {
       for (const double length : tail_.lengths)
         fit += (1 + pareto.shape) * pareto.log_beyond(length - tail_.threshold);
       pareto.weight =
-          fit / tail_.lump + log_normal((pareto.shape - kShape) / kShapeSpread) +
+          fit / tail_.burst_size + log_normal((pareto.shape - kShape) / kShapeSpread) +
           log_normal(portable::log(scale / (kScale * tail_.threshold)) / kLogScaleSpread);
       most = std::max(most, pareto.weight);
       grid_.push_back(pareto);
@@ -40,17 +40,18 @@ TailPosterior::TailPosterior(Tail tail) : tail_(std::move(tail)) {
   for (Pareto& pareto : grid_) pareto.weight /= sum;
 }
 
-double TailPosterior::cautious_count(const std::vector<Hurdle>& hurdles) const {
+double TailPosterior::cautious_count(const std::vector<SilenceThreshold>& thresholds) const {
   constexpr double kSure = 0.93, kLogisticOfNormal = 1.7, kLogRange = 60;
   constexpr int kHalvings = 24;
   // The number of silences in the tail is uncertain too: its logarithm is about normal.
-  const double silences = static_cast<double>(tail_.lengths.size()) + tail_.lump / 2;
-  const double steepness = kLogisticOfNormal * std::sqrt(silences / tail_.lump);
+  const double silences = static_cast<double>(tail_.lengths.size()) + tail_.burst_size / 2;
+  const double steepness = kLogisticOfNormal * std::sqrt(silences / tail_.burst_size);
   std::vector<double> log_counts;
   for (const Pareto& pareto : grid_) {
     double share = portable::exp(-kLogRange);
-    for (const Hurdle& hurdle : hurdles)
-      share += hurdle.chance * portable::exp(pareto.log_beyond(hurdle.length - tail_.threshold));
+    for (const SilenceThreshold& threshold : thresholds)
+      share +=
+          threshold.chance * portable::exp(pareto.log_beyond(threshold.length - tail_.threshold));
     log_counts.push_back(portable::log(silences * share));
   }
   double low = -kLogRange, high = kLogRange;

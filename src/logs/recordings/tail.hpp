@@ -13,11 +13,11 @@ inline constexpr std::size_t kSilencesOfTail = 50;
 struct Tail {
   double threshold = 0;         ///< > 0
   std::vector<double> lengths;  ///< None is below the threshold, and there is one at least.
-  double lump = 1;              ///< So many of them tell as much as one that comes alone.
+  double burst_size = 1;        ///< So many of them tell as much as one that comes alone.
 };
 
 /// A silence that is longer than `length` adds `chance` to the false alarms.
-struct Hurdle {
+struct SilenceThreshold {
   double length = 0, chance = 0;
 };
 
@@ -27,7 +27,7 @@ class TailPosterior {
   explicit TailPosterior(Tail tail);
 
   /// The false alarms in a record of the same length, at a high quantile of their posterior.
-  [[nodiscard]] double cautious_count(const std::vector<Hurdle>& hurdles) const;
+  [[nodiscard]] double cautious_count(const std::vector<SilenceThreshold>& thresholds) const;
 
  private:
   // A share of 1 / (1 + shape x / scale)^(1 / shape) of the silences exceeds the threshold by x.

@@ -59,7 +59,7 @@ struct Beats {
 /// False alarms of one node in a month.
 using Monthly = std::function<double(const Beats& beats, double timeout)>;
 
-struct Trouble {
+struct KnownFault {
   std::string fault;  ///< An entry of "faults".
   Monthly monthly;
   std::string push = {};  ///< What it needs among the settings of heartbeats.
@@ -114,44 +114,44 @@ inline std::string at_random(double distance) {
 }
 
 /// Each node pauses by itself.
-inline Trouble pauses(double distance, const Length& length) {
+inline KnownFault pauses(double distance, const Length& length) {
   return {fault_text("stall", R"("nodes":"node")", at_random(distance), length),
           monthly_of(distance, length, AfterPause::sends_at_once)};
 }
 /// The same, but nobody sends a heartbeat that is overdue.
-inline Trouble pauses_that_skip(double distance, const Length& length) {
+inline KnownFault pauses_that_skip(double distance, const Length& length) {
   return {
       fault_text("stall", R"("nodes":"node")", at_random(distance), length, R"(,"on_wake":"skip")"),
       monthly_of(distance, length, AfterPause::skips_to_grid)};
 }
 /// Each node pauses by itself, always as long after the last time.
-inline Trouble backups(double distance, const Length& length) {
+inline KnownFault backups(double distance, const Length& length) {
   return {fault_text("stall", R"("nodes":"node")", R"("time_between":)" + quoted(distance), length),
           monthly_of(distance, length, AfterPause::sends_at_once)};
 }
 /// All nodes pause at the same hour of each day.
-inline Trouble nightly(double length) {
+inline KnownFault nightly(double length) {
   return {fault_text("stall", R"("nodes":"node")", R"("at":"2h","every":"1d")", always(length)),
           monthly_of(kDay - length, always(length), AfterPause::sends_at_once)};
 }
 /// Hosts of five nodes pause as a whole.
-inline Trouble pauses_of_hosts(double distance, const Length& length) {
+inline KnownFault pauses_of_hosts(double distance, const Length& length) {
   return {fault_text("stall", R"("places":"host")", at_random(distance), length),
           monthly_of(distance, length, AfterPause::sends_at_once)};
 }
 /// The monitor pauses, and judges all nodes before it reads what has come.
-inline Trouble pauses_of_monitor(double distance, const Length& length) {
+inline KnownFault pauses_of_monitor(double distance, const Length& length) {
   return {fault_text("stall", R"("nodes":"monitor")", at_random(distance), length),
           monthly_of(distance, length, AfterPause::sends_at_once),
           R"(,"on_monitor_wake":"timers")"};
 }
 /// The switch before the monitor fails: nothing that is sent meanwhile arrives.
-inline Trouble cuts(double distance, const Length& length) {
+inline KnownFault cuts(double distance, const Length& length) {
   return {fault_text("partition", R"("a":"node","b":"monitor")", at_random(distance), length),
           monthly_of(distance, length, AfterPause::skips_to_grid)};
 }
 /// The switch holds everything back for a while.
-inline Trouble hold_ups(double distance, const Length& length) {
+inline KnownFault hold_ups(double distance, const Length& length) {
   return {fault_text("hold_up", R"("from":"node","to":"monitor")", at_random(distance), length),
           monthly_of(distance, length, AfterPause::sends_at_once)};
 }

@@ -6,7 +6,7 @@ namespace flatline::study::known {
 namespace {
 
 World asked(const std::string& name, int nodes, double interval, const Link& link,
-            const std::vector<Trouble>& troubles, const std::string& at_most,
+            const std::vector<KnownFault>& troubles, const std::string& at_most,
             const std::vector<double>& timeouts = {}, double within = 0) {
   return {name, nodes, interval, link, troubles, at_most, timeouts, within};
 }
@@ -135,7 +135,7 @@ double World::monthly(double timeout) const {
   const double surely = timeout - kSpread;
   if (surely < interval) return std::numeric_limits<double>::infinity();
   double sum = link.monthly(interval, surely);
-  for (const Trouble& trouble : troubles) sum += trouble.monthly({interval, link.loss}, surely);
+  for (const KnownFault& trouble : troubles) sum += trouble.monthly({interval, link.loss}, surely);
   return sum;
 }
 
@@ -163,7 +163,7 @@ bool World::can_be_met() const {
 
 std::string World::scenario() const {
   std::string faults, push, choice;
-  for (const Trouble& trouble : troubles) {
+  for (const KnownFault& trouble : troubles) {
     faults += (faults.empty() ? "" : ",") + trouble.fault;
     push += trouble.push;
   }

@@ -13,7 +13,7 @@ struct World {
   int nodes = 1;
   double interval = 1;  ///< Seconds between two heartbeats of a node.
   Link link;
-  std::vector<Trouble> troubles;
+  std::vector<KnownFault> troubles;
   std::string at_most = {};           ///< False alarms, as --at-most takes them.
   std::vector<double> timeouts = {};  ///< To choose from; empty: any.
   double within = 0;                  ///< Seconds in which crashes shall be noticed; 0: not asked.
