@@ -19,7 +19,7 @@ using systems::System;
 constexpr std::size_t kMostSetups = 200;
 constexpr std::size_t kMostBlocks = 5000;
 
-// The product names the setting that it refuses, and the file has its line.
+// Fails at the line of the setting that the product's message names.
 [[noreturn]] void refuse_values(const config::Block& block, Problems problems) {
   for (Problem& problem : problems) {
     problem.file = block.file;
@@ -68,7 +68,7 @@ class SetupMaker {
                     [&](const auto& given) { return !of_all.value().decides(given.name); });
       return {std::move(block), of_all.value(), std::move(unknown)};
     }
-    // A value may only be wrong beside the default that stands in for a variable.
+    // The product may refuse a value only because a default stands in for a variable.
     if (!unknown.empty()) return {std::move(block), reading_.system, std::move(unknown)};
     if (!of_file.ok()) refuse_values(block, of_all.problems());
     fail(kUsage, "--set: " + of_all.problems().front().text());
@@ -106,7 +106,7 @@ bool are_alike(const config::Block& a, const config::Block& b) {
          });
 }
 
-// Many servers of one backend are one block.
+// Merges equal blocks, such as those of the many servers of one backend.
 std::vector<config::Block> different(const std::vector<config::Block>& blocks) {
   std::vector<config::Block> out;
   for (const config::Block& block : blocks) {
@@ -140,19 +140,19 @@ std::vector<config::Block> blocks_of(const Reading& reading, const std::vector<R
   return different(out);
 }
 
-// The same lines are the same connection, whichever other files were read with them.
+// Identifies a connection by its lines, whichever other files were read with them.
 std::set<std::string> lines_of(const config::Block& block, const Reading& reading) {
   std::set<std::string> out;
   for (const config::Given& given : block.settings)
     out.insert(given.file + ":" + std::to_string(given.line) + " " + given.name + " " +
                given.value);
-  // One that sets nothing has only its place.
+  // A connection that sets nothing is identified by its position.
   if (out.empty() || (reading.way.guessed != config::Guessed::along && !block.name.empty()))
     out.insert(block.file + ":" + std::to_string(block.line));
   return out;
 }
 
-// The clients of one server would all be called by the server's line.
+// Names a connection by the client's file. Otherwise all clients would cite the server's line.
 void name_by_client(Setup& setup) {
   config::Block& block = setup.block;
   const config::Given* const dial = block.find(setup.system.dial().name);
@@ -179,7 +179,7 @@ void note_includes(const std::vector<config::Text>& texts, std::vector<std::stri
   }
 }
 
-// A setting with a slip in its name has the default, which its author does not expect.
+// A misspelt setting keeps its default, which the author of the file does not expect.
 void note_typos(const std::vector<config::Text>& texts, const Reading& reading,
                 std::vector<std::string>& notes) {
   constexpr std::size_t kShortest = 8,

@@ -1,5 +1,5 @@
 #pragma once
-// From what was found in the files to the product as they set it.
+// Turns the settings that were found in the files into configured products.
 
 #include <cstddef>
 #include <string>
@@ -11,23 +11,25 @@ namespace flatline::study {
 
 /// One block of a configuration.
 struct Setup {
-  config::Block block;                 ///< Its settings, without those that --set replaces.
-  systems::System system;              ///< With them, with --set and with defaults for all others.
-  std::vector<config::Given> unknown;  ///< Those that decide: the product has its default for them.
-  /// The kinds of failure that it notices after different times; else empty.
+  config::Block block;     ///< Its settings, without those that --set replaces.
+  systems::System system;  ///< The product with these settings, --set and defaults.
+  /// Settings that matter but have no known value. `system` has its defaults for them.
+  std::vector<config::Given> unknown;
+  /// The kinds of failure, if the product needs different times to notice them; otherwise empty.
   std::vector<systems::Case> cases = {};
-  /// The same with its one unknown setting at each end of its range; or empty.
+  /// This setup with its only unknown setting at each end of the range; may be empty.
   std::vector<Setup> extremes = {};
-  std::size_t reading = 0;     ///< Among those of its configuration.
-  std::string place = {};      ///< What its file is called in another version.
+  std::size_t reading = 0;     ///< An index into Configuration::readings.
+  std::string place = {};      ///< Identifies its file across versions.
   bool is_connection = false;  ///< A client and a server may each give a part of its settings.
 };
 
 struct Configuration {
-  systems::System product;  ///< As the user calls it; a setup may be judged as an older kind of it.
+  /// The product that the user names. A setup may be judged as an older variant of it.
+  systems::System product;
   std::vector<Reading> readings;
   std::vector<Setup> setups;
-  std::vector<std::string> besides;  ///< What of --set is none of the product's own settings.
+  std::vector<std::string> besides;  ///< The --set options that are no settings of the product.
   std::vector<std::string> notes;
 };
 
@@ -35,7 +37,7 @@ struct Configuration {
 Configuration configuration_of(const DetectedProduct& detected,
                                const std::vector<std::string>& set);
 
-/// What the reader remarks on this block alone.
+/// The remarks that concern only this block.
 std::vector<std::string> remarks_on(const Setup& setup);
 
 }  // namespace flatline::study

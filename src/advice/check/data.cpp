@@ -55,7 +55,7 @@ CheckJson targets_json(const Standings& standings) {
   return out;
 }
 
-// What the JSON tells of each block, and of the setting before the change.
+// The fields that the JSON has for each block, and for the setting before the change.
 CheckJson facts_json(const Standings& standings) {
   CheckJson out{{"survives_s", nullptr}, {"machines", nullptr}, {"shipped", nullptr}};
   if (!standings.advice) return out;
@@ -175,7 +175,8 @@ void add_data(const Gate& gate, std::size_t deciding,
               {"end_to_end_s", nullptr},
               {"stacks", CheckJson::array()},
               {"unread", CheckJson::array()}});
-  // A table must not look green where the gate is red, so all else that is not held has a row too.
+  // Conflicts, stacks and unread files get a row if they are not held. Otherwise the table could
+  // look green while the check fails.
   const auto add_row = [&](const std::string& system, const std::string& block,
                            const std::string& file, int line, Promise promise) {
     if (promise != Promise::held)

@@ -14,13 +14,13 @@ using systems::Machines;
 
 enum class Change : std::uint8_t { no_worse, unsure, worse };
 
-// Simulations of one seed differ by less than this where the change has no effect.
+// If a change has no effect, simulations with the same seed differ by less than these factors.
 constexpr double kSameTime = 1.01, kSameRate = 1.1;
 
 // In place of "survives any length".
 constexpr double kAny = 1e300;
 
-// Of a figure that is better if it is smaller. Nothing stands for "never".
+// Compares a figure that is better when it is smaller. A missing mean stands for "never".
 Change change_of(const qos::Estimate& before, const qos::Estimate& now, double same) {
   if (!now.mean) return before.mean ? Change::worse : Change::unsure;
   if (!before.mean || *now.mean <= *before.mean * same) return Change::no_worse;
@@ -28,7 +28,7 @@ Change change_of(const qos::Estimate& before, const qos::Estimate& now, double s
                                                                        : Change::unsure;
 }
 
-// Of the silence that is survived. Nothing stands for "any length".
+// Compares the longest silences that are survived. A missing value stands for "any length".
 Change change_of_patience(const std::optional<double>& before, const std::optional<double>& now) {
   constexpr double kClearly = 1.04;
   if (!now || (before && *now * kSameTime >= *before)) return Change::no_worse;
@@ -50,7 +50,8 @@ Reason objection_to(const Advice& advice) {
   }
   if (!advice.given_up_silence || advice.record->kind() != trace::Kind::pauses)
     return Reason::figure;
-  // Who leaves no time to outlast the silence has given it up, as in `tune`.
+  // If a time limit is too short to outlast the silence, the user has accepted its alarms, as in
+  // `tune`.
   const double lacking_s =
       advice.given_up_silence->length.seconds() - one.detection_mean.mean.value_or(0);
   for (std::size_t t = 0; t < advice.targets.size(); ++t) {
@@ -107,7 +108,8 @@ class Judge {
   }
 
  private:
-  // The weaker end of an unknown setting, if both ends have one verdict.
+  // Judges an unknown setting at both ends of its range. Gives the weaker end if the verdicts
+  // agree.
   std::optional<Finding> for_any_value(const Setup& setup) {
     std::vector<Finding> ends;
     for (const Setup& end : setup.extremes) ends.push_back(finding_of(end, nullptr));
@@ -117,7 +119,7 @@ class Judge {
     return weakest_of(ends);
   }
 
-  // `ran` wrote the evidence, which matters only to a log of alarms.
+  // `ran` is the setting that produced the evidence. It matters only for a log of alarms.
   std::shared_ptr<const Advice> appraised(const systems::System& system,
                                           const systems::System& ran) {
     const std::string own = system.scenario(), theirs = records_.has_alarms ? ran.scenario() : own;
@@ -142,7 +144,7 @@ class Judge {
     return known = std::make_shared<const Advice>(appraise(asked, Bar::count));
   }
 
-  // Crashes count as in the case that is noticed last, and false alarms as in the first.
+  // Detection times come from the slowest case, and false alarms from the quickest.
   void appraise_cases(const Setup& ran, Standings& out) {
     std::vector<std::shared_ptr<const Advice>> all;
     for (const systems::Case& one : out.setup->cases) {
@@ -191,7 +193,8 @@ class Judge {
     if (!finding.is_changed) return Change::no_worse;
     if (t >= request_.targets.size()) return change_of_patience(before.mean, now.mean);
     const Change change = change_of(before, now, is_rate(t) ? kSameRate : kSameTime);
-    // A record and a mild assumption may have no silence between the two waits.
+    // A record or a mild assumption may have no silence between the old wait and the new one. The
+    // rate then cannot show a difference.
     const bool is_blind = is_rate(t) && (records_.written_by || finding.reason != Reason::figure);
     return is_blind ? std::max(change, change_of_patience(was.survives_s, is.survives_s)) : change;
   }
@@ -209,7 +212,7 @@ class Judge {
       finding.excess = request_.survives[t - targets].length.seconds() / *judged.found.mean;
     }
     if (!finding.before) return finding;
-    // What was met and is missed has got worse, by however little.
+    // A target that was met and is now missed has got worse, however small the change.
     const Standing before = finding.before->each[t];
     if (now != Standing::met && before != Standing::met) {
       const Change change = change_in(finding);
@@ -230,7 +233,8 @@ class Judge {
       advices_;
 };
 
-// What a block was before: itself unchanged, else the block of its name, else one that was renamed.
+// Finds the earlier version of a block: an unchanged block, else one of the same name, else a
+// renamed one.
 const Setup* former_of(const Setup& setup, const Configuration& now, const Configuration& before) {
   const auto has_name = [&](const Setup& old) {
     return std::ranges::any_of(now.setups, [&](const Setup& one) {

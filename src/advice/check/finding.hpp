@@ -1,5 +1,5 @@
 #pragma once
-// What is found of each block of a configuration, before it is put into words.
+// The verdict on each block of a configuration, before it is put into words.
 
 #include <cstddef>
 #include <cstdint>
@@ -16,39 +16,39 @@
 
 namespace flatline::study {
 
-/// A setup against the targets. They are numbered as in Candidate::targets.
+/// How a setup stands to each target. The targets are numbered as in Candidate::targets.
 struct Standings {
   const Setup* setup = nullptr;
   std::shared_ptr<const Advice> advice;  ///< Null if the setup has an unknown value.
-  std::vector<Standing> each;            ///< With what `check` holds against a rate that is met.
+  std::vector<Standing> each;            ///< Includes the objections of `check` to a met rate.
   /// For each of the setup's cases, its title and when 99 % of such failures are noticed.
   std::vector<std::pair<std::string, std::optional<double>>> by_case = {};
 
   [[nodiscard]] const Candidate& figures() const { return advice->choice(); }
 };
 
-/// What decides.
+/// The reason for a verdict.
 enum class Reason : std::uint8_t {
   figure,       ///< The figure of the target.
   unshipped,    ///< Only a mild assumption keeps the rate, and the dial is below what makers ship.
-  own_silence,  ///< Only a log of pauses keeps the rate, and it cannot show the product's silence.
-  margin        ///< The change gives up the rate on some kind of machines.
+  own_silence,  ///< The rate holds only in a log of pauses, which lacks the product's own silence.
+  margin        ///< After the change, some kind of machines misses the rate.
 };
 
 struct Finding {
   Standings now;
   std::optional<Standings> before;
   Promise promise = Promise::held;
-  std::size_t target = 0;  ///< The one that decides, or that comes nearest to its limit.
-  double excess = 0;       ///< Its figure over its limit.
+  std::size_t target = 0;  ///< The deciding target, or the one nearest to its limit.
+  double excess = 0;       ///< The target's figure divided by its limit.
   Reason reason = Reason::figure;
-  std::optional<systems::Machines> lost;  ///< The roughest on which the change gives up the rate.
+  std::optional<systems::Machines> lost;  ///< The roughest machines that now miss the rate.
   bool is_changed = true;
   bool is_excused = false;  ///< It does not meet the target, but the change is not to blame.
 
-  /// Whether the change makes the setting survive less.
+  /// Whether the change shortens the pause that the setting survives.
   [[nodiscard]] bool is_shortened() const;
-  /// The weaker one is the greater.
+  /// The weaker finding compares as greater.
   bool operator<(const Finding& other) const;
 };
 
@@ -73,7 +73,7 @@ std::vector<Finding> findings_of(const CheckRequest& request, const Configuratio
                                  const std::optional<Configuration>& before,
                                  const RecordSource& records);
 
-/// The one that decides. REQUIRES: there is one.
+/// The deciding finding. REQUIRES: `findings` is not empty.
 const Finding& weakest_of(const std::vector<Finding>& findings);
 
 /// The names of the settings in which two setups differ, the dial first.

@@ -14,9 +14,9 @@
 
 namespace flatline::study {
 
-/// Its findings point into it, so it must stay where it is.
+/// The findings point into this struct, so it must not move.
 struct JudgedProduct {
-  CheckRequest request;  ///< With what of --set and of the evidence is this product's.
+  CheckRequest request;  ///< With this product's share of --set and of the evidence.
   Configuration now;
   std::optional<Configuration> before = {};
   std::shared_ptr<const Record> record = {};
@@ -41,8 +41,8 @@ struct JudgedStack {
   const Setup* front = nullptr;
   Promise promise = Promise::held;
   bool is_excused = false;
-  const scenario::Target* target = nullptr;  ///< The time that decides; null if none was asked.
-  double seconds = 0;                        ///< Its figure.
+  const scenario::Target* target = nullptr;  ///< The deciding time limit; null if there is none.
+  double seconds = 0;                        ///< The time that is compared with `target`.
 };
 
 struct Gate {
@@ -50,7 +50,7 @@ struct Gate {
   std::vector<JudgedConflict> conflicts;  ///< The worst first.
   std::vector<JudgedStack> stacks;        ///< The weakest first.
   std::vector<UnreadFile> unread;
-  std::vector<std::string> notes;  ///< On no product in particular.
+  std::vector<std::string> notes;  ///< Notes that concern no single product.
 };
 
 /// Reads the files and judges each product. Throws Failure.
@@ -59,23 +59,23 @@ void judge_products(const CheckRequest& request, Gate& gate);
 /// Adds the conflicts and the stacks. REQUIRES: `request` outlives the gate.
 void judge_layers(const CheckRequest& request, Gate& gate);
 
-/// What decides, and the product that it is about.
+/// A verdict with its reason, and the product that it concerns.
 struct Ruling {
   Complaint complaint;  ///< Its promise may also be `held`.
   std::size_t product = 0;
   const JudgedConflict* conflict = nullptr;  ///< Null unless the ruling is about a conflict.
 };
-/// Those that are not held, the worst first; or one that says that all is held.
+/// The rulings that are not held, the worst first. If all is held, one ruling says so.
 std::vector<Ruling> rulings_of(const Gate& gate);
 
 /// "Remark: ...", "Conflict: ..."
 std::string conflict_sentence(const JudgedConflict& one);
 
-/// Whether the screen of one product tells all.
+/// Whether the screen of a single product can show the whole answer.
 bool is_one_product(const Gate& gate);
 
-/// The screen and the page for several products. `sentences` are those of each product's own.
-/// Gives all sentences of the page.
+/// Writes the screen and the page for several products. `sentences` has the sentences of each
+/// product. Returns all sentences of the page.
 std::vector<std::string> write_overview(const Gate& gate, const std::vector<Ruling>& rulings,
                                         const std::vector<std::vector<std::string>>& sentences,
                                         report::ChartPage& page);

@@ -21,7 +21,7 @@ std::string stack_time(double seconds) {
   return fmt::format("{:.{}f} s", seconds, seconds < kWhole ? 1 : 0);
 }
 
-// "An election" goes on behind a colon, but "HAProxy" and "Patroni" keep their capitals.
+// After a colon "An election" loses its capital, but "HAProxy" and "Patroni" keep theirs.
 std::string after_colon(std::string text) {
   for (const char* word : {"A ", "An ", "The ", "Half ", "That "}) {
     if (text.starts_with(word)) text[0] = small_letter(text[0]);
@@ -63,7 +63,7 @@ std::string held_reason(const Gate& gate) {
                      stack != nullptr ? " " + capital(stack_reason(*stack)) : "");
 }
 
-// "leader-election" of "kubernetes-leader-election", if that is too long.
+// Shortens a long name: "kubernetes-leader-election" becomes "leader-election".
 std::string last_words(std::string name, std::size_t longest) {
   if (name.size() <= longest) return name;
   while (std::ranges::count(name, '-') > 1) name.erase(0, name.find('-') + 1);

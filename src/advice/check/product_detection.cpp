@@ -17,8 +17,8 @@ namespace {
 using systems::System;
 using FileTexts = std::vector<config::Text>;
 
-// How surely a file is a product's. `last_resort` is what stands in the files of many products.
-// `beside` takes no file away from another product.
+// How sure it is that a file belongs to a product. `last_resort` is a setting that many products
+// have. `beside` leaves the file to other products too.
 enum class Confidence {
   none,
   beside,
@@ -62,7 +62,7 @@ ProductSearch search_for(System product, const std::vector<std::string>& set, bo
 struct FileMatch {
   std::size_t file = 0, form = 0;
   Confidence confidence = Confidence::none;
-  bool sets = false;  // It has a setting, or a block that stands for itself.
+  bool sets = false;  // The file has a setting, or a block that is judged by itself.
   std::size_t settings = 0;
   bool has_sign = false;
 };
@@ -71,7 +71,7 @@ bool stands_alone(const config::Way& way) {
   return way.each || way.apart || way.syntax != config::Syntax::any;
 }
 
-// A file that is found in this way runs a program with its own settings, whatever other files set.
+// Whether such a file runs a program with its own settings, whatever other files set.
 bool is_own_program(const config::Way& way) {
   return way.apart && way.guessed == config::Guessed::along;
 }
@@ -102,8 +102,8 @@ Confidence confidence_of(const config::Text& text, const ProductSearch::ConfigFo
   return is_strong ? Confidence::strong_sign : Confidence::weak_sign;
 }
 
-// By the first way in which the file sets something, else by the first in which it has a sign.
-// `is_known`: the user or a file has shown that the product is there.
+// Matches a file by the first way in which it sets something, else by the first in which it has a
+// sign. `is_known`: the user or another file has shown that the product is there.
 std::optional<FileMatch> match_of(const FileTexts& alone, std::size_t file,
                                   const ProductSearch& one, const config::Paths& beside,
                                   bool is_known) {
@@ -207,7 +207,7 @@ class ProductDetector {
     return match.confidence != Confidence::none;
   }
 
-  // Some files have shown the product, so its further ways count too.
+  // Once some files have shown the product, its ways with Guessed::along count too.
   [[nodiscard]] std::vector<FileMatch> with_others(const ProductSearch& one,
                                                    std::vector<FileMatch> matches) const {
     const auto is_along = [](const ProductSearch::ConfigForm& form) {
@@ -227,7 +227,7 @@ class ProductDetector {
     return matches;
   }
 
-  // A product that builds on this one, if the files show that they are its.
+  // A product that is derived from this one, if the files have its signs.
   [[nodiscard]] std::optional<System> relative_of(const System& product,
                                                   const std::vector<FileMatch>& matches) const {
     for (std::size_t i = 0; !is_told_ && i < System::names().size(); ++i) {
@@ -241,7 +241,7 @@ class ProductDetector {
   }
 
   void add_product(const ProductSearch& first, std::vector<FileMatch> matches) {
-    // A file that is no other product's may add a setting with a common name.
+    // A file that belongs to no other product may add a setting with a common name.
     std::erase_if(matches, [&](const FileMatch& one) {
       return !shows_product(one) && best_[one.file] > Confidence::last_resort;
     });
@@ -303,7 +303,8 @@ class ProductDetector {
     return fingerprints_.at(a.file).is_like(fingerprints_.at(b.file));
   }
 
-  // What one member's file says of its store does not hold for another member.
+  // The product's files without those of other members. What one member's file says about its store
+  // does not hold for another member.
   [[nodiscard]] systems::SharedTexts own_with(const FileMatch& match,
                                               const std::vector<FileMatch>& all) const {
     std::set<std::size_t> out;
@@ -313,7 +314,7 @@ class ProductDetector {
     return texts_at(out);
   }
 
-  // The files that make one configuration with this one; none if it only adds to others.
+  // The files that form one configuration with this file; none if it only adds to other files.
   [[nodiscard]] std::set<std::size_t> read_with(const FileMatch& match,
                                                 const std::vector<FileMatch>& all,
                                                 const config::Way& way) const {
@@ -351,7 +352,7 @@ class ProductDetector {
   Survey out_;
   InheritedDefaults defaults_;  // of all folders so far
 
-  // Of the files that are being taken.
+  // The state of the current group of files.
   systems::SharedTexts beside_;
   std::vector<std::string> names_, places_;
   bool are_named_ = false;

@@ -14,14 +14,15 @@ namespace flatline::study {
 
 /// Files that are read as one configuration of a product.
 struct Reading {
-  systems::System system;  ///< Whose settings were found.
+  systems::System system;  ///< The product whose settings were found.
   config::Way way;
   config::Found found;
-  /// The files that were read, all files of the product beside them, and all files beside them.
+  /// `texts`: the files of this configuration. `own`: the product's files in the same group,
+  /// without those of other members. `beside`: all files of the group.
   systems::SharedTexts texts = {}, own = {}, beside = {};
   std::vector<std::string> places = {};  ///< One for each of `beside`.
 
-  /// What a file is called in another version; empty if it is none of `beside`.
+  /// The path that identifies a file across versions; empty if the file is not in `beside`.
   [[nodiscard]] std::string place_of(const std::string& file) const;
 };
 
@@ -31,16 +32,16 @@ struct DetectedProduct {
 };
 
 struct Survey {
-  std::vector<DetectedProduct> products;  ///< The product of which the files show most comes first.
+  std::vector<DetectedProduct> products;  ///< The product with the surest match comes first.
   WalkedFiles walked;
   std::vector<std::string> unclaimed;  ///< Files that were named and configure nothing.
 };
 
-/// Whether its settings and its lines stand in the files of other products.
+/// Whether the product's settings and log lines stand in the files of other products.
 bool stands_beside(const systems::System& product);
 
-/// With `product`, looks for that one alone. `set` may choose a profile, which decides where the
-/// settings stand. Throws Failure.
+/// Finds the products in the files; with `product`, only that one. `set` may choose a profile,
+/// which decides where the settings stand. Throws Failure.
 Survey survey_of(const std::vector<ConfigFile>& files,
                  const std::optional<systems::System>& product,
                  const std::vector<std::string>& set);

@@ -42,7 +42,8 @@ std::vector<std::string> set_for(const systems::System& product, const Survey& s
       return has_it(detected, key) || is_named(detected);
     };
     const DetectedProduct& own = *find_product(survey, product);
-    // The nodes of a cluster are not the candidates of a lease that is configured in its files.
+    // "nodes" means the size of the cluster. It does not apply to a lease that is configured in the
+    // cluster's files.
     if (key == "nodes" && stands_beside(own.product) && &own != &survey.products.front()) continue;
     if (is_named(own)) {
       out.push_back(text.substr(product.name().size() + 1));
@@ -53,7 +54,7 @@ std::vector<std::string> set_for(const systems::System& product, const Survey& s
   return out;
 }
 
-// What cannot be read was no promise: the change may be the one that mends it.
+// An invalid earlier file is no error, because the change may be the one that repairs it.
 std::string note_on_refused(const Failure& failure) {
   if (failure.code != kInvalid) fail(failure.code, failure.message);
   return "The new file is judged by itself, because the earlier one is refused: " +
@@ -74,10 +75,11 @@ std::optional<Survey> former_survey(const CheckRequest& request,
   return std::nullopt;
 }
 
-// A change may take the last setting out of a file, and with it all that shows whose it is.
+// A change may remove the last setting from a file, and with it every sign of the product. The file
+// then counts with the product's defaults.
 void add_what_vanished(const CheckRequest& request, const Survey& from, Survey& to,
                        const std::vector<ConfigFile>& files) {
-  // Files that are compared one with one may have any names.
+  // Files that are compared directly may have different names.
   const bool is_pair = to.products.empty() && std::ranges::none_of(request.files, is_folder) &&
                        std::ranges::none_of(request.against, is_folder);
   for (const DetectedProduct& detected : from.products) {
@@ -165,7 +167,7 @@ void judge_with_evidence(JudgedProduct& one) {
   if (const auto& advice = one.weakest().now.advice) one.record = advice->record;
 }
 
-// The product whose log it is; nothing if the file does not show that.
+// The index of the product that wrote the log; nothing if the file does not show that.
 std::optional<std::size_t> writer_of(const TraceInput& file, const AlarmInput& input,
                                      const Gate& gate) {
   try {
@@ -200,7 +202,7 @@ void share_evidence(const EvidenceInput& all, Gate& gate) {
     const Configuration& own = gate.products[p].now;
     AlarmInput told = all.alarms;
     told.system = own.product;
-    // The log of a controller manager tells of nodes and of its lease. A standby's has no nodes.
+    // A controller manager logs both nodes and its lease. A standby logs no nodes.
     const bool reads_hosts = stands_beside(own.product) && own.product.like().empty();
     std::vector<TraceInput>& files = gate.products[p].request.evidence.files;
     files.clear();
@@ -239,7 +241,7 @@ void choose_for_rules(Gate& gate) {
 
 void judge_products(const CheckRequest& request, Gate& gate) {
   Survey now = survey_of(request.files, request.system, request.set);
-  // One earlier file need not show whose it is.
+  // If the new files have one product, the earlier files are read as that product's.
   const bool is_sole = now.products.size() == 1 && std::ranges::none_of(request.against, is_folder);
   std::optional<Survey> before =
       former_survey(request, is_sole ? now.products.front().product : request.system, gate.notes);

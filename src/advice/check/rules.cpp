@@ -38,8 +38,8 @@ std::string nodes_of(const systems::Metrics& metrics, const systems::Series& ser
   return each_node("max", metrics, series, "last_over_time(" + series.selector + "[1h])");
 }
 
-// A member also counts when it loses the leader and finds the same one again, so the least count
-// speaks. A member that was there for only a part of the window has missed changes.
+// A member also counts a change when it loses the leader and finds the same one again. So the
+// lowest count is used, but only among members that were there for nearly the whole window.
 std::string alarms_of_cluster(const systems::Metrics& metrics, const systems::Series& series) {
   const std::string seen = "count_over_time(" + series.selector + kWindow + ")";
   return each_node("min", metrics, series,
@@ -47,7 +47,8 @@ std::string alarms_of_cluster(const systems::Metrics& metrics, const systems::Se
                        ") group_left () 0.9 * " + each_node("max", metrics, series, seen));
 }
 
-// A restarted exporter begins new series, which add up. Exporters that run at once tell the same.
+// A restarted exporter begins new series, which add up. Exporters that run side by side report the
+// same alarms, so the sum is divided by their number.
 std::string alarms_of_nodes(const systems::Metrics& metrics, const systems::Series& series) {
   if (series.node.empty()) return alarms_of_cluster(metrics, series);
   std::string alarms = each_node("sum", metrics, series, alarms_in(series));
@@ -63,7 +64,7 @@ std::string alarms_of_nodes(const systems::Metrics& metrics, const systems::Seri
          metrics.together + ") (" + exporters + ")";
 }
 
-// The first series that a node has speaks for it.
+// Each node is counted by the first series that it has.
 template <typename ValueOf>
 std::string over_nodes(const char* operation, const systems::Metrics& metrics, ValueOf value_of) {
   std::string out = std::string(operation) + " by (" + metrics.together + ") (";
@@ -74,7 +75,7 @@ std::string over_nodes(const char* operation, const systems::Metrics& metrics, V
   return out + "\n)";
 }
 
-// The count whose 95 % interval begins above what is allowed; it is within one of Garwood's.
+// The count whose 95 % interval begins above `allowed`. It differs from Garwood's by one at most.
 double most_by_chance(double allowed) {
   return allowed + 2 * std::sqrt(allowed) + 1;
 }
@@ -89,10 +90,11 @@ std::string indented(const std::string& text, std::size_t by) {
   return out + "\n";
 }
 
-// For the smallest excess that the window can show, and for a larger one.
+// Says how soon the rule fires: for the smallest excess that the window shows, and for a larger
+// one.
 std::string how_soon(double allowed) {
   const double needed = fires_from(allowed);
-  // One more may have to come, because the first can come at the end of its turn.
+  // Allow for one more alarm, because the first can come at the end of its period.
   const double times = std::max(2.0, std::ceil((needed + 1) / allowed));
   const auto within = [&](double factor) {
     return format_number(std::ceil(kWindowDays * (needed + 1) / (factor * allowed)));

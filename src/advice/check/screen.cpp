@@ -16,7 +16,7 @@
 namespace flatline::study {
 namespace {
 
-// The setting before the change and after it, by the values that differ.
+// The rows before and after the change, named by the values that differ.
 Advice comparison_of(const Finding& finding) {
   Advice out = *finding.now.advice;
   out.candidates.clear();
@@ -53,7 +53,7 @@ report::PageTable table_of_blocks(const std::vector<Finding>& findings) {
   table.is_early = true;
   table.marked = {0};
   table.columns = {"block", "line", dial, "survives", "verdict"};
-  // What the paths of all files begin with is left out.
+  // The common prefix of all paths is left out.
   std::string shared = line_of(findings.front()).file + ":";
   for (const Finding& finding : findings) {
     const std::string place = line_of(finding).file + ":";
@@ -193,7 +193,7 @@ class Screen {
                             meaning_of(*finding_.lost));
       say(advice->choice().machines() ? "The rates are assumed, not measured." + rough
                                       : advice->assumed);
-      // No evidence changes a time.
+      // Evidence cannot repair a missed time limit.
       if (finding_.promise != Promise::broken || is_blamed())
         say(own_evidence(), finding_.promise == Promise::cannot_tell ? Need::much : Need::some);
     } else if (is_blamed() && !look.empty()) {
@@ -318,7 +318,7 @@ std::vector<std::string> write_screen(const CheckRequest& request,
     all.is_early = false;
     if (few.rows.size() < all.rows.size()) page.tables.push_back(std::move(all));
   }
-  // Doubts and what is unknown matter more than the tables.
+  // Doubts and unknown values matter more than the tables.
   for (std::size_t t = 0;
        !fit_screen(page, screen.spare().up_to(Need::much)) && t < page.tables.size(); ++t)
     page.tables[t].is_aside = true;

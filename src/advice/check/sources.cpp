@@ -20,7 +20,7 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kMostFiles = 20'000;
 constexpr std::uintmax_t kMostRead = std::uintmax_t{200} << 20;
-// A larger file is taken for data without a look.
+// A larger file is skipped as data.
 constexpr std::uintmax_t kLargestSearched = std::uintmax_t{64} << 20;
 
 config::Text read_config(const ConfigFile& file) {
@@ -63,7 +63,7 @@ bool is_passed_over(const fs::path& path) {
   return is_own || (!is_utf16 && front.find('\0') != std::string::npos);
 }
 
-// Names such as "timeout" stand in any large file.
+// Only long names count, because a name such as "timeout" stands in any large file.
 bool names_a_setting(const fs::path& path, std::uintmax_t size) {
   constexpr std::size_t kTelling = 9;
   const std::string content = lower_case(beginning_of(path, static_cast<std::size_t>(size)));

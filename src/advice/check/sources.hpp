@@ -1,5 +1,5 @@
 #pragma once
-// The files that `check` was given, and those in the folders that it was given, read.
+// Reads the files and folders that `check` was given.
 
 #include <cstddef>
 #include <functional>
@@ -14,7 +14,7 @@ namespace flatline::study {
 /// Files that may add up to one configuration: all that were named, or those of one folder.
 struct FileGroup {
   std::vector<config::Text> texts;
-  /// For each file, what it is called in another version: its path below the folder that was given.
+  /// For each file, its path below the given folder. This identifies the file across versions.
   std::vector<std::string> places;
   bool are_named = false;
 };
@@ -27,7 +27,7 @@ struct UnreadFile {
 
 struct WalkedFiles {
   std::vector<UnreadFile> unread;
-  std::vector<std::string> names, places;  ///< Of all that were read.
+  std::vector<std::string> names, places;  ///< Of all files that were read.
   bool has_words = false;                  ///< False if all files are blank.
 };
 

@@ -1,4 +1,4 @@
-// Holds the products against each other, and the time until requests work against --within.
+// Finds conflicts between products, and compares the time until requests work with --within.
 
 #include <algorithm>
 #include <tuple>
@@ -10,7 +10,7 @@
 namespace flatline::study {
 namespace {
 
-// The layers of one version of the files, and what comes of them.
+// The relations between the layers in one version of the files.
 struct Version {
   std::vector<std::pair<std::size_t, const Setup*>> origins;  // product and block of each layer
   systems::Relations relations;
@@ -26,7 +26,7 @@ Version version_of(const Gate& gate, bool is_former) {
     const Configuration& all = is_former ? *product.before : product.now;
     for (std::size_t s = 0; s < all.setups.size(); ++s) {
       const Setup& setup = all.setups[s];
-      // An older kind of the product has other settings.
+      // An older variant of the product has other settings.
       if (setup.system.name() != all.product.name()) continue;
       const Reading& reading = all.readings[setup.reading];
       systems::Layer& layer = layers.emplace_back(systems::Layer{
@@ -48,7 +48,7 @@ double figure_for(const scenario::Target& target, const systems::Spread& time) {
   return time.quantile(digits.empty() ? 1 : parse_number("0." + digits).value());
 }
 
-// The steps give the trials' times within this share.
+// The computed times match real trials within 2 %, so a time that near the limit is undecided.
 Promise promise_for(double seconds, const scenario::Target& target) {
   constexpr double kExact = 0.02;
   if (seconds * (1 + kExact) <= target.most) return Promise::held;
@@ -113,7 +113,7 @@ class LayerJudge {
     constexpr double kSame = 1.01;
     return std::ranges::any_of(before_.relations.recoveries, [&](const systems::Recovery& old) {
       if (old.title != one.recovery.title || !became(old.layer, one.recovery.layer)) return false;
-      // Of unknown times, one is no worse only if no setting has changed.
+      // An unknown time is no worse than before only if no setting has changed.
       if (!old.unknown.empty() || !one.recovery.unknown.empty())
         return old.unknown == one.recovery.unknown && is_unchanged();
       const double seconds = figure_for(*one.target, old.steps.back().ends);
@@ -143,7 +143,7 @@ void judge_layers(const CheckRequest& request, Gate& gate) {
     return std::tie(b.promise, b.conflict.harm, b.conflict.excess) <
            std::tie(a.promise, a.conflict.harm, a.conflict.excess);
   });
-  // The members of a cluster lie in one folder, and the worst of them speaks for all.
+  // The files of a cluster's members lie in one folder. Only their worst conflict is kept.
   const auto key_of = [](const JudgedConflict& one) {
     const std::string& file = one.conflict.file;
     return std::tuple(one.conflict.name, one.conflict.between, file.substr(0, file.rfind('/') + 1));

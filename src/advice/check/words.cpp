@@ -204,15 +204,15 @@ std::vector<std::string> named_settings(const Finding& finding) {
     if (one.name == names.front() || one.asked == one.usual ||
         (given != nullptr && given->is_variable))
       continue;
-    // What sets the slowest case apart may matter more than the dial.
+    // A value that changes the slowest case may matter more than the dial.
     const auto matters = [&] {
       const Result<systems::System> without = setup.system.with(one.name, one.usual);
       return without.ok() && without.value().scenario() != setup.system.scenario();
     };
     const bool is_beside = !one.is_setting && given != nullptr;
-    // So may what cuts the dial.
+    // So may a setting that caps the dial.
     const bool may_cut = given != nullptr && is_cut;
-    // A client's wish that holds stands for the dial, if no server's file gives that.
+    // If no server's file sets the dial, the client's value is named in its place.
     if (setup.is_connection && given != nullptr && !is_cut &&
         setup.block.find(names.front()) == nullptr &&
         (one.value == asked_value(setup, names.front()).brief || matters()))
@@ -242,7 +242,7 @@ config::Given line_of(const Finding& finding) {
   std::vector<std::string> names;
   if (finding.before) names = differences(setup, *finding.before->setup);
   if (setup.is_connection && names.empty()) {
-    // One of several clients has its own line. A single one has the line whose value holds.
+    // Among several clients, each cites its own line. A single client cites the line that decides.
     for (const config::Given& given : setup.block.settings) {
       if (!setup.block.name.empty() && given.file == setup.block.file) return given;
     }
@@ -250,7 +250,7 @@ config::Given line_of(const Finding& finding) {
     names = {named_settings(finding).back()};
   }
   names.push_back(setup.system.dial().name);
-  // Of what is not the dial, the first in the product's list that differs from its default.
+  // After the dial come the settings that differ from their defaults, in the product's order.
   for (const systems::Parameter& one : setup.system.parameters()) {
     if (one.is_setting && one.asked != one.usual) names.push_back(one.name);
   }

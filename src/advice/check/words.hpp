@@ -22,7 +22,7 @@ std::string some_of(std::vector<std::string> names);
 /// Whether --set gives the value of this setting.
 bool is_set(const CheckRequest& request, const std::string& name);
 
-/// A setting with where its value is from.
+/// A setting, its value, and the source of that value.
 struct ShownSetting {
   std::string name, value, from;
   bool is_known = true;
@@ -36,11 +36,11 @@ std::vector<std::string> defaults_of(const CheckRequest& request, const Setup& s
 /// turn with it.
 std::vector<std::string> named_settings(const Finding& finding);
 
-/// As the file has it, whatever the product makes of that.
+/// The value as the file has it, even if the product adjusts it.
 NamedValue asked_value(const Setup& setup, const std::string& name);
 
-/// The line that a finding is about: of an unknown value, of the change, of the dial, or of any
-/// setting. Only `file` and `line` are set if the block has none.
+/// The line that a finding cites: that of an unknown value, else of the change, of the dial, or of
+/// any setting. If the block has no setting, only `file` and `line` are set.
 config::Given line_of(const Finding& finding);
 
 /// The figure of a target and its limit, as a part of a sentence.
@@ -56,8 +56,8 @@ const char* verdict_word(Promise promise, bool is_excused);
 std::string sentence_of(const CheckRequest& request, const Finding& finding,
                         const std::string& product = {});
 
-/// Fills the page, and gives all its sentences, also those that only the details have room for.
-/// `record` may be null.
+/// Fills the page. Returns all its sentences, also those that moved to the details. `record` may be
+/// null.
 std::vector<std::string> write_screen(const CheckRequest& request,
                                       const Configuration& configuration, const Record* record,
                                       const std::vector<Finding>& findings,

@@ -123,7 +123,7 @@ void AdviceWriter::close_on_length(double node_months, double nodes) {
   constexpr double kFewWeeks = 3 * kWeek;
   nodes = std::max(1.0, nodes);
   const double seconds = node_months * kMonth / nodes;
-  // No longer record would mend a miss.
+  // A longer record would not turn a miss into a pass.
   if (advice_.standing == Standing::missed) return;
   if (const auto wanted_s = wanted_record_s(advice_)) {
     say(out_.closing,

@@ -1,5 +1,4 @@
-// An advice for scripts: rows and JSON, in the shapes that each kind of question has. The lines to
-// paste are among them.
+// An advice as rows and JSON, with the lines to paste. Each kind of question has its own shape.
 
 #include <algorithm>
 #include <cmath>
@@ -46,7 +45,7 @@ bool has_alarm_log(const Advice& advice) {
   return advice.record && advice.record->kind() == trace::Kind::alarms;
 }
 
-// The alarms of a log that a setting leaves; nothing if the log cannot tell.
+// How many alarms of a log remain with a setting; nothing if the log cannot tell.
 Cell alarms_left_by(const Advice& advice, const Candidate& one) {
   if (one.count->may_be_more || (advice.basis == Basis::count && !one.is_now)) return {};
   return std::int64_t{std::llround(one.count->expected)};
@@ -65,7 +64,7 @@ const char* basis_name(const Advice& advice, const Candidate& one) {
   }
 }
 
-// As in all tables, a rate of which nothing was seen has only its upper bound.
+// As in all tables, a rate without any observed alarm has only its upper bound.
 qos::Estimate rate_in_rows(const Advice& advice, const Candidate& one) {
   const bool is_unseen = advice.basis == Basis::recording && one.monthly.mean == 0.0;
   return is_unseen ? qos::Estimate{{}, {}, one.monthly.hi} : one.monthly;
@@ -166,7 +165,8 @@ Json neighbour_json(const Advice& advice, const Candidate& one) {
   return out;
 }
 
-// The target that keeps the setting from being better by the user's own measure.
+// Adds the targets. "binds" is the first missed one, or else the one that keeps the setting from
+// being better by the user's preference.
 void add_targets(const Advice& advice, Json& out) {
   const Candidate& one = advice.choice();
   out["targets"] = Json::array();

@@ -21,7 +21,7 @@ report::Estimate drawn(const Advice& advice, const Candidate& one) {
   const qos::Estimate& e = one.monthly;
   if (one.on_machines) return {*e.mean, one.on_machines->front(), one.on_machines->back()};
   if (advice.basis == Basis::assumed || advice.basis == Basis::count) return {e.mean.value_or(0)};
-  // Where none was seen, the bound alone says something.
+  // Without an observed alarm, only the upper bound is drawn.
   if (!(e.mean > 0)) return {report::kAbsent, report::kAbsent, e.hi.value_or(report::kAbsent)};
   return {*e.mean, low_end(e.lo.value_or(report::kAbsent), *e.mean),
           e.hi.value_or(report::kAbsent)};
@@ -99,7 +99,7 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
   return out.stops.size() < 2 ? std::nullopt : std::optional(out);
 }
 
-// Of the chosen setting, and of faster ones that have more to tell.
+// The causes for the chosen setting, and for faster ones, which have more false alarms to show.
 std::optional<report::BarChart> causes_chart(const Advice& advice) {
   const auto seen = [](const Candidate* one) {
     return static_cast<double>(
@@ -120,7 +120,7 @@ std::optional<report::BarChart> causes_chart(const Advice& advice) {
       "share of the false alarms",
       {},
       {}};
-  // Beside a bar stands the rate. How many alarms the simulation saw says nothing about that.
+  // A bar is labelled with the rate, because the number of simulated alarms does not tell the rate.
   for (const Candidate* one : told) {
     const bool has_one_value = one->values.size() == 1;
     chart.bars.push_back({has_one_value
@@ -140,7 +140,7 @@ std::optional<report::BarChart> causes_chart(const Advice& advice) {
   return chart;
 }
 
-// Which of a scenario's troubles the rates really rest on; empty if no false alarm was simulated.
+// Names the most frequent cause of the false alarms; empty if none was simulated.
 std::string main_cause(const Candidate& one) {
   const auto all = std::accumulate(one.by_cause.begin(), one.by_cause.end(), std::int64_t{0});
   if (all == 0) return "";
@@ -288,7 +288,7 @@ Answer answer_of(const Advice& advice) {
   page.closing = sentences.closing;
   if (offers_paste(advice) && !advice.keeps() && advice.system()->fixed().empty())
     add_paste(advice, page);
-  // Rows that nobody asked for give way before the sentences that matter do.
+  // On a full screen, optional rows go before the important sentences do.
   constexpr int kFewestRows = 3, kMostRows = 6;
   page.tables = {table_of(advice, kMostRows)};
   for (int rank = kMostRows; rank >= kFewestRows; --rank) {

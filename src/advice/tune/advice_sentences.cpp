@@ -140,7 +140,7 @@ std::string AdviceWriter::unusual(const Candidate& one) const {
   return fmt::format(" This is {}.", beyond_text(*one.system));
 }
 
-// Why the choice is no promise, or why it changes nothing.
+// Says why the choice is not proved, or why the setting should stay as it is.
 std::string AdviceWriter::reservation(const Candidate& one) const {
   if (wishes() == 0 && !advice_.weighs_losses && advice_.keeps() && one.count &&
       one.count->expected >= 1) {
@@ -197,7 +197,8 @@ bool AdviceWriter::holds_as_read(const Candidate& one) const {
   });
 }
 
-// The facts have the 99 % quantile. Targets on other times, and on cuts, need their own figures.
+// The second sentence has only the 99 % quantile. Targets on other times and on cuts need their own
+// figures.
 void AdviceWriter::say_other_times(const Candidate& one) {
   for (std::size_t t = 0; t < advice_.targets.size(); ++t) {
     const scenario::Target& target = advice_.targets[t];
@@ -233,7 +234,7 @@ std::string AdviceWriter::logged_text() const {
                      is_of_leader ? " of the leader" : "", watched_text());
 }
 
-// "0.082" a month is what the user wrote as 1/year.
+// Adds words to a small limit, because a user who wrote 1/year would not recognise "0.082" a month.
 std::string AdviceWriter::rare_limit() const {
   const auto rate = std::ranges::find_if(advice_.targets, &scenario::Target::is_rate);
   return rate->of_cluster() || rate->most >= 0.1 ? "" : " (" + often(rate->most) + ")";

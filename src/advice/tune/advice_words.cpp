@@ -135,14 +135,14 @@ RateWords::RateWords(const Advice& advice)
   is_weekly_ = unit != nullptr && unit->is_weekly;
   times_ = (is_of_all ? nodes : 1) / (is_weekly_ ? kWeeksOfMonth : 1);
   if (rate != advice.targets.end()) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;
-  // What the user counts is not in the record.
+  // The length of the record does not limit a rate that rests on the user's count.
   if (advice.evidence && !advice.seen) rarest_ = advice.evidence->rarest_per_hour * kHoursOfMonth;
 }
 
 std::string RateWords::number(double monthly) const {
   constexpr double kLeast = 0.001, kRounding = 1.001;
   const double rate = monthly * times_;
-  // No assumption and no simulation knows so much.
+  // Neither an assumption nor a simulation supports a smaller number.
   const double least = limit_ > 0 ? std::min(kLeast, report::in_digits(limit_, 1)) : kLeast;
   if (rate < least) return "<" + report::plain_number(least);
   const int digits = is_assumed_ ? 1 : 2;

@@ -1,4 +1,4 @@
-// From a request to an advice: which settings are tried, and who chooses among them.
+// From a request to an advice: which settings are tried, and how one is chosen.
 
 #include <fmt/format.h>
 
@@ -96,7 +96,7 @@ class Adviser {
     return request_.record && request_.record->kind() == trace::Kind::alarms;
   }
 
-  // Troubles of a scenario or a fitted model become as frequent as the user counts.
+  // Scales the faults of a scenario or a fitted model to the count that the user gave.
   TrialOptions scaled_options() {
     TrialOptions out = options_for(request_, question_);
     if (!request_.seen || (request_.system && !request_.evidence())) return out;
@@ -156,7 +156,7 @@ class Adviser {
     advice_.axis = request_.choices.front().name;
     const std::vector<std::string> turned{advice_.axis};
     if (is_told) add_today(step_of(today, site_of_product(request_), turned, today));
-    // Of a log without lengths, the only row that is counted comes first.
+    // If a log has no lengths, only today's row is counted, and that row comes first.
     if (has_alarms() && evaluator_.basis() == Basis::count) rows_.emplace_back(*base_, 0);
     Ladder ladder{{}, 0, true};
     for (const Choice& choice : request_.choices) {
@@ -184,7 +184,8 @@ class Adviser {
     if (picked.other_end) other_end_ = ladder.steps[*picked.other_end];
   }
 
-  // The quickest with less than one false alarm a month on all nodes, else the one with the fewest.
+  // Takes the quickest step with less than one false alarm a month on all nodes, else the one with
+  // the fewest.
   void choose_without_limit(const Ladder& ladder) {
     for (const SettingEvaluator::Id id : ladder.steps) {
       if (!evaluator_.figures(id).detection_mean.mean) continue;
@@ -201,7 +202,7 @@ class Adviser {
     std::optional<Step> today;
     if (!now_of(request_).empty()) add_today(*(today = step_now(request_)));
     if (!has_wish) {
-      // Nobody has asked for a rate, so that of each setting matters.
+      // There is no limit to compare with, so each setting's own rate must be measured.
       TrialOptions options = options_;
       options.monthly = 0;
       for (auto& [step, figures] : offer(request_, options, longest_time(request_, question_))) {
@@ -219,7 +220,7 @@ class Adviser {
     }
   }
 
-  // Each line has a ladder, and the best of their choices wins.
+  // Picks a step on the ladder of each line, and takes the best of those.
   void on_each_line(const Step* today) {
     if (request_.on_look) request_.on_look("trying settings");
     const Duration longest =
@@ -359,7 +360,7 @@ class Adviser {
 
   void describe_choice() {
     advice_.standing = advice_.choice().standing;
-    // A choice that no limit bounds rests on the count alone.
+    // Without a limit, the choice rests on the count alone.
     const bool rests_on_count =
         request_.losses || (has_alarms() && request_.targets.empty() && request_.survives.empty());
     if (rests_on_count && may_be_more(request_.origin.doubts))

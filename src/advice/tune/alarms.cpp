@@ -1,4 +1,4 @@
-// tune with a log of alarms: which product it is held against, and with which settings.
+// tune with a log of alarms: finds the product and the settings that wrote the log.
 
 #include "flatline/tune/alarms.hpp"
 
@@ -26,8 +26,8 @@ systems::System system_of(const AlarmTuneRequest& request, const Observed& obser
                    observed.files().front().path, log.form));
 }
 
-// The first value that the log names for this parameter. Nothing if the product refuses one of
-// them, or if they make different clusters.
+// The first value that the log names for this parameter. Nothing if the product refuses one of the
+// values, or if they give different scenarios.
 std::optional<std::string> as_logged(const std::vector<std::string>& values,
                                      const systems::System& system, const std::string& name) {
   std::set<std::string> clusters;

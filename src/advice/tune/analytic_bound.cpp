@@ -10,15 +10,15 @@
 namespace flatline::study {
 namespace {
 
-// Each heartbeat by itself: no queue, no retransmission, no memory but times in which much is lost.
+// Whether heartbeats are independent: no queue, no retransmission, and no memory except bursts of
+// loss.
 bool is_plain(const world::LinkRule& link) {
   const bool is_lossless = !link.loss || (!link.loss->bursts && link.loss->probability == 0);
   return !link.stretches && !link.queue && link.correlation_time.value_or(Duration{}).ns == 0 &&
          (is_lossless || link.transport.value_or(world::Transport::udp) == world::Transport::udp);
 }
 
-// Whether all faults but those of the `allowed` kinds, which come at random, leave heartbeats
-// alone.
+// Whether each fault that affects heartbeats is `allowed` and comes at random.
 template <typename Allowed>
 bool has_only(const world::Faults& faults, Allowed allowed) {
   const auto all = list_of(faults);
@@ -41,7 +41,7 @@ AnalyticBound::AnalyticBound(const scenario::Scenario& scenario)
              model.clocks.empty() && is_plain(model.default_link) &&
              std::all_of(model.links.begin(), model.links.end(), is_plain) &&
              has_only(model.faults, [](const auto& fault) { return fault.silences(); });
-  // Members who hear everything in time suspect nobody.
+  // Members that hear everything in time suspect nobody.
   const auto is_sure = [](const world::LinkRule& link) {
     return is_plain(link) && !(link.loss && (link.loss->bursts || link.loss->probability > 0));
   };
@@ -51,14 +51,14 @@ AnalyticBound::AnalyticBound(const scenario::Scenario& scenario)
                         [](const auto& fault) { return fault.kind == world::FaultKind::crash; });
   if (!applies_) return;
   reconnect_s_ = longest_reconnect(model).seconds();
-  // Heartbeats that come later by chance are as many fewer in a silence.
+  // Jitter stretches the interval, so fewer heartbeats are due in a silence.
   if (scenario.push.jitter_of != protocol::JitterOf::none)
     interval_s_ *= 1 + 2 * scenario.push.jitter_ratio;
   const auto add_pause = [&](const random::Distribution& length, double times = 1) {
     const double longest = static_cast<double>(random::compile(length).value().max_ns()) * 1e-9;
     longest_pause_s_ = std::max(longest_pause_s_, times * longest + reconnect_s_);
   };
-  // Of several links the worst of each.
+  // With several links, take the worst of each property.
   const auto add = [&](const world::LinkRule& link) {
     if (link.loss && link.loss->bursts) {
       const world::GilbertElliott& bursts = *link.loss->bursts;
@@ -91,8 +91,8 @@ double AnalyticBound::later_than(double seconds) const {
 
 std::optional<double> AnalyticBound::chance(double silence) const {
   if (!applies_) return std::nullopt;
-  // Two pauses may meet; what is left of the silence has to come from heartbeats that are lost or
-  // late, each by itself: all that were due in it.
+  // Two pauses may follow each other. In the rest of the silence, every due heartbeat must be lost
+  // or late, and these events are independent.
   const double left = silence - 2 * longest_pause_s_;
   if (left <= interval_s_) return std::nullopt;
   double all = 1;
@@ -107,8 +107,7 @@ std::optional<double> AnalyticBound::monthly(double silence) const {
 }
 
 std::optional<double> AnalyticBound::beside(double silence, double longest) const {
-  // The heartbeat that was due when it began may be late by an interval, and so may the first
-  // after.
+  // The last heartbeat before the fault and the first one after it may each add an interval.
   const double left = silence - longest - reconnect_s_ - 2 * interval_s_;
   if (applies_ && left > 0 && loss_ == 0 && later_than(left) == 0) return 0;
   const std::optional<double> each = chance(left);

@@ -1,5 +1,5 @@
 #pragma once
-// An upper bound for the false alarms of a link on which every heartbeat fares by itself.
+// An upper bound on the false alarms of a link whose heartbeats are independent.
 
 #include <optional>
 
@@ -7,19 +7,18 @@
 
 namespace flatline::study {
 
-/// False alarms a month of one pair, at most, of a detector that bears a silence of `silence`
-/// seconds. Nothing if heartbeats depend on one another there, or if something happens that no
-/// formula covers.
+/// Bounds for a detector that tolerates `silence` seconds. There is no bound if heartbeats depend
+/// on each other, or if no formula covers one of the faults.
 class AnalyticBound {
  public:
   explicit AnalyticBound(const scenario::Scenario& scenario);
 
   [[nodiscard]] std::optional<double> monthly(double silence) const;
-  /// Pr(what is left of that silence after a trouble of `longest` seconds comes from heartbeats
-  /// that are lost or late before and after it).
+  /// The chance that lost or late heartbeats around a fault of `longest` seconds stretch it to
+  /// `silence`.
   [[nodiscard]] std::optional<double> beside(double silence, double longest) const;
-  /// Whether members judge each other there and hear everything in time, so that they suspect
-  /// nobody. Alarms that are seen come from crashes, of which there are far more than in reality.
+  /// Whether this is a team whose members hear everything in time, and so suspect nobody. Any
+  /// simulated false alarm then comes from crashes, which are far more frequent than in reality.
   [[nodiscard]] bool is_silent() const { return is_silent_; }
 
  private:
@@ -28,7 +27,7 @@ class AnalyticBound {
   /// Pr(a heartbeat that is not lost takes longer).
   [[nodiscard]] double later_than(double seconds) const;
 
-  std::vector<std::pair<double, random::Sampler>> delays_;  ///< Weight, law.
+  std::vector<std::pair<double, random::Sampler>> delays_;  ///< Weight and distribution.
   double loss_ = 0, interval_s_ = 0, longest_pause_s_ = 0;
   double reconnect_s_ = 0;  // by which any pause may be longer
   bool applies_ = false, is_silent_ = false;

@@ -9,7 +9,7 @@
 namespace flatline::study {
 namespace {
 
-// Round numbers take so many steps to grow tenfold, and to grow about fourfold.
+// The number of round values over which a setting grows tenfold, and about fourfold.
 constexpr std::size_t kTenfold = 14, kFourfold = 8;
 
 class Picker {
@@ -48,8 +48,8 @@ class Picker {
     return evaluator_.survives_enough(id(i)) && evaluator_.is_quiet(id(i));
   }
 
-  // The first step in [from, to) for which `holds`, or `to`. The search begins at `near` and takes
-  // growing strides, because steps far from there are dear. REQUIRES: what holds goes on holding.
+  // The first step in [from, to) for which `holds` is true, or `to`. This is a galloping search
+  // from `near`, because distant steps are slow to simulate. REQUIRES: `holds` is monotonic.
   template <typename Holds>
   std::size_t first_where(std::size_t from, std::size_t to, std::size_t near, Holds holds) {
     std::size_t at = std::clamp(near, from, std::max(from, to - 1));
@@ -68,8 +68,8 @@ class Picker {
     return to;
   }
 
-  // Troubles that are only assumed, and a record that is too short, are no reason to leave a
-  // setting that does what is asked.
+  // Whether a current setting that meets the targets is kept. Assumed faults and a short record are
+  // no reason to shorten it.
   [[nodiscard]] bool stays() const {
     if (request_.prefer || request_.losses) return false;
     const bool is_known = evaluator_.step(id(ladder_.start)).candidate.is_now;
@@ -78,8 +78,9 @@ class Picker {
                                             !evaluator_.can_prove()));
   }
 
-  // Only --within leads below this step: a count knows nothing of quicker settings, and an
-  // assumption must not undercut what makers ship, nor the product's own silence.
+  // The lowest step to choose, unless --within demands a lower one. A count says nothing about
+  // quicker settings. An assumption must not undercut what makers ship, and no step may undercut
+  // the product's own silence.
   std::size_t lowest() {
     if (evaluator_.is_counted_today()) return ladder_.start;
     if (!request_.system) return 0;
@@ -94,8 +95,8 @@ class Picker {
                        [&](std::size_t i) { return outlasts_own_silence(evaluator_, id(i)); });
   }
 
-  // Alarms that outlast ten times today's wait are no matter of timeouts, unless the user allows so
-  // long a wait.
+  // The highest step to try. An alarm that outlasts ten times today's wait needs another cure than
+  // a timeout, unless --within allows so long a wait.
   std::size_t highest() {
     const std::size_t far = ladder_.start + kTenfold;
     // A scenario's troubles may be of any length.
@@ -119,7 +120,8 @@ class Picker {
       if (quiet <= top) return quiet;
       if (!is_counted) return top;
     }
-    // Nothing can be proved. Outlast all that can be outlasted, and then go by the tail.
+    // Nothing can be proved. Take the first step that spares every alarm that a step can spare, and
+    // that the tail estimate accepts.
     const double least = evaluator_.basis() == Basis::alarms ? evaluator_.count(id(top)).most : 0;
     return first_where(from, top, ladder_.start, [&](std::size_t i) {
       constexpr double kNone = 1e-6;
@@ -128,9 +130,9 @@ class Picker {
     });
   }
 
-  // The tail of a few minutes, drawn out to a month, names timeouts that nobody would run. No
-  // estimate leads further than ten times the longest silence, or further than makers go if that is
-  // three times as long.
+  // A tail that is extrapolated from minutes to a month gives timeouts that nobody would run. So an
+  // estimate stops at ten times the longest silence, or at three times once the setting has reached
+  // the highest value that makers ship.
   bool is_far_beyond_record(std::size_t i) {
     constexpr double kFar = 10, kFarEnough = 3;
     const auto shipped = system(i) ? system(i)->shipped() : std::nullopt;
@@ -142,7 +144,7 @@ class Picker {
     return !survives || *survives >= (is_at_end ? kFarEnough : kFar) * longest->seconds();
   }
 
-  // The most patient step that is quick enough, where `wanted` is too slow.
+  // `wanted` is too slow, so this picks the most patient step that is quick enough.
   Pick last_quick(std::size_t wanted) {
     const auto is_slow = [&](std::size_t i) { return !is_quick(i); };
     std::size_t slow = first_where(0, wanted, std::min(wanted, ladder_.start), is_slow);
@@ -183,8 +185,8 @@ class Picker {
     return out;
   }
 
-  // Without a product's default to go by, time that the user allows is the best margin against
-  // what no limit bounds and no record shows.
+  // Whether to use all the time that the user allows. Without a product's default as a guide, that
+  // is the best margin against faults that no limit and no record covers.
   [[nodiscard]] bool wants_margin() const {
     if (request_.losses) return false;
     const bool has_end =
@@ -217,7 +219,7 @@ class Picker {
     std::size_t best = from;
     for (std::size_t i = from + 1; i < size() && is_quick(i); ++i) {
       if (loss(i) < loss(best)) best = i;
-      // From here on, late detection alone loses more than the best does in all.
+      // From here on, late detection alone costs more than the best step costs in total.
       Figures flawless = evaluator_.figures(id(i));
       flawless.monthly = {0, 0, 0};
       if (question_.rank(flawless) >= loss(best)) break;
@@ -225,8 +227,9 @@ class Picker {
     return best;
   }
 
-  // Without targets: the first step that spares nearly all that a wait four times as long, or the
-  // longest that makers ship, would spare. A change has to spare half of the alarms, and a few.
+  // Picks a step when there are no targets. A wait four times as long, or the longest that makers
+  // ship, spares some alarms; the first step that spares nearly as many is taken. The setting stays
+  // if there are few alarms, or if no step spares half of them.
   std::size_t worth_it() {
     constexpr double kNearlyAll = 0.9;
     std::size_t top =
@@ -234,7 +237,7 @@ class Picker {
     while (top + 1 < size() && system(top + 1) &&
            shipping_of(*system(top + 1)) != Shipping::above && system(top + 1)->shipped())
       ++top;
-    // What a longer wait spares of a bare count is assumed, and must not lead beyond the makers.
+    // For a count without lengths the gain is only assumed, so stay within what makers ship.
     while (evaluator_.basis() == Basis::count && !ladder_.is_given && top > ladder_.start &&
            system(top) && shipping_of(*system(top)) == Shipping::above &&
            system(top)->shipped()->values.size() > 1)
@@ -264,8 +267,8 @@ bool are_few(double alarms, double node_months, std::size_t nodes) {
 bool outlasts_own_silence(SettingEvaluator& evaluator, SettingEvaluator::Id id) {
   const std::optional<systems::System>& system = evaluator.step(id).candidate.system;
   const auto silence = system ? system->own_silence() : std::nullopt;
-  // The makers count such a silence from the last heartbeat, so it need not be survived at any
-  // phase.
+  // Makers measure such a silence from the last heartbeat, so the setting need only survive it at
+  // most phases.
   return !silence || evaluator.tolerance(id).chance(silence->length.seconds()) < 0.5;
 }
 

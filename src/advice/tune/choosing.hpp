@@ -15,11 +15,11 @@ struct Ladder {
   std::vector<SettingEvaluator::Id> steps;
   std::size_t start = 0;  ///< The setting as it is: today's, the user's or the default.
   bool is_given = false;  ///< The user has listed the steps.
-  /// Finer steps between two neighbours; may be empty.
+  /// Gives finer steps between two neighbours. The function may be empty.
   std::function<std::vector<Step>(const Step&, const Step&)> between = {};
 };
 
-/// Places on the ladder.
+/// Indices into Ladder::steps.
 struct Pick {
   std::size_t chosen = 0;
   std::optional<std::size_t> other_end = {};  ///< The first that is patient enough, but too slow.
@@ -30,11 +30,12 @@ struct Pick {
 Pick pick(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
           Ladder& ladder);
 
-/// Whether so many counted false alarms are too few to change a setting for, where no limit is
-/// given: fewer than three, or fewer than one a month on all nodes.
+/// Whether the counted false alarms are too few to justify a change when no limit is given: fewer
+/// than three, or fewer than one a month on all nodes.
 bool are_few(double alarms, double node_months, std::size_t nodes);
 
-/// Whether the setting outlasts the silence that belongs to its product, if there is one.
+/// Whether the setting outlasts the silence that its product causes by itself. True if there is
+/// none.
 bool outlasts_own_silence(SettingEvaluator& evaluator, SettingEvaluator::Id id);
 
 }  // namespace flatline::study

@@ -37,7 +37,7 @@ std::string world_text(const scenario::Scenario& scenario, const Advice& advice)
   return joined(parts, " and ");
 }
 
-// Of the chosen setting; if that errs too rarely, of the next faster one.
+// Charts a false alarm of the chosen setting, or of the next faster one that has any.
 std::optional<report::BeatChart> first_mistake(const Question& question,
                                                const std::vector<const Step*>& steps,
                                                const Advice& advice) {
@@ -58,7 +58,7 @@ std::optional<report::BeatChart> first_mistake(const Question& question,
   return std::nullopt;
 }
 
-// A record counts false alarms, and a tolerance sums them up. Only a simulation knows their causes.
+// Simulates the causes of the false alarms. A record and a tolerance give only their number.
 void add_causes(const Question& question, TrialOptions options,
                 const std::vector<const Step*>& steps, Advice& advice) {
   constexpr double kRough = 0.3;
@@ -116,7 +116,8 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
 void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,
                  const std::vector<const Step*>& steps, Advice& advice) {
   auto [site, line] = steps[*advice.chosen]->placed();
-  // What a product's file assumes says nothing of a cluster whose false alarms were counted.
+  // The assumptions in a product's file say nothing about a cluster whose false alarms were
+  // counted.
   if (!request.system || request.evidence() || advice.basis == Basis::assumed) {
     if (request.on_look) request.on_look("trying the same setting under worse conditions");
     TrialOptions own = options;

@@ -10,13 +10,13 @@ namespace flatline::study {
 /// Fills in Advice::assumed, and the cautions and asides that the request gives rise to.
 void add_assumptions(const TuneRequest& request, const TrialOptions& options, Advice& advice);
 
-/// What would break the chosen setting, a false alarm heartbeat by heartbeat, and the scenario.
-/// `steps`: those of the candidates. REQUIRES: advice.chosen.
+/// Adds the chosen setting's figures under worse conditions, the chart of one false alarm, and the
+/// scenario. `steps` has one step for each candidate. REQUIRES: advice.chosen.
 void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,
                  const std::vector<const Step*>& steps, Advice& advice);
 
-/// The scenario with the line's setting in it, as files with which `flatline run` gives the same
-/// figures as far as it is long enough: one, or one for each host, the first of them first.
+/// Scenario files with the line's setting: one file, or one for each host in order. `flatline run`
+/// gives the same figures from them, as exactly as their duration allows.
 std::vector<SideFile> scenario_files(const TuneRequest& request, const Site& site,
                                      const Line& line);
 

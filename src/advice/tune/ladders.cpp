@@ -57,7 +57,7 @@ std::vector<detect::Value> round_values(const Line& line) {
   return out.empty() ? line.values : out;
 }
 
-// Gives steps their ranks, the most telling first.
+// Gives steps their ranks in the table. The most informative step has the lowest rank.
 class Ranking {
  public:
   Ranking(const Ladder& ladder, std::size_t chosen, SettingEvaluator& evaluator)
@@ -75,7 +75,7 @@ class Ranking {
   [[nodiscard]] const Candidate& at(std::ptrdiff_t place) const {
     return evaluator_.step(ladder_.steps[static_cast<std::size_t>(place)]).candidate;
   }
-  // The steps at which a value that makers ship or a default first stands, the nearest first.
+  // The steps that are a default or the first with a shipped value, from the chosen one outwards.
   [[nodiscard]] std::vector<std::ptrdiff_t> shipped(std::ptrdiff_t direction) const {
     const std::optional<systems::System>& system = at(chosen_).system;
     const auto values = system ? system->shipped() : std::nullopt;
@@ -110,8 +110,8 @@ void show_shipped(Ranking& ranking, std::ptrdiff_t chosen, std::size_t most) {
   ranking.show(above.empty() ? chosen + kNear : above.front(), most);
   if (!below.empty() || !has_range)
     ranking.show(below.empty() ? chosen - kNear : below.front(), most);
-  // The knee may lie right above the chosen step. Members that judge each other have no row to
-  // spare.
+  // The rate may drop sharply just above the chosen step. The shorter table of a team has no room
+  // for that row.
   const bool is_far = !above.empty() && above.front() > chosen + kNear;
   if (is_far && (most > 4 || above.size() < 2)) ranking.show(chosen + 1, most - 1);
   if (above.size() > 1) ranking.show(above[1], most - 1);

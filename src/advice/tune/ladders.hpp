@@ -13,14 +13,15 @@ namespace flatline::study {
 Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
                          const systems::System& today, SettingEvaluator& evaluator);
 
-/// Round values along a line of a scenario, or its given ones. `today` may be null.
+/// The round values along a line of a scenario, or the values that the user gave. `today` may be
+/// null.
 Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Site>& site,
                       const Line& line, const Step* today, SettingEvaluator& evaluator);
 
 /// A candidate of an answer, and its Candidate::rank.
 using Row = std::pair<SettingEvaluator::Id, int>;
 
-/// The chosen step and those that tell most beside it, in the order of the ladder.
+/// The chosen step and the most informative steps around it, in the order of the ladder.
 std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, const Pick& pick,
                              SettingEvaluator& evaluator);
 

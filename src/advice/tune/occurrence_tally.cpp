@@ -33,7 +33,7 @@ Addend OccurrenceTally::addend(std::size_t r, double seconds, double monthly,
                                bool is_shared) const {
   if (rows_.empty()) return {};
   const Row& row = rows_[r];
-  std::vector<double> struck;  // so many nodes or pairs were there
+  std::vector<double> struck;  // the number of nodes or pairs in each batch
   double all = 0;
   for (const qos::Wide time : r >= pair_rows_ ? nodes_ns_ : pairs_ns_) {
     struck.push_back(static_cast<double>(time) * 1e-9 / seconds);
@@ -58,16 +58,15 @@ Addend OccurrenceTally::addend(std::size_t r, double seconds, double monthly,
 }
 
 std::vector<double> worlds_wanted(const std::vector<PartUncertainty>& parts, double wanted) {
-  // Of those that made false alarms the doubt shrinks with the root of their number, and each is
-  // worth what it costs to have less of it (Neyman 1934, Journal of the Royal Statistical Society
-  // 97).
+  // Neyman allocation (1934, Journal of the Royal Statistical Society 97). The uncertainty of a
+  // part with false alarms shrinks with the square root of its worlds.
   double sum = 0;
   for (const PartUncertainty& part : parts)
     sum += part.is_seen ? part.above * std::sqrt(part.worlds * part.cost) : 0;
   std::vector<double> out;
   out.reserve(parts.size());
   for (const PartUncertainty& part : parts) {
-    // Where none was seen it shrinks with the number itself.
+    // Without a false alarm, the bound shrinks in proportion to the worlds.
     out.push_back(part.is_seen
                       ? part.above * std::sqrt(part.worlds / part.cost) * sum / (wanted * wanted)
                       : part.worlds * part.above / wanted);

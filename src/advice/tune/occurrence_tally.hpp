@@ -1,5 +1,5 @@
 #pragma once
-// What the occurrences of a trouble did, and how many more of them are worth simulating.
+// The false alarms from the occurrences of a fault, and how many more occurrences to simulate.
 
 #include <array>
 #include <cstdint>
@@ -11,16 +11,16 @@
 
 namespace flatline::study {
 
-/// Sums over short worlds in each of which a trouble strikes once: whole numbers, which add up in
-/// any order.
+/// Sums over short worlds with one occurrence each. They are integers, so their order does not
+/// matter.
 class OccurrenceTally {
  public:
-  /// `worlds` of them, in one tally.
+  /// Adds a tally that covers `worlds` worlds.
   void add(const qos::Tally& tally, std::uint32_t worlds);
   [[nodiscard]] std::uint32_t worlds() const { return worlds_; }
 
-  /// What they add to a row if each comes true `monthly` times a month. `seconds`: how long a world
-  /// lasts; `is_shared`: its trouble strikes all who are watched at once.
+  /// The addend of a row if the fault occurs `monthly` times a month. `seconds` is the length of a
+  /// world. `is_shared`: the fault hits all watched nodes at once.
   [[nodiscard]] Addend addend(std::size_t row, double seconds, double monthly,
                               bool is_shared) const;
 
@@ -37,16 +37,16 @@ class OccurrenceTally {
   std::uint32_t worlds_ = 0;
 };
 
-/// What the occurrences of one trouble leave open.
+/// How uncertain the rate of one part still is.
 struct PartUncertainty {
-  double worlds = 0;     ///< That were simulated.
-  double cost = 1;       ///< Of each.
-  bool is_seen = false;  ///< Some made a false alarm.
-  double above = 0;      ///< So many false alarms a month more than were found there may be.
+  double worlds = 0;     ///< Simulated so far.
+  double cost = 1;       ///< Of one world.
+  bool is_seen = false;  ///< A false alarm was observed.
+  double above = 0;      ///< The upper bound minus the estimate, in false alarms a month.
 };
 
-/// How many worlds each part should have in all, so that the doubts of all parts together shrink to
-/// `wanted` at the least cost.
+/// The total number of worlds for each part that brings the joint uncertainty down to `wanted` at
+/// the least cost.
 std::vector<double> worlds_wanted(const std::vector<PartUncertainty>& parts, double wanted);
 
 }  // namespace flatline::study

@@ -18,28 +18,29 @@ namespace {
 
 using random::Distribution;
 
-// A trouble that is seen so often is known well enough from the simulation of everything.
+// A fault that occurs this often in the frequent part needs no worlds of its own.
 constexpr double kPlenty = 4000;
-// Lengths are cut into bands: each at least so much longer than the one before, and few in all.
+// Lengths are split into a few bands. Each band is at least this factor longer than the one before.
 constexpr double kStep = 1.5;
 constexpr double kOfLastBand = 2;
-constexpr std::size_t kLengths = 1000;       // of a band
-constexpr std::size_t kShortLengths = 4096;  // of what stays
+constexpr std::size_t kLengths = 1000;  // samples of a band
+// samples of the lengths that stay in the frequent part
+constexpr std::size_t kShortLengths = 4096;
 constexpr double kFarRarer = 30;
 constexpr Duration kBeyondAnyRun = kLongestTime / 4;
-constexpr Duration kLongestGap = kLongestTime / 64;  // on average, so that all samples are times
+constexpr Duration kLongestGap = kLongestTime / 64;  // a mean, so low that no sample overflows
 
 random::Sampler compiled(const Distribution& distribution) {
   return random::compile(distribution).value();
 }
 
-// Whom a trouble strikes in each of some short worlds.
+// The nodes that a fault hits in one set of short worlds.
 struct FaultVictims {
-  std::optional<world::FaultTarget> target;  // nothing: whom the scenario says
-  double times = 1;                          // so many others are struck as this one is
-  std::size_t at_once = 1;                   // each by himself
-  bool is_shared = true;                     // all who are watched suffer together
-  std::optional<std::size_t> sender;         // the only one that is watched there
+  std::optional<world::FaultTarget> target;  // nothing: the scenario's own target
+  double times = 1;                   // the weight: how many such targets this one stands for
+  std::size_t at_once = 1;            // independent occurrences in one world
+  bool is_shared = true;              // one occurrence hits all watched nodes
+  std::optional<std::size_t> sender;  // the only sender that these worlds keep
 };
 
 std::vector<FaultVictims> victims_of(const RandomFault& trouble,
@@ -58,9 +59,10 @@ std::vector<FaultVictims> victims_of(const RandomFault& trouble,
   watching.places.clear();
   watching.nodes.clear();
   for (const NodeId node : target->nodes) (watches(node) ? watching : apart).nodes.push_back(node);
-  // Who is only watched has no part in the others' false alarms: all are struck in the same worlds.
+  // A node that watches nobody cannot affect the others' false alarms. So all such nodes are hit in
+  // the same worlds.
   if (!apart.nodes.empty()) out.push_back({apart, 1, apart.nodes.size(), false, {}});
-  // Whose pause makes nobody else err is watched alone.
+  // A node that also watches is simulated as the only sender, if its pause makes it suspect nobody.
   if (!scenario.team && !scenario.push.timers_first) {
     const std::vector<NodeId>& from = scenario.push.from;
     for (std::size_t s = 0; s < from.size(); ++s) {
@@ -73,8 +75,8 @@ std::vector<FaultVictims> victims_of(const RandomFault& trouble,
     }
     watching.nodes.clear();
   }
-  // Of others who watch, a few of each group are struck for all of it: of many members so few that
-  // they do not get in each other's way.
+  // Among the other watchers, a few nodes stand for each group. They are so few that their faults
+  // do not interact.
   std::map<std::string, std::vector<NodeId>> groups;
   for (const NodeId node : watching.nodes) {
     const std::string name = scenario.world.cluster.name(node);
@@ -95,7 +97,7 @@ std::vector<FaultVictims> victims_of(const RandomFault& trouble,
   return out;
 }
 
-// Lengths of which a share of `most` to `least` of all strikes is longer.
+// A range of lengths, given by the survival function: `most` at its start and `least` at its end.
 struct Band {
   double most = 1, least = 0;
   double step = kStep;  // its longest length over its shortest, if it has an end
@@ -117,7 +119,7 @@ std::vector<Band> bands_of(const random::Sampler& length, double most, double ne
     const Duration next{static_cast<std::int64_t>(std::min(at(most) * step, 1e18))};
     double least = random::share_above(length, next);
     if (least <= negligible) least = 0;
-    if (least >= most) least = most / 2;  // steps in the law
+    if (least >= most) least = most / 2;  // the distribution has an atom here
     out.push_back({most, least, step});
     most = least;
   }
@@ -145,16 +147,16 @@ class ScenarioSplitter {
     const std::vector<FaultVictims> struck = victims_of(trouble, scenario_);
     double all = 0;
     for (const FaultVictims& one : struck) all += one.times * static_cast<double>(one.at_once);
-    // So many strikes would be seen in the simulation of everything.
+    // The number of occurrences that the frequent part would have.
     const double seen = all * scope_.node_seconds / nodes_ / cycle_s;
     const auto components = random::plain_parts(trouble.length());
-    double plenty = 0;  // the share of the strikes that are known well enough there, the shortest
+    double plenty = 0;  // the share of the shortest occurrences, which the frequent part covers
     if (!scenario_.team && components.size() == 1 && trouble.comes_evenly() && seen > kPlenty) {
       const random::Sampler length = compiled(components.front().of);
       if (length.min_ns() == length.max_ns()) return;
       plenty = 1 - kPlenty / seen;
     }
-    Distribution kept;  // lengths that stay where everything is simulated
+    Distribution kept;  // the lengths that stay in the frequent part
     double share_kept = 0;
     for (const auto& component : components) {
       const random::Sampler length = compiled(component.of);
@@ -185,7 +187,7 @@ class ScenarioSplitter {
            const Band& band, double monthly) {
     Distribution lengths = random::longest_between(length, band.most, band.least, kLengths);
     const std::int64_t shortest = *std::min_element(lengths.values.begin(), lengths.values.end());
-    // The last band has no end. What lasts so much longer than the rest of it changes nothing more.
+    // The last band is open. Its lengths are capped, because a still longer fault changes nothing.
     if (band.least == 0) {
       const double end = static_cast<double>(std::max<std::int64_t>(1, shortest)) *
                          std::max(kOfLastBand, band.step);
@@ -196,7 +198,7 @@ class ScenarioSplitter {
     const Duration longest{*most}, spread{*most - *least};
     Occurrence out{scenario_, scope_.warm_up, monthly, struck.is_shared, longest, kind_, number};
     const Duration lasts = scope_.phases + longest + scope_.patience;
-    // The second strike would come as long after the first as that after the begin: too late.
+    // The gap before a second occurrence is as long as the warm-up. It must reach beyond the run.
     out.warm_up = std::max(out.warm_up, scope_.phases + spread + scope_.patience);
     const RandomFault trouble = random_faults_of(out.scenario.world)[number];
     trouble.set(any_time_between(out.warm_up, out.warm_up + scope_.phases), lengths);

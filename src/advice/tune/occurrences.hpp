@@ -1,6 +1,6 @@
 #pragma once
-// Rare trouble, counted by what one occurrence of it does. How often it strikes is known from the
-// scenario, so only its effect has to be simulated: in many short worlds with one occurrence each.
+// Estimates rare faults by the effect of one occurrence. The scenario gives their rate, so only the
+// effect is simulated, in many short worlds with one occurrence each.
 
 #include <vector>
 
@@ -8,47 +8,48 @@
 
 namespace flatline::study {
 
-/// What decides how a scenario is taken apart.
+/// The parameters for splitting a scenario.
 struct SplitOptions {
-  double node_seconds = 0;  ///< Simulated of everything that is frequent, over all watched nodes.
-  double rarest = 1e-3;     ///< False alarms a month of one node: what is rarer does not matter.
+  double node_seconds = 0;  ///< The length of the frequent part, summed over watched nodes.
+  double rarest = 1e-3;     ///< False alarms per node and month that are negligible.
   Duration shortest{};      ///< No shorter trouble makes a false alarm by itself.
-  Duration patience{};      ///< So long after its end an occurrence may still make one.
-  Duration phases{};        ///< An occurrence begins at a random moment of so long a time.
-  Duration warm_up{};       ///< What detectors need before it.
-  int strikes = 50;         ///< To be simulated of each kind and length.
-  int bands = 10;           ///< Into which lengths are cut, at most.
+  Duration patience{};      ///< An occurrence may cause a false alarm this long after its end.
+  Duration phases{};        ///< An occurrence begins at a random moment within this time.
+  Duration warm_up{};       ///< The time that detectors need before an occurrence.
+  int strikes = 50;         ///< Occurrences to simulate for each kind and band.
+  int bands = 10;           ///< The most bands into which lengths are split.
 };
 
-/// Short worlds in which each node that a trouble strikes is struck once.
+/// Short worlds in which a fault hits each of its targets once.
 struct Occurrence {
   scenario::Scenario scenario;
   Duration warm_up{};
-  double monthly = 0;       ///< How often a month each of these worlds comes true.
-  bool is_shared = false;   ///< It strikes all who are watched at once.
-  Duration longest{};       ///< That it lasts.
-  std::size_t kind = 0;     ///< The same for all lengths of one trouble, which ascend.
-  std::size_t trouble = 0;  ///< Its place in troubles_of().
+  double monthly = 0;       ///< How often a month such an occurrence happens.
+  bool is_shared = false;   ///< It hits all watched nodes at once.
+  Duration longest{};       ///< The longest length in its band.
+  std::size_t kind = 0;     ///< Equal for all bands of one fault. The bands ascend.
+  std::size_t trouble = 0;  ///< An index into random_faults_of().
 };
 
-/// A scenario taken apart.
+/// A scenario, split into its frequent part and its rare faults.
 struct SplitScenario {
-  scenario::Scenario calm;  ///< All that is frequent.
+  scenario::Scenario calm;  ///< The frequent part.
   std::vector<Occurrence> rare;
 };
 
-/// The law of an occurrence that begins at a random moment.
+/// A uniform distribution for the start of an occurrence.
 random::Distribution any_time_between(Duration from, Duration to);
 
-/// How many of so many members are struck in one world.
+/// How many of a team's members are hit in one world.
 std::size_t at_once_among(std::size_t members);
 
-/// How many worlds an interval needs: of many members fewer, for more happens in each.
+/// The fewest worlds for a confidence interval. A large team needs fewer, because more happens in
+/// each.
 std::uint32_t worlds_at_least(const scenario::Scenario& scenario);
 
-/// Takes out of a scenario what strikes so rarely that `scope.node_seconds` would hardly see it:
-/// pauses, partitions, hold-ups, overload and bursts of loss. The sum of false alarms over the
-/// parts is that of the whole. Of a team one member is struck for all.
+/// Splits off the faults that `scope.node_seconds` would hardly show: pauses, partitions, hold-ups,
+/// overload and bursts of loss. The false alarms of the parts add up to those of the whole. In a
+/// team, a few members stand for all.
 SplitScenario parts_of(const scenario::Scenario& scenario, const SplitOptions& scope);
 
 }  // namespace flatline::study

@@ -19,20 +19,21 @@ Estimate widened(const Estimate& e, double margin) {
           *e.mean + (*e.hi - *e.mean) * margin};
 }
 
-// Holds a rate against the record behind the scenario.
+// Adjusts a limit that is rarer than the record behind the scenario can prove.
 void ask_within_evidence(Asked& asked, double rarest, bool has_time) {
-  // Where none was seen, the simulation leaves a doubt of its own beside that of the record.
+  // Without an observed alarm, the simulation adds its own uncertainty to that of the record.
   constexpr double kDoubt = 1 + 1.5 / kRecords;
   asked.rarest = rarest;
   asked.is_beyond = asked.target.most < rarest;
   if (!asked.is_beyond) return;
-  // What nothing can promise does not decide; without another target the rarest that can be does.
+  // A limit that cannot be proved does not decide. If there is no time limit, the rarest provable
+  // rate decides in its place.
   asked.decides = !has_time;
   asked.target.most = rarest * kDoubt;
 }
 
-// Who wants a crash noticed within 10 s takes a timeout of 10 s for that, though the last heartbeat
-// was on its way for 20 ms.
+// A user who asks for detection within 10 s expects a timeout of 10 s to pass, although the last
+// heartbeat took 20 ms to arrive.
 constexpr double kAsPeopleSay = 1.01;
 
 bool chooses_interval(const TuneRequest& request) {
@@ -50,7 +51,7 @@ Question question_of(const TuneRequest& request) {
   std::optional<double> monthly;
   const bool has_time = std::any_of(request.targets.begin(), request.targets.end(),
                                     [](const auto& target) { return !target.is_rate(); });
-  bool is_bounded = false;  // false alarms are, by something that can be judged
+  bool is_bounded = false;  // a limit that can be judged bounds the false alarms
   bool is_beyond = false;
   for (const scenario::Target& target : request.targets) {
     Asked& asked = question.asked.emplace_back(Asked{target, target.most, {}, false, true});
@@ -65,16 +66,17 @@ Question question_of(const TuneRequest& request) {
     is_bounded = is_bounded || asked.decides;
     is_beyond = is_beyond || !asked.decides;
   }
-  // Where losses are weighed, the rate that matters costs as much as ten intervals' delay of each
-  // crash.
+  // With losses, the rate of interest is the one that costs as much as noticing each crash ten
+  // intervals later.
   if (request.losses && !monthly) {
     const double late = 10 * request.base().push.interval.seconds() * kMonth /
                         request.losses->between_crashes.seconds();
     monthly = std::clamp(late / std::max(1e-3, request.losses->false_alarm.seconds()), 0.1, 1e4);
   }
-  // Zero false alarms cannot be promised by any simulation: less than one in a thousand years can.
+  // No simulation can prove a rate of zero, so the lowest limit is one in a thousand years.
   question.monthly = std::max(monthly.value_or(1), 1.0 / 12'000);
-  // Where nothing bounds false alarms, the fastest setting is no help, nor is any guess at losses.
+  // Without a bound on false alarms, the fastest setting would be useless, so the quietest is
+  // preferred.
   question.prefer = request.prefer.value_or(is_bounded ? Preference::fast : Preference::quiet);
   if (is_beyond) question.prefer = Preference::quiet;
   // With one interval all settings cost the same.
@@ -86,7 +88,7 @@ Question question_of(const TuneRequest& request) {
 }
 
 TrialOptions options_for(const TuneRequest& request, const Question& question) {
-  constexpr double kNegligible = 50;  // a trouble that makes so much fewer than is asked for
+  constexpr double kNegligible = 50;  // a fault this far below the limit is left out
   TrialOptions options;
   options.targets = &request.targets;
   options.execute = request.execute;
@@ -114,8 +116,8 @@ Standing Question::standing(const Figures& figures, double margin,
 Standing Question::standing_of_target(const Figures& figures, std::size_t t, double margin) const {
   const Estimate& seen = figures.asked[t];
   const bool is_rate = asked[t].target.is_rate();
-  // The doubt that a record leaves is the same in all worlds that are made from it: only the rest
-  // of the interval strays from one look to the next.
+  // The record's uncertainty is the same in all worlds that are drawn from it. Only the rest of the
+  // interval varies between trials.
   const double strays = record_s ? 1 / std::sqrt(1 + kRecords) : 1;
   const Estimate wide = is_rate ? widened(seen, 1 + (margin - 1) * strays) : seen;
   return standing_of(asked[t].target, wide, asked[t].rarest);
@@ -124,8 +126,8 @@ Standing Question::standing_of_target(const Figures& figures, std::size_t t, dou
 Standing Question::standing_of_wish(const Figures& figures, std::size_t t) const {
   const Asked& one = asked[t];
   if (!one.is_beyond) return standing_of_target(figures, t);
-  // A single silence in the whole record is the least that it can hold against a setting. What lies
-  // below that comes from the model alone.
+  // The record refutes a limit only with at least one real silence. A lower rate comes from the
+  // model alone.
   constexpr double kRounding = 1e-3;
   const double least = qos::garwood(1, kNoneSeen / *one.rarest).lo * (1 - kRounding);
   const double lo = figures.asked[t].lo.value_or(0);
@@ -138,7 +140,7 @@ bool Question::is_beyond() const {
 
 bool Question::is_refuted(const Figures& figures) const {
   for (std::size_t t = 0; t < asked.size(); ++t) {
-    // Without a time to keep to, a longer one would do.
+    // Without a time limit, a longer timeout would meet the rate.
     const bool has_time = !asked[t].decides;
     if (has_time && standing_of_wish(figures, t) == Standing::missed) return true;
   }
@@ -160,7 +162,7 @@ double Question::rank(const Figures& figures) const {
   constexpr double kNever = std::numeric_limits<double>::infinity();
   const double p99 = figures.detection_p99.mean.value_or(kNever);
   if (losses) {
-    // Where no false alarm was seen, as many as there may be.
+    // Without an observed false alarm, use the upper bound.
     const double alarms =
         figures.monthly.mean ? *figures.monthly.mean : figures.monthly.hi.value_or(kNever);
     return figures.detection_mean.mean.value_or(kNever) * kMonth /

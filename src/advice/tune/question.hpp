@@ -12,14 +12,15 @@
 namespace flatline::study {
 
 struct Asked {
-  scenario::Target target;       ///< What decides: the user's, or what the record can still tell.
-  double wished = 0;             ///< What the user's target allows, whatever can be known.
-  std::optional<double> rarest;  ///< The rarest rate that the record tells, as the target counts.
+  scenario::Target target;  ///< The user's target, or the rarest one that the record can prove.
+  double wished = 0;        ///< The limit as the user gave it.
+  std::optional<double> rarest;  ///< The rarest provable rate, in the target's unit.
   bool is_beyond = false;        ///< The user's target is rarer than that.
   bool decides = true;
 };
 
-/// A record is known well enough when it has been drawn from so often: the rest is its own doubt.
+/// Simulating this many times a record's length is enough. The record's own sampling error then
+/// dominates.
 inline constexpr double kRecords = 6;
 
 /// What is asked, and what makes one setting better than another.
@@ -27,18 +28,18 @@ struct Question {
   std::vector<Asked> asked;
   Preference prefer = Preference::fast;
   std::optional<Losses> losses;
-  double monthly = 1;  ///< The rate of false alarms per node that must be told from others.
+  double monthly = 1;              ///< The rate per node that the trials must resolve.
   std::optional<double> record_s;  ///< Nothing is gained by simulating much longer than this.
 
-  /// How a setting stands, its intervals made `margin` times as wide; by all targets, or by those
-  /// on false alarms or on detection times alone.
+  /// How a setting stands if its intervals are `margin` times as wide. `of_rates` selects the
+  /// targets: true for false alarms, false for detection times, and nothing for all.
   [[nodiscard]] Standing standing(const Figures& figures, double margin = 1,
                                   std::optional<bool> of_rates = std::nullopt) const;
   /// The same for one target.
   [[nodiscard]] Standing standing_of_target(const Figures& figures, std::size_t t,
                                             double margin = 1) const;
-  /// The same for what the user asked, where the record can tell too little: it may still show that
-  /// there are more false alarms than that.
+  /// The same for the user's own limit. A record that is too short to prove the limit may still
+  /// refute it.
   [[nodiscard]] Standing standing_of_wish(const Figures& figures, std::size_t t) const;
   /// Whether any target is rarer than the record can tell.
   [[nodiscard]] bool is_beyond() const;
@@ -56,7 +57,7 @@ Question question_of(const TuneRequest& request);
 /// REQUIRES: the request outlives the result.
 TrialOptions options_for(const TuneRequest& request, const Question& question);
 
-/// How long what is frequent may have to be simulated, over all nodes, until its rate is known.
+/// The most time to simulate of the frequent part, summed over all nodes.
 double seconds_to_tell(const Question& question);
 
 }  // namespace flatline::study

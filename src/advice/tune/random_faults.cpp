@@ -118,13 +118,13 @@ std::vector<bool> lasting_as_long(const scenario::Scenario& scenario, double sil
   constexpr double kNotable = 0.1;
   world::Model model = scenario.world;
   const Duration interval = scenario.push.interval;
-  std::vector<double> often;  // alarms of such lengths
+  std::vector<double> often;  // for each fault, its rate of alarms with such lengths
   for (const RandomFault& trouble : random_faults_of(model)) {
     double share = 0;
     for (const auto& part : random::plain_parts(trouble.length())) {
       const random::Sampler length = random::compile(part.of).value();
       for (const Lengths& alarm : alarms) {
-        // The node was silent before the alarm, for an interval less than that at least.
+        // The silence is the wait plus the alarm. The fault may be up to one interval shorter.
         const auto above = [&](double alarm_s) {
           const double ns = std::max(0.0, silence_s + alarm_s) * 1e9;
           return random::share_above(length, Duration{static_cast<std::int64_t>(ns)});

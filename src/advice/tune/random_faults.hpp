@@ -1,5 +1,5 @@
 #pragma once
-// What goes wrong by itself in a model, of whatever kind, as one list.
+// The random faults and loss bursts of a model, as one list.
 
 #include <functional>
 #include <vector>
@@ -11,7 +11,7 @@
 
 namespace flatline::study {
 
-/// One trouble of a model: when it strikes, for how long and whom.
+/// A handle to one random fault of a model: how often it occurs, for how long, and whom it hits.
 class RandomFault {
  public:
   /// `remove` takes it out of the model.
@@ -25,11 +25,11 @@ class RandomFault {
         remove_(std::move(remove)) {}
   explicit RandomFault(world::Loss& loss);
 
-  /// From one strike to the next, on average.
+  /// The mean time from the start of one occurrence to the start of the next.
   [[nodiscard]] double cycle_s() const;
   [[nodiscard]] random::Distribution length() const;
   [[nodiscard]] world::FaultTarget* target() const { return target_; }
-  /// Whether each watched pair has its own.
+  /// Whether each watched pair has its own occurrences.
   [[nodiscard]] bool is_of_each() const {
     return loss_ != nullptr && loss_->bursts->shared.empty();
   }
@@ -38,7 +38,7 @@ class RandomFault {
   }
 
   void set(const random::Distribution& between, const random::Distribution& length) const;
-  /// Makes it so many times as frequent; it lasts no longer.
+  /// Makes the fault `times` as frequent. Its length stays.
   void come_more_often(double times) const;
   void remove() const { remove_(); }
 
@@ -51,17 +51,17 @@ class RandomFault {
   std::function<void()> remove_;
 };
 
-/// All troubles that come at random and last, always in the same order. To take several out, begin
-/// with the last.
+/// All random faults that silence a node for some time, always in the same order. To remove
+/// several, begin with the last.
 std::vector<RandomFault> random_faults_of(world::Model& model);
 
-/// Makes everything that goes wrong by itself so many times as frequent; nothing lasts longer.
-/// Crashes, and what happens at set times, stay. `whose`: of troubles_of() only these; empty: all,
-/// and single losses.
+/// Makes random faults `times` as frequent. Their lengths stay, and so do crashes and scheduled
+/// faults. `selected` picks among random_faults_of(). If it is empty, all of them are scaled, and
+/// route changes and single losses too.
 void come_more_often(world::Model& model, double times, const std::vector<bool>& selected);
 
-/// Which of troubles_of() cause false alarms that last so long, if a node is suspected after
-/// `silence_s`; empty if none does.
+/// Which of random_faults_of() cause false alarms of these lengths, if a node is suspected after
+/// `silence_s`. Empty if none does.
 std::vector<bool> lasting_as_long(const scenario::Scenario& scenario, double silence_s,
                                   const std::vector<Lengths>& alarms);
 

@@ -7,14 +7,14 @@
 namespace flatline::study {
 namespace {
 
-// False alarms a month of one node: once in a thousand years. No model knows more.
+// The lowest bound that any model supports, per node and month: once in a thousand years.
 constexpr double kSurelyLess = 1.0 / 12'000;
 
 const std::vector<qos::CommonBatch>& common_of(const qos::Tally& tally, std::size_t row) {
   return row >= tally.pair_rows ? tally.of_nodes : tally.common;
 }
 
-// Everything but the false alarms themselves, if the whole tally stands for `monthly` of a month.
+// The causes and lengths of a row's false alarms. `monthly` scales the tally to one month.
 Addend scaled_to_month(const qos::Tally& tally, std::size_t row, double monthly) {
   Addend out;
   const qos::RowTally& counts = tally.rows[row];

@@ -1,5 +1,5 @@
 #pragma once
-// False alarms of the parts of a scenario, added up to those of the whole.
+// Adds up the false alarms of the parts of a scenario.
 
 #include <array>
 #include <cstdint>
@@ -11,20 +11,21 @@
 
 namespace flatline::study {
 
-/// What one part adds to a row: all numbers are of one watched node (or pair) in a month.
+/// What one part adds to a row. Rates are per watched node (or pair) and month.
 struct Addend {
   qos::Estimate alarms;
   std::array<double, qos::kCauses> by_cause{};
   double ended = 0,
-         lasted_s = 0;    ///< Of the false alarms that ended: their number and whole length.
+         lasted_s = 0;    ///< The number and total length of the alarms that ended.
   std::int64_t seen = 0;  ///< False alarms that were simulated.
 };
 
-/// Of a world that was simulated as it is. `alarms`: its false alarms a month.
+/// The addend of a world that was simulated in real proportions. `alarms`: its false alarms a
+/// month.
 Addend of_time(const qos::Tally& tally, std::size_t row, const qos::Estimate& alarms);
 
-/// The sum. Parts are independent: the squares of their doubts add up. Where a part showed nothing,
-/// its doubt is what it may still hide.
+/// The parts are independent, so their uncertainties add in quadrature. The uncertainty of a part
+/// without false alarms is its upper bound.
 Addend sum_of(const std::vector<Addend>& parts);
 
 }  // namespace flatline::study

@@ -34,7 +34,7 @@ std::int64_t whole_events(const Seen& seen) {
   return std::max<std::int64_t>(1, static_cast<std::int64_t>(seen.events));
 }
 
-// Of false alarms with such lengths, the share that a longer wait does not spare.
+// The share of these false alarms that remain if the setting waits `longer_s` longer.
 double share_longer(const std::vector<Lengths>& alarms, double longer_s) {
   double sum = 0;
   for (const Lengths& one : alarms) {
@@ -55,7 +55,7 @@ SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& q
       basis_(basis_of(request, bar)) {
   has_stops_apart_ = basis_ == Basis::recording || (request.system && !request.evidence());
   options_.is_final = true;
-  // Where no limit has to be told from a rate, an overview of the rates is enough.
+  // Without a limit to compare with, rough rates are enough.
   constexpr double kOverview = 0.2;
   if (!request.losses && std::ranges::none_of(request.targets, &scenario::Target::is_rate)) {
     options_.monthly = 0;
@@ -201,7 +201,8 @@ std::optional<SettingEvaluator::ByMachines> SettingEvaluator::on_machines(Id id)
   return out;
 }
 
-// Rarer heartbeats make a setting wait longer on average, and yet it may survive less.
+// Whether the setting survives a shorter pause than today's. With rarer heartbeats that can happen
+// although it waits longer on average.
 bool SettingEvaluator::is_more_fragile(Id id) {
   constexpr double kNoise = 0.9;
   if (scenario(id).push.interval <= scenario(today_).push.interval) return false;
@@ -219,7 +220,8 @@ Count SettingEvaluator::recorded(Id id) {
   // A log without lengths cannot tell crashes from false alarms, so all of its alarms count.
   if (basis_ == Basis::count) out.expected = out.most;
   if (basis_ != Basis::recording || !needs_network(id)) return out;
-  // Pauses show no losses. Gaps of heartbeats at another interval show them only in part.
+  // Add simulated losses. A log of pauses shows none, and heartbeats that were recorded at another
+  // interval show only some.
   const qos::Estimate network = times(figures(id).monthly, *node_months_);
   if (network.mean.value_or(0) <= 0) return out;
   const auto with = [&](double& counted, double simulated) {
@@ -233,8 +235,8 @@ Count SettingEvaluator::recorded(Id id) {
   return out;
 }
 
-// How many times as many false alarms as today the troubles make. Of the three kinds of machines,
-// the one counts on which a longer wait helps least.
+// The ratio of this setting's false alarms to today's. It uses the kind of machines on which a
+// longer wait helps least.
 double SettingEvaluator::share_of_today(Id id) {
   const auto ratio = [](double here, double today) { return today > 0 ? here / today : 1; };
   if (!has_stops_apart_)
@@ -249,14 +251,15 @@ double SettingEvaluator::share_of_today(Id id) {
   return out;
 }
 
-// Seconds, against today's setting.
+// By how many seconds the setting notices a crash later than today's.
 double SettingEvaluator::waits_longer(Id id) {
   const auto noticed = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
   return noticed(id) - noticed(today_);
 }
 
-// A count proves that a longer wait makes no more false alarms, and a shorter one no fewer. How
-// many it makes is an estimate, unless the wait outlasts all lengths that the user has told.
+// Scales today's count to another setting. The count proves only that a longer wait makes no more
+// false alarms, and a shorter one no fewer. The rest is an estimate, unless the wait outlasts all
+// alarm lengths that the user gave.
 Count SettingEvaluator::scaled(Id id) {
   if (id == today_) {
     return request_.seen ? plain_count(whole_events(*request_.seen)) : recorded(id);
@@ -270,7 +273,7 @@ Count SettingEvaluator::scaled(Id id) {
   }
   const bool has_lengths = request_.seen && !request_.seen->lengths.empty();
   const double told = has_lengths ? share_longer(request_.seen->lengths, longer_s) : 0;
-  // Troubles that the user has not met yet go on, as often as they are assumed.
+  // Faults that the user has not seen yet still come at their assumed rate.
   const double share = has_lengths && has_stops_apart_
                            ? std::max(told, std::min(1.0, *assumed(id, "", scenario(id)).mean *
                                                               *node_months_ / out.most))
@@ -281,7 +284,7 @@ Count SettingEvaluator::scaled(Id id) {
     none.bounds.hi += none.most;
     return none;
   }
-  // Alarms whose reason no timeout spares are never scaled.
+  // Alarms that no timeout prevents are not scaled.
   out.least = request_.record
                   ? static_cast<double>(beyond_timeout_in(request_.record->observed().alarms()))
                   : 0;
@@ -356,7 +359,7 @@ JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
   if (request_.record && !request_.seen)
     out.standing = request_.record->standing(count(id), target, bar_);
   if (out.standing == Standing::met || out.standing == Standing::missed) return out;
-  // Only a longer recording can decide what a recording leaves open, unless a doubt is the cause.
+  // If a recording leaves the target open, it is too short, unless a doubt is the cause.
   const bool is_short =
       (basis_ == Basis::recording && out.standing == as_read) || bar_ == Bar::count;
   out.standing = is_short ? Standing::beyond_evidence : Standing::undecided;
@@ -392,9 +395,9 @@ bool SettingEvaluator::is_quiet(Id id) {
     } else if (basis_ == Basis::assumed) {
       holds = judged_rate(id, t).standing == Standing::met;
     } else if (basis_ == Basis::count) {
-      // The count itself may have been a lucky one.
+      // Use the upper bound of the count, because the count may have been low by chance.
       const Count today = count(today_);
-      // Told lengths scale only the troubles of a scenario that last as long.
+      // The user's lengths scale only those faults of a scenario that last about as long.
       const bool is_apart = !has_stops_apart_ && request_.seen && !request_.seen->lengths.empty();
       const double share = is_apart ? share_longer(request_.seen->lengths, waits_longer(id))
                                     : count(id).expected / today.most;
@@ -424,7 +427,7 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
   out.detection_mean = found.detection_mean;
   out.detection_p99 = found.detection_p99;
   out.always_suspects = found.always_suspects;
-  // The slider of a scenario has too many stops for a tolerance of each.
+  // The slider of a scenario has too many positions to simulate a tolerance for each.
   if (has_stops_apart_ || rank < Candidate::kOnPageOnly)
     out.survives_s = tolerance(id).survives_s();
 

@@ -21,9 +21,10 @@ class SettingEvaluator {
   SettingEvaluator(const TuneRequest& request, const Question& question,
                    const TrialOptions& options, Bar bar);
 
-  /// A setting that was added before keeps its id. `figures`: what a search has simulated of it.
+  /// A setting that was added before keeps its id. `figures`: results that a search already has.
   Id add(Step step, std::optional<Figures> figures = {});
-  /// The setting behind a log of alarms or a count. REQUIRES: it is set before such a rate is read.
+  /// Names the setting that produced a log of alarms or a count. REQUIRES: this is called before
+  /// such a rate is read.
   void set_today(Id id) { today_ = id; }
 
   [[nodiscard]] Basis basis() const { return basis_; }
@@ -40,13 +41,13 @@ class SettingEvaluator {
   /// Whether a record without any false alarm would prove all limits.
   [[nodiscard]] bool can_prove() const;
 
-  /// Whether it surely notices crashes soon enough.
+  /// Whether the setting surely notices crashes soon enough.
   bool is_quick(Id id);
   /// Whether it survives the silences that were asked for.
   bool survives_enough(Id id);
-  /// Whether its false alarms keep the limits. With Basis::count: probably.
+  /// Whether its false alarms keep the limits. With Basis::count this is only an estimate.
   bool is_quiet(Id id);
-  /// The same by the tail of the record; true if that tells nothing.
+  /// Whether the estimate from the record's tail keeps the limits; true if there is no estimate.
   bool seems_quiet(Id id);
 
   /// Simulates these together, which is quicker than one by one.
@@ -58,7 +59,7 @@ class SettingEvaluator {
   Count count(Id id);
   /// False alarms a month of one node.
   qos::Estimate monthly(Id id);
-  /// What the record's count of this setting hides.
+  /// Warnings on what the count of this setting hides, such as one node with most of the alarms.
   std::vector<std::string> cautions(Id id);
   Candidate candidate(Id id, int rank);
 

@@ -15,7 +15,8 @@
 namespace flatline::study {
 namespace {
 
-// Makes the nodes watch each other as the product does. What the user set besides stays.
+// Makes the nodes watch each other as the product does. The user's other changes to the scenario
+// stay.
 void watch_as(const systems::System& system, const scenario::Scenario& own,
               scenario::Scenario& scenario) {
   if (!scenario.team) {
@@ -57,8 +58,7 @@ bool is_swept(const TuneRequest& request, const std::string& name) {
   });
 }
 
-// Sets a key of a protocol whose members judge by themselves. Gives the keys that there are if none
-// has this name.
+// Sets a key of a team's protocol. If no key has this name, it returns the existing keys.
 std::optional<std::vector<std::string>> set_in_protocol(const std::string& text, Site& site) {
   const auto [name, value] = key_value(text, "--now");
   const std::string source = "--now " + text;
@@ -206,7 +206,7 @@ Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
   out.detector = system.dial().judge->name;
   out.dial = system.dial_value();
   for (const std::string& name : turned) out.values.push_back(named_value(system, name));
-  // A count that stands in for the dial is the user's own, whatever its value.
+  // If a count is turned in place of the dial, no step is called a default.
   bool is_default = std::ranges::count(system.turned(), system.dial().name) > 0;
   for (const systems::Parameter& one : system.parameters()) {
     const bool is_dial = one.name == system.dial().name;
@@ -218,7 +218,7 @@ Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
       out.following.push_back(named_value(system, one.name));
     is_default = is_default && (is_dial || !is_turned || one.value == one.usual);
   }
-  // Nor is a value a maker's default if it only follows from another that the user has set.
+  // A value that only follows from another setting of the user is no default either.
   if (const auto plain = systems::System::find(system.name());
       plain.ok() && !system.shipped() && !system.has("version"))
     is_default = is_default && plain.value().usual_dial_value() == system.usual_dial_value();

@@ -15,7 +15,7 @@ namespace flatline::study {
 struct Step {
   Candidate candidate;  ///< Only its names are filled in.
   std::shared_ptr<const Site> site;
-  /// Of a scenario: the detector with this one setting. A product brings its own to the site.
+  /// For a scenario, the detector with this one setting. A product has its own detector.
   std::optional<Line> line = {};
 
   /// The worlds in which nodes watch each other by this setting, and its line there.
@@ -30,8 +30,8 @@ std::vector<detect::Value> dial_values_in(const TuneRequest& request);
 /// The only site of a request on a product. Throws Failure(kUsage) if the request has more.
 std::shared_ptr<const Site> site_of_product(const TuneRequest& request);
 
-/// `turned`: the settings that tell the steps of a product apart; `today`: what they are held
-/// against.
+/// A step of a product. `turned` names the settings in which steps differ. `today` is the setting
+/// that they are compared with.
 Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
              const std::vector<std::string>& turned, const systems::System& today);
 
@@ -45,8 +45,8 @@ std::vector<std::string> now_of(const TuneRequest& request);
 /// The product with these settings. Throws Failure(kUsage).
 systems::System with_now(const systems::System& system, const std::vector<std::string>& now);
 
-/// What runs today, at the first site. Throws Failure(kUsage) for a setting that is
-/// none. REQUIRES: now_of() is not empty.
+/// Today's setting, at the first site. Throws Failure(kUsage) if --now names no valid setting.
+/// REQUIRES: now_of() is not empty.
 Step step_now(const TuneRequest& request);
 
 /// The value of a setting as the product writes it.

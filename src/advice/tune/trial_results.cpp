@@ -16,7 +16,7 @@ namespace {
 
 using qos::Estimate;
 
-constexpr double kTooLate = 0.01;  // of the crashes of a team
+constexpr double kTooLate = 0.01;  // the share of a team's crashes that may go unnoticed
 
 // The row of a cell that a target judges.
 std::size_t judged_row(const std::vector<sim::JudgedRow>& rows, std::size_t cell,
@@ -39,7 +39,7 @@ std::size_t first_cause() {
   return first;
 }
 
-// What holds in both of two conditions: the larger of each.
+// Keeps the larger of each value, so that the result holds under both conditions.
 void take_worst(Estimate& worst, const Estimate& other) {
   const auto larger = [](std::optional<double>& a, const std::optional<double>& b) {
     if (b && (!a || *b > *a)) a = b;
@@ -57,7 +57,7 @@ void take_worst(Sight& worst, const Sight& other) {
   take_worst(worst.monthly, other.monthly);
 }
 
-// With what the worlds still miss of the user's count, and what that count leaves open.
+// Scales a simulated rate to the user's count, and widens the interval by the count's uncertainty.
 Estimate as_counted(Estimate alarms, const Frequency& by) {
   if (alarms.mean) *alarms.mean *= by.mean;
   if (alarms.lo) *alarms.lo *= by.lo;
@@ -65,7 +65,7 @@ Estimate as_counted(Estimate alarms, const Frequency& by) {
   return alarms;
 }
 
-// A few per cent of the setting are a few per cent of the rate, times this.
+// The elasticity of the rate: by how many per cent it falls if detection takes 1 % longer.
 double steepness_between(const Figures& a, const Figures& b) {
   constexpr double kLeast = 1, kMost = 8;
   if (!a.monthly.mean || !b.monthly.mean || !a.detection_p99.mean || !b.detection_p99.mean)
@@ -122,8 +122,8 @@ Figures TrialResults::figures(std::size_t cell) const {
   return out;
 }
 
-// Whether crashes of members that judge by themselves were over before anybody noticed: those
-// that were not tell nothing of how soon.
+// Whether too many crashes in a team ended before anybody noticed them. The detection times of the
+// other crashes are then biased.
 bool TrialResults::is_too_late(std::size_t row) const {
   if (!world_.scenario.team || options_.state.empty()) return false;
   qos::Wide crashes = 0, unseen = 0;
@@ -131,7 +131,7 @@ bool TrialResults::is_too_late(std::size_t row) const {
     crashes += tally_.of_nodes[b].span_ns;
     unseen += tally_.rows[row].batches[b].unseen_ns;
   }
-  // Each run may end before its last one is noticed.
+  // Each run may end before its last crash is noticed.
   const double cut_off = lasting_.has_one_crash ? 0 : world_.scenario.replications;
   return static_cast<double>(unseen) > kTooLate * static_cast<double>(crashes) + cut_off;
 }
@@ -148,8 +148,8 @@ std::optional<double> TrialResults::silence_of(const std::vector<Estimate>& all)
   return *noticed + world_.scenario.push.interval.seconds() / 2;
 }
 
-// Nothing if no formula knows. A pause that is over long before a crash would have been noticed
-// makes nobody err.
+// An upper bound on the chance that one occurrence makes a false alarm; nothing if no formula
+// applies. In a quiet team, a pause far shorter than the detection time makes none.
 std::optional<double> TrialResults::chance_of(const TrialWorld& rare, double silence) const {
   constexpr double kLongBefore = 0.35;
   if (analytic_.is_silent() && rare.longest.seconds() < kLongBefore * silence) return 0;
@@ -162,11 +162,11 @@ bool TrialResults::may_err(const TrialWorld& rare) const {
   });
 }
 
-// The false alarms of what is frequent come first, then those of each rare part.
+// The first addend is the frequent part. One addend for each rare part follows.
 std::vector<Addend> TrialResults::parts_of_row(std::size_t tallied) const {
   const std::vector<Estimate>& frequent = measures_[tallied];
   Estimate monthly = frequent[qos::measure_index("false_alarms_per_node_month")];
-  // Where nothing was seen, a formula may know that there is less than the simulation can tell.
+  // If no alarm was simulated, a formula may give a tighter upper bound than the simulation.
   const auto bound = [](Estimate& none_seen, const std::optional<double>& most) {
     if (!none_seen.mean && most) none_seen.hi = std::min(none_seen.hi.value_or(*most), *most);
   };
@@ -180,8 +180,8 @@ std::vector<Addend> TrialResults::parts_of_row(std::size_t tallied) const {
     const auto chance = chance_of(own, silence);
     bound(sum.alarms, chance ? std::optional(*chance * own.monthly) : std::nullopt);
   }
-  // A longer trouble makes no fewer false alarms: where it made none, that holds for shorter
-  // ones.
+  // A longer fault makes no fewer false alarms. So longer bands without any alarm tighten the bound
+  // of a shorter band.
   double none = 0;
   for (std::size_t p = rare_.size(); p-- > 0;) {
     if (p + 1 < rare_.size() && rare_[p].own->kind != rare_[p + 1].own->kind) none = 0;
@@ -192,8 +192,8 @@ std::vector<Addend> TrialResults::parts_of_row(std::size_t tallied) const {
   return parts;
 }
 
-// A record tells how often its troubles come only as well as its length allows, however many of
-// them are simulated.
+// Adds the sampling error of the record. The record's length limits how well the rate of its faults
+// is known, however many of them are simulated.
 void TrialResults::add_doubt_of_record(std::vector<Addend>& parts) const {
   if (!world_.scenario.evidence || rare_.empty()) return;
   const double months = world_.scenario.evidence->worth.seconds() / kMonth;
@@ -208,7 +208,7 @@ void TrialResults::add_doubt_of_record(std::vector<Addend>& parts) const {
   parts.push_back(doubt);
 }
 
-// The user's count says nothing of troubles that last otherwise than the counted alarms.
+// Scales only the faults whose lengths match the alarms that the user counted.
 Estimate TrialResults::partly_as_counted(const std::vector<Addend>& parts) const {
   std::vector<Addend> counted, others;
   for (std::size_t p = 0; p < parts.size(); ++p) {
@@ -239,7 +239,7 @@ std::vector<double> TrialResults::parts_wanted(std::size_t cell, double steepnes
   const std::size_t tallied = rows_[row_that_counts(cell)].tallied;
   const std::vector<Addend> parts = parts_of_row(tallied);
   const double monthly = sum_of(parts).alarms.mean.value_or(0);
-  // What lies far from the rate that matters is known well enough sooner.
+  // A rate far from the limit needs less precision.
   constexpr double kOfDistance = 1.0 / 3;
   const double matters = options_.monthly;
   const double precision = options_.precision * steepness;
@@ -275,11 +275,11 @@ std::vector<double> TrialResults::wanted_for(const SettingBatch& batch) const {
     for (std::size_t p = 0; p < out.size(); ++p) out[p] = std::max(out[p], own[p]);
   }
   if (lasting_.has_one_crash) {
-    // Of leaders only their own crashes tell how soon they are replaced.
+    // Only a crash of the leader shows how soon it is replaced, so repeat until there are enough.
     constexpr double kMostAgain = 10;
     double seen = 0;
-    for (const qos::CommonBatch& batch : tally_.of_nodes)
-      seen += static_cast<double>(batch.span_ns);
+    for (const qos::CommonBatch& of_nodes : tally_.of_nodes)
+      seen += static_cast<double>(of_nodes.span_ns);
     out.front() = std::min(kMostAgain, options_.crashes / std::max(1.0, seen) - 1);
     return out;
   }
@@ -302,8 +302,8 @@ Estimate TrialResults::of(const std::vector<Estimate>& all, std::string_view mea
   return times(out, unit);
 }
 
-// False alarms per node and month. Where the record has more silences that long than the model of
-// it makes, the record is right.
+// False alarms per node and month. If the record has more silences of that length than its model
+// makes, the record's count is used.
 Estimate TrialResults::held_against_record(const std::vector<Estimate>& all) const {
   const Estimate& modelled = all[qos::measure_index("false_alarms_per_node_month")];
   const std::optional<double> silence = silence_of(all);

@@ -1,6 +1,6 @@
 #pragma once
-// What the settings of one site did under one condition: everything frequent, and the occurrences
-// of rare troubles, added up.
+// The results of the settings of one site under one condition: the sum of the frequent part and of
+// the occurrences of rare faults.
 
 #include <vector>
 
@@ -15,7 +15,7 @@
 
 namespace flatline::study {
 
-/// A rare trouble of one length, and what it did.
+/// One band of lengths of a rare fault, and the results of its occurrences.
 struct RarePart {
   const TrialWorld* own;
   const OccurrenceTally* occurrences;
@@ -23,20 +23,22 @@ struct RarePart {
 
 class TrialResults {
  public:
-  /// `lasting` and `tally`: of everything that is frequent, `simulated` in each run. All have to
-  /// outlive this.
+  /// `lasting` and `tally` belong to the frequent part, and `simulated` is the length of each of
+  /// its runs. REQUIRES: the references outlive this.
   TrialResults(const TrialWorld& lasting, const qos::Tally& tally, Duration simulated,
                std::vector<RarePart> rare, const TrialOptions& options);
 
   [[nodiscard]] Figures figures(std::size_t cell) const;
 
-  /// Whether a trouble may make any of the settings err, by what is known without simulating it.
+  /// Whether a rare fault may cause a false alarm with any of the settings, judged without
+  /// simulating it.
   [[nodiscard]] bool may_err(const TrialWorld& rare) const;
 
-  /// What would tell the false alarms of all settings well enough: first how many times as long as
-  /// so far the frequent part should go on, then how many more worlds each rare one needs.
+  /// The further work that makes the rates of all settings precise enough. The first number is the
+  /// extra length of the frequent part, as a multiple. The others are extra worlds for each rare
+  /// part.
   [[nodiscard]] std::vector<double> wanted_for(const SettingBatch& batch) const;
-  /// In the same order: the cost of one of what wanted_for() counts, in heartbeats.
+  /// The cost in heartbeats of one unit of wanted_for()[part].
   [[nodiscard]] double cost_of_part(std::size_t part) const;
 
  private:
@@ -62,10 +64,10 @@ class TrialResults {
   std::vector<RarePart> rare_;
   AnalyticBound analytic_;
   std::vector<sim::JudgedRow> rows_;
-  std::vector<std::vector<qos::Estimate>> measures_;  ///< Of everything frequent, by tallied row.
+  std::vector<std::vector<qos::Estimate>> measures_;  ///< Of the frequent part, by tallied row.
 };
 
-/// What holds in both of two conditions: the larger of each.
+/// Keeps the larger of each value, so that the result holds under both conditions.
 void take_worst(Figures& worst, const Figures& other);
 
 }  // namespace flatline::study

@@ -20,17 +20,18 @@ using scenario::Scenario;
 constexpr std::uint32_t kRuns = 4;
 constexpr std::int64_t kFewestIntervals = 200;
 constexpr std::int64_t kApart = 1'000'000;
-constexpr double kWarmIntervals = 400;  // teach a detector nearly all before an occurrence
+constexpr double kWarmIntervals = 400;  // the longest warm-up before an occurrence
 constexpr std::uint64_t kOtherSeed = 0x9e3779b97f4a7c15ULL;
-constexpr double kOfValue = 5;          // of a detector whose settings are judged one by one
-constexpr double kMostDays = 30;        // of one that is the same every time
-constexpr double kCalmIntervals = 1e5;  // of the first look at what is frequent
-constexpr std::size_t kAlike = 4;       // that fare alike
-constexpr double kCoarse = 0.1;         // where only an overview is wanted
+constexpr double kOfValue = 5;          // the cost of each setting that is judged separately
+constexpr double kMostDays = 30;        // the most repetitions of a scenario with scheduled faults
+constexpr double kCalmIntervals = 1e5;  // the first length of the frequent part
+constexpr std::size_t kAlike = 4;       // nodes that are kept of each group of equivalent ones
+constexpr double kCoarse = 0.1;         // a precision that gives only an overview
 constexpr std::uint32_t kFirstCrashes = 40;
-constexpr double kCrashesOfTeam = 100;  // they tell how soon one is noticed
+constexpr double kCrashesOfTeam = 100;  // crashes that are simulated to time detection
 
-// Whether something happens at set times, so that only whole runs are like the scenario.
+// Whether a fault is scheduled or follows the time of day. Only whole runs then represent the
+// scenario.
 bool follows_the_clock(const world::Faults& faults) {
   const auto all = list_of(faults);
   return std::any_of(all.begin(), all.end(), [](const auto& fault) {
@@ -38,7 +39,7 @@ bool follows_the_clock(const world::Faults& faults) {
   });
 }
 
-// Makes the runs so long, or so many, that they add up.
+// Sets the length and number of runs so that they add up to `node_seconds`.
 void set_extent(Scenario& scenario, double node_seconds) {
   const double seconds = node_seconds / static_cast<double>(watched_at_once(scenario));
   if (follows_the_clock(scenario.world.faults)) {
@@ -72,7 +73,7 @@ bool is_unsteady(const world::Model& model, Duration interval) {
   return holds(model.default_link) || std::any_of(model.links.begin(), model.links.end(), holds);
 }
 
-// How long everything frequent is simulated at first, over all watched nodes.
+// The first length of the frequent part, summed over all watched nodes.
 double first_seconds(const Scenario& scenario) {
   double cycle_s = 0;
   for (const world::RandomCrashes& crashes : scenario.world.faults.random_crashes)
@@ -81,8 +82,8 @@ double first_seconds(const Scenario& scenario) {
                                       : kCalmIntervals * scenario.push.interval.seconds();
 }
 
-// How long it is worth to go on with it: where heartbeats come in time otherwise, nothing happens
-// that a longer look would show.
+// The longest useful length of the frequent part. If heartbeats otherwise arrive in time, a longer
+// run shows nothing new.
 double seconds_that_tell(const Scenario& scenario) {
   const world::Faults& faults = scenario.world.faults;
   if (is_unsteady(scenario.world, scenario.push.interval) || follows_the_clock(faults) ||
@@ -91,7 +92,7 @@ double seconds_that_tell(const Scenario& scenario) {
   return first_seconds(scenario);
 }
 
-// How far a detector that judges by itself looks back, or a member waits: its first setting.
+// The longest wait of any cell, in seconds. It is read from the detector's first parameter.
 double patience_of(const sweep::World& world) {
   const double interval = world.scenario.push.interval.seconds();
   double most = 0;
@@ -109,7 +110,7 @@ double patience_of(const sweep::World& world) {
 Duration harmless_in(const sweep::World& world) {
   constexpr double kOfInterval = 0.125;
   const double interval = world.scenario.push.interval.seconds();
-  double shortest = 1e9;  // the silence that the least patient of them bears
+  double shortest = 1e9;  // the shortest silence that any setting tolerates
   for (const sweep::Cell& cell : world.cells) {
     const bool is_plain = cell.judged.info->name == "fixed_timeout" && cell.judged.setting.front();
     const auto* timeout = is_plain ? std::get_if<Duration>(&*cell.judged.setting.front()) : nullptr;
@@ -119,8 +120,8 @@ Duration harmless_in(const sweep::World& world) {
   return Duration{static_cast<std::int64_t>(length * 1e9)};
 }
 
-// A crash that is over before anybody could notice it tells nothing of how soon one is noticed, nor
-// does one while another member is down.
+// Makes crashes long and rare enough to be timed. A crash gives no detection time if it ends before
+// it is noticed, or if another member is down.
 void outlast(world::Faults& faults, Duration patience) {
   constexpr std::int64_t kDownInPatiences = 6, kApartInDowns = 40;
   const Duration down = patience * kDownInPatiences;
@@ -131,8 +132,8 @@ void outlast(world::Faults& faults, Duration patience) {
   }
 }
 
-// Where members suspect each other only because of crashes, each run has one: of a fixed member, or
-// of a few out of many, while everything else is drawn anew.
+// If only crashes make members suspect each other, this gives each run one crash: of a fixed
+// member, or of a few in a large team. Returns whether it did.
 bool crashes_once(Scenario& calm, const SplitOptions& scope, Duration& warm_up) {
   world::Faults& faults = calm.world.faults;
   if (!AnalyticBound(calm).is_silent() || faults.random_crashes.size() != 1) return false;
@@ -164,7 +165,7 @@ SplitOptions split_options_of(const sweep::World& world, double node_seconds,
   if (world.scenario.team) {
     const double patience = patience_of(world);
     scope.shortest = time(std::max(interval, patience / 2));
-    // Others act while the pause lasts; what they still have to say comes soon after it.
+    // Other members react during the pause, and their last messages come soon after it.
     scope.patience = time(2 + 10 * interval + patience) + longest_reconnect(world.scenario.world);
     scope.phases = time(1 + 10 * interval);
     scope.warm_up = std::max(scope.warm_up, time(5 + 2 * patience));
@@ -233,7 +234,7 @@ std::vector<sweep::World> worlds_of(const Site& site, std::size_t place,
     sweep::World& world = worlds.emplace_back(met.world);
     Scenario& scenario = world.scenario;
     set_extent(scenario, node_seconds * met.share);
-    // Hosts have troubles of their own; settings at other sites meet the same.
+    // Each host gets its own faults. All sites get the same ones.
     scenario.seed += number * kOtherSeed + (met.share < 1 ? ++host << 32 : 0);
     world.cells = batch.cells;
     world.warm_up =
@@ -252,13 +253,14 @@ std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
     weight +=
         line.site == place && line.each_costs ? kOfValue * static_cast<double>(line.size()) : 0;
   for (sweep::World& world : worlds_of(site, place, lines, node_seconds, number)) {
-    // A heartbeat that is due exactly at a deadline comes after it: no setting is chosen for a tie.
+    // Stretch the interval slightly, so that a heartbeat that is due exactly at a deadline is late.
+    // No setting is then chosen because of a tie.
     Duration& interval = world.scenario.push.interval;
     interval += std::max(nanoseconds(1), interval / kApart);
     const double most = node_seconds * met->share;
     if (world.scenario.team)
       outlast(world.scenario.world.faults, split_options_of(world, most, options).patience);
-    // How long what is frequent should go on is seen in the first part of it.
+    // The first round shows how long the frequent part has to go on.
     const double seconds = std::min(most, first_seconds(world.scenario) * met->share);
     const SplitOptions scope = split_options_of(world, seconds, options);
     const auto taken_apart = [&](Scenario scenario) {

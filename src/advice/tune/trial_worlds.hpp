@@ -1,6 +1,6 @@
 #pragma once
-// The worlds in which settings are tried: one with all that is frequent, and short ones with one
-// occurrence of each rare trouble.
+// The worlds in which settings are tried: one for the frequent part, and short ones with one
+// occurrence of a rare fault each.
 
 #include <cstdint>
 #include <utility>
@@ -13,32 +13,32 @@ namespace flatline::study {
 /// The settings of all lines at one site, as cells of its worlds.
 struct SettingBatch {
   std::vector<sweep::Cell> cells;
-  std::vector<std::pair<std::size_t, std::size_t>> origins;  ///< Line and setting.
-  std::int64_t samples = 0;  ///< That some detector wants to see first.
+  std::vector<std::pair<std::size_t, std::size_t>> origins;  ///< For each cell: line and setting.
+  std::int64_t samples = 0;  ///< The most warm-up samples that any detector needs.
 };
 SettingBatch batch_at(std::size_t site, const std::vector<Line>& lines);
 
-/// A world that is simulated, and what its false alarms count for.
+/// A world to simulate, and the weight of its false alarms.
 struct TrialWorld {
   sweep::World world;
   std::size_t site = 0;
   std::size_t condition = 0;
-  double monthly = 0;      ///< How often a month it comes true; 0: it lasts.
-  bool is_shared = false;  ///< Its occurrence strikes all who are watched at once.
-  Duration longest{};      ///< That its occurrence lasts.
-  std::size_t kind = 0;    ///< The same for all lengths of one trouble, which ascend.
-  Duration lasts{};        ///< Each of the worlds.
+  double monthly = 0;      ///< Occurrences a month; 0 for the frequent part.
+  bool is_shared = false;  ///< Its occurrence hits all watched nodes at once.
+  Duration longest{};      ///< The longest length of its occurrence.
+  std::size_t kind = 0;    ///< Equal for all bands of one fault. The bands ascend.
+  Duration lasts{};        ///< The length of one run.
 
-  double most_times = 1;       ///< It may be simulated for so many times its length.
-  double weight = 1;           ///< What judging a heartbeat costs, beside a plain timeout.
+  double most_times = 1;       ///< The limit on its total length, as a multiple of `lasts`.
+  double weight = 1;           ///< The cost of a heartbeat, relative to a plain timeout.
   bool runs_whole = false;     ///< It is repeated, not lengthened.
-  bool has_one_crash = false;  ///< In each run.
+  bool has_one_crash = false;  ///< Each run has exactly one crash.
   bool is_as_counted = true;   ///< The user's count tells how often its trouble comes.
 
   [[nodiscard]] bool is_rare() const { return monthly > 0; }
-  /// What simulating one more of them takes, in heartbeats of a plain timeout.
+  /// The cost of one more run, in heartbeats of a plain timeout.
   [[nodiscard]] double cost() const;
-  /// So many times its length, as far as time goes.
+  /// `lasts` multiplied by `times`, capped at the longest time that can be simulated.
   [[nodiscard]] Duration longer(double times) const;
 };
 

@@ -9,10 +9,10 @@
 namespace flatline::study {
 namespace {
 
-// A setting that fresh worlds do not confirm is followed by one that was chosen more carefully.
+// If fresh worlds do not confirm a setting, the next one is chosen with a wider margin.
 constexpr std::array kMargins{kMargin, 2.0, 3.0};
 constexpr std::uint64_t kFirstConfirmation = 1000;
-constexpr int kLooksAtBetter = 2;  // where the first was not proved
+constexpr int kLooksAtBetter = 2;  // further tries if the first setting was not proved
 
 class Tuner {
  public:
@@ -31,10 +31,10 @@ class Tuner {
       Verdict verdict = confirmed();
       const bool is_open = verdict.standing == Standing::undecided;
       if (!is_cheap || (verdict.standing != Standing::missed && !is_open)) return verdict;
-      // What may do is worth one look for what surely does, at shorter intervals.
+      // After an undecided setting, try shorter intervals once more for a proved one.
       if (may_do) return *may_do;
       if (is_open) may_do = verdict;
-      // The longest interval that will do is shorter than what has been tried: go on below it.
+      // The longest workable interval is below those that were tried, so continue there.
       const Duration tried = space_.sites[found_.lines.back().site].interval();
       interval = std::min(tried, interval * 98 / 100);
       if (interval <= shortest) return verdict;
@@ -42,10 +42,10 @@ class Tuner {
   }
 
  private:
-  // The fastest setting that errs rarely enough is the same however soon crashes have to be
-  // noticed. Where each value takes its time, so that few are tried, it is found without a look at
-  // that: a looser wish would get another one otherwise, which may be slower. Nothing if that does
-  // not help.
+  // Searches by the rate alone if each value is slow to simulate, so that few are tried. The
+  // fastest setting that keeps the rate does not depend on the time limit. Otherwise a looser limit
+  // could lead to other values, and to a slower answer. Gives nothing if this does not apply or
+  // fails.
   std::optional<Verdict> by_rate_first() {
     Question of_rates = question_;
     bool has_time = false, has_rate = false;
@@ -68,8 +68,8 @@ class Tuner {
     return below(std::move(verdict));
   }
 
-  // The slowest that is quick enough, where the fastest setting that errs rarely enough is too
-  // slow: the look at that has shown it, too.
+  // The fastest setting that keeps the rate is too slow. This takes the slowest setting of the same
+  // trial that is quick enough.
   std::optional<Verdict> below(Verdict slow) {
     std::optional<std::size_t> quick;
     for (std::size_t i = 0; i < slow.chosen; ++i) {
@@ -83,7 +83,7 @@ class Tuner {
     return slow;
   }
 
-  // The best by the search, if fresh worlds agree; else what comes nearest.
+  // The best setting of the search if fresh worlds confirm it; otherwise the nearest one.
   Verdict confirmed() {
     const FreshLook fresh(request_, question_, options_, space_, found_);
     std::optional<Verdict> last;

@@ -1,5 +1,5 @@
 #pragma once
-// The search for a setting in a scenario, and then a look at worlds that had no part in choosing.
+// Searches a scenario for a setting, and confirms it in worlds that had no part in the search.
 
 #include <vector>
 
@@ -17,9 +17,9 @@ struct Verdict {
   Standing standing = Standing::undecided;
   Site site;                    ///< Of the setting.
   std::vector<Option> options;  ///< The setting and others along its dial, ascending.
-  std::size_t chosen = 0;       ///< Which of them it is.
-  std::vector<Option> all;      ///< What a page lets its reader slide through, ascending.
-  Line line;                    ///< At `site`, with all that met the same worlds.
+  std::size_t chosen = 0;       ///< An index into `options`.
+  std::vector<Option> all;      ///< The settings of the page's slider, ascending.
+  Line line;                    ///< At `site`, with all values of the same trial.
 
   [[nodiscard]] const Option& option() const { return options[chosen]; }
 };
@@ -30,7 +30,7 @@ Duration longest_time(const TuneRequest& request, const Question& question);
 /// Throws Failure(kInvalid): no setting that was tried is of any use.
 [[noreturn]] void fail_as_useless();
 
-/// Throws Failure.
+/// Searches for the best setting and confirms it. Throws Failure.
 
 Verdict best_setting(const TuneRequest& request, const Question& question,
                      const TrialOptions& options);

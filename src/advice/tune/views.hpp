@@ -12,7 +12,7 @@ namespace flatline::study {
 struct Sentences {
   std::vector<std::string> lead;  ///< The first is the answer.
   std::vector<std::string> closing;
-  /// Those of them that may leave the screen, the least important first.
+  /// The sentences that may leave the screen, the least important first.
   std::vector<std::string> spare;
 };
 
@@ -24,14 +24,14 @@ std::string order_of(const Advice& advice);
 /// How long one node would have to be watched to prove the limit; nothing if the record is enough.
 std::optional<double> wanted_record_s(const Advice& advice);
 
-/// Whether only an assumption speaks for a value beyond what makers ship.
+/// Whether the value lies outside what makers ship, and rests only on an assumption.
 bool is_unshipped(const Advice& advice, const Candidate& one);
 
 /// Whether the dial stands clearly above all that makers ship.
 bool is_far_out(const systems::System& system);
 
-/// Whether there are lines to paste: none for a target that is probably missed, and none for a
-/// value that only an assumption or an estimate leads beyond what makers ship.
+/// Whether the answer has lines to paste. It has none if a target is probably missed, or if only an
+/// assumption or an estimate supports a value outside what makers ship.
 bool offers_paste(const Advice& advice);
 
 /// The comment above those lines. REQUIRES: advice.chosen.
@@ -40,7 +40,7 @@ std::vector<std::string> comment_on(const Advice& advice);
 /// The candidates up to this rank, in the columns that scripts get for this kind of question.
 results::Table rows_of(const Advice& advice, int rank);
 
-/// Empty where scripts get the rows.
+/// The JSON of a verdict. It is empty for other forms, where scripts get the rows.
 std::string json_of(const Advice& advice, const std::vector<std::string>& sentences);
 
 }  // namespace flatline::study

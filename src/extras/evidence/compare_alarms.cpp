@@ -6,8 +6,8 @@
 namespace flatline::study {
 namespace {
 
-// The shorter side is cut into so many stretches. Those of a recording are so short that false
-// alarms which both sides made at once can be told from others.
+// The shorter side is cut into this many stretches. A recording gets short stretches, so that false
+// alarms that both sides raise at the same time can be told from the others.
 constexpr std::int64_t kStretches = 20;
 constexpr std::int64_t kStretchesOfRecording = 1000;
 
@@ -19,7 +19,7 @@ struct Stretches {
   [[nodiscard]] qos::EventsOverTime events() const { return {alarms, watched_s}; }
 };
 
-// The time before `begin`, and what is left of it at the end, belongs to no stretch.
+// The time before `begin` and the remainder at the end belong to no stretch.
 Stretches cut(const Side& side, const SideRow& row, std::int64_t begin, std::int64_t length) {
   const std::int64_t count = (side.simulated().ns - begin) / length;
   const double share = static_cast<double>(length) / static_cast<double>(side.simulated().ns);
@@ -33,7 +33,7 @@ Stretches cut(const Side& side, const SideRow& row, std::int64_t begin, std::int
   return out;
 }
 
-// Both sides in stretches of one length, if it is known when their false alarms were.
+// Cuts both sides into stretches of one length, if the times of their false alarms are known.
 std::optional<std::pair<Stretches, Stretches>> stretches_of(const Side& a, const SideRow& row_a,
                                                             const Side& b, const SideRow& row_b) {
   if (!row_a.over_time || !row_b.over_time) return std::nullopt;
@@ -56,7 +56,7 @@ std::optional<std::pair<Stretches, Stretches>> stretches_of(const Side& a, const
 // A row whose false alarms are known by their number alone.
 qos::EventsInAll in_all(const SideRow& row, bool is_recording) {
   if (!is_recording) return {row.false_alarms, row.watched_s, row.monthly};
-  // Nothing but the setting differs, so that each false alarm tells.
+  // On one recording only the setting differs, so the false alarms count as independent.
   const qos::Bounds alone = qos::garwood(row.false_alarms, row.watched_s);
   return {row.false_alarms, row.watched_s, {{}, alone.lo, alone.hi}};
 }

@@ -1,12 +1,12 @@
 #pragma once
-// How many false alarms B makes for each of A, and what of that is chance.
+// The ratio of B's false alarms to A's, with its confidence interval.
 
 #include "evidence/compare_side.hpp"
 #include "flatline/qos/contrast.hpp"
 
 namespace flatline::study {
 
-/// From what both met together, if they did; else from the troubles that each met by itself.
+/// The comparison is paired if both sides met the same faults, and unpaired otherwise.
 qos::RateRatio alarms_of(const Side& a, const SideRow& row_a, const Side& b, const SideRow& row_b,
                          double level);
 

@@ -35,14 +35,15 @@ struct Follower::State {
     return poll(&asked, 1, wait_ms) > 0;
   }
 
-  // Its program may write to a renamed file until it has opened the new one.
+  // Whether a new file with content has taken the path. Until then, the writer may still use the
+  // renamed file.
   bool has_successor(const struct stat& own) const {
     struct stat named {};
     return stat(path.c_str(), &named) == 0 && named.st_size > 0 &&
            (named.st_ino != own.st_ino || named.st_dev != own.st_dev);
   }
 
-  // An emptied file can be longer than before when it is next looked at, but it begins otherwise.
+  // A truncated file can outgrow its old size between two reads, so compare its first bytes.
   bool is_rewritten() {
     constexpr std::size_t kCompared = 512;
     std::string now(kCompared, '\0');
@@ -53,7 +54,8 @@ struct Follower::State {
     return !is_same;
   }
 
-  // At the end of the file: whether there is a new one, or it was emptied and begins again.
+  // Call this at the end of the file. It switches to a new file or rewinds a truncated one, and
+  // returns whether it did.
   Result<bool> turn_over() {
     struct stat own {};
     if (fstat(descriptor, &own) != 0) return trouble_with(path, "cannot read");

@@ -36,7 +36,7 @@ std::string answer_to(std::string_view request, const std::function<std::string(
          std::to_string(body.size()) + "\r\nConnection: close\r\n\r\n" + (is_head ? "" : body);
 }
 
-// Whether more is to be done for it later.
+// Reads and answers as far as possible without waiting. Returns whether the client needs more.
 bool goes_on_with(Scraper& client, const std::function<std::string()>& text) {
   while (client.answer.empty()) {
     std::array<char, kLongestRequest> piece{};

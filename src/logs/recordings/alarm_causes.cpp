@@ -57,7 +57,7 @@ class LongPauses {
  public:
   explicit LongPauses(const trace::HostPauses& host)
       : path_(trace::without_rotation(host.paths.front())) {
-    // Shorter ones come so often that they would meet alarms by chance.
+    // Shorter pauses are so frequent that they would coincide with alarms by chance.
     constexpr Duration kShortest = milliseconds(500);
     for (const trace::Pause& pause : host.log.pauses) {
       if (pause.length_ns < kShortest.ns) continue;
@@ -67,7 +67,8 @@ class LongPauses {
     }
   }
 
-  // A paused node is given up during its pause. A paused observer gives up on others just after it.
+  // Whether an alarm falls into a pause or just after it. A paused node is given up during its
+  // pause, and a paused observer gives up on others when it wakes.
   [[nodiscard]] bool cover(std::int64_t at_ns, Duration step) const {
     constexpr Duration kClocksDiffer = seconds(1), kAfter = seconds(2);
     const auto next = std::upper_bound(begins_.begin(), begins_.end(), at_ns + kClocksDiffer.ns);
@@ -212,7 +213,7 @@ class CauseFinder {
     const auto largest = std::max_element(
         events_.begin(), events_.end(),
         [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); });
-    // By chance, several fall into one minute where they come all the time.
+    // If alarms are frequent, several fall into one minute by chance.
     const double by_chance =
         60 * static_cast<double>(all_) / std::max(60.0, Duration{log_.span_ns}.seconds());
     if (largest == events_.end() ||
@@ -241,7 +242,7 @@ class CauseFinder {
   }
 
   const trace::AlarmLog& log_;
-  std::vector<const trace::Alarm*> alarms_;  // that are false, or may be
+  std::vector<const trace::Alarm*> alarms_;  // the alarms that are or may be false
   std::map<std::size_t, std::vector<const trace::Alarm*>> events_;
   std::int64_t all_ = 0;
   bool blames_a_node_ = false;

@@ -41,7 +41,7 @@ std::vector<const trace::Alarm*> alarms_beyond(const trace::AlarmLog& log, Durat
 
 AlarmTally tally_of(const trace::AlarmLog& log, const std::vector<const trace::Alarm*>& alarms) {
   AlarmTally out;
-  const trace::Alarm* first = nullptr;  // of its event
+  const trace::Alarm* first = nullptr;  // the first alarm of the current event
   for (const trace::Alarm* alarm : alarms) {
     if (first == nullptr || first->event != alarm->event) first = alarm;
     const Duration at{first->at_ns - log.from_ns};
@@ -52,7 +52,7 @@ AlarmTally tally_of(const trace::AlarmLog& log, const std::vector<const trace::A
 
 WatchedDays days_of(const trace::AlarmLog& log) {
   WatchedDays out;
-  // The span lacks the gaps of a record, so alarms may lie beyond it.
+  // The span excludes the gaps of a record, so alarms may lie beyond it.
   const std::int64_t last = log.alarms.empty() ? 0 : log.alarms.back().at_ns - log.from_ns;
   out.add({}, {std::max(log.span_ns, last)});
   return out;

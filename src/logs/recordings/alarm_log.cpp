@@ -63,7 +63,7 @@ trace::AlarmWords alarm_words(const AlarmInput& input) {
       out.guests.push_back(words_of(system));
       continue;
     }
-    // RabbitMQ's log tells of Erlang's verdicts, too.
+    // A derived product's log counts too: RabbitMQ logs the verdicts of Erlang.
     const bool is_asked = !is_named || system.like() == input.system->name();
     (is_asked ? out.products : out.others).push_back(words_of(system));
   }

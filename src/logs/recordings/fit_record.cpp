@@ -5,13 +5,13 @@
 namespace flatline::study {
 namespace {
 
-// The place of a heartbeat on its sender's grid, from 0.
+// The index of a heartbeat on its sender's grid, from 0.
 std::int64_t place_of(const TraceScan& scan, const trace::Arrival& arrival, Duration interval) {
   if (scan.has_seq) return *arrival.seq - scan.lowest;
   return ((arrival.at - scan.first).ns + interval.ns / 2) / interval.ns;
 }
 
-// Where the grid begins: half of the heartbeats come earlier than it says.
+// The start of the grid, as the median over all heartbeats.
 std::int64_t begin_of_grid(const Scanned& one, Duration interval) {
   std::vector<std::int64_t> begins;
   for_each_arrival(one.input, [&](const trace::Arrival& arrival, std::int64_t) {
@@ -74,7 +74,7 @@ fit::Record joined_record(const std::vector<Scanned>& senders, Duration interval
     places += last_place + 1;
     skipped += one.scan.skipped;
   }
-  // Heartbeats held up at the end of one record would else come after the first of the next.
+  // A delayed heartbeat at the end of one record may arrive after the first of the next.
   std::stable_sort(record.beats.begin(), record.beats.end(),
                    [](const fit::Beat& a, const fit::Beat& b) { return a.at < b.at; });
   return record;

@@ -1,5 +1,5 @@
 #pragma once
-// The heartbeats of a trace as fits take them.
+// Converts the heartbeats of a trace into the input of a fit.
 
 #include <vector>
 
@@ -8,18 +8,18 @@
 
 namespace flatline::study {
 
-/// A sender's heartbeats, and what a look through them has told.
+/// A sender's heartbeats, and the result of scanning them.
 struct Scanned {
   TraceInput input;
   TraceScan scan;
 };
 
-/// `interval`: the nominal one; 0: as the trace tells.
+/// `interval` is the nominal interval. With 0 it is taken from the trace.
 fit::Record record_of(const Scanned& one, Duration interval);
 
-/// The heartbeats of several senders as if one had sent them all, one record after the other: what
-/// delays, losses and pauses are like in their network is then known from all of them. Each record
-/// is moved onto one common grid, so that nothing leaps where two of them meet.
+/// Joins the records of several senders end to end, so that one fit learns delays, losses and
+/// pauses from all of them. Each record is moved onto a common grid, so that there is no jump
+/// between two records.
 fit::Record joined_record(const std::vector<Scanned>& senders, Duration interval);
 
 }  // namespace flatline::study

@@ -12,7 +12,7 @@
 namespace flatline::study {
 namespace {
 
-// The numbers that the columns end in, "phi 8" and "phi 16"; else 1, 2 and so on.
+// The numbers at the end of the column names, as in "phi 8" and "phi 16"; otherwise 1, 2 and so on.
 std::vector<double> settings_in(const std::vector<std::string>& names) {
   std::vector<double> out;
   for (const std::string& name : names) {
@@ -27,7 +27,7 @@ std::vector<double> settings_in(const std::vector<std::string>& names) {
   return out;
 }
 
-// Deadlines that all lie before their arrivals are lengths of time, or by another clock.
+// Deadlines that mostly lie before their arrivals are durations, or come from another clock.
 void require_later(const std::string& path, const trace::Deadlines& file) {
   const auto is_later = [](std::int64_t ns) { return ns > 0 && ns != trace::Deadlines::kNone; };
   for (std::size_t i = 0; i < file.names.size(); ++i) {

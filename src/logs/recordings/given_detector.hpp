@@ -16,12 +16,12 @@ class GivenDetector {
   /// Reads the file, and adds the detector and its settings to `request`. Throws Failure.
   static std::shared_ptr<GivenDetector> add(const LabelledFile& file, ReplayRequest& request);
 
-  /// Takes the next rows of the file for these arrivals of one sender, and turns to them. Throws
-  /// Failure(kInvalid) if they are other arrivals.
+  /// Matches the next rows of the file with the arrivals of one sender, and makes that sender the
+  /// current one. Throws Failure(kInvalid) if the arrivals differ.
   void match(const std::string& sender, const sim::Arrivals& next);
   /// Throws Failure(kInvalid) if rows are left.
   void require_all_matched() const;
-  /// From now on it judges the sender that was matched as this number, from 0.
+  /// Makes a sender the current one. Senders are numbered from 0, in the order of match().
   void turn_to(std::size_t sender) { current_ = sender; }
 
  private:
@@ -37,7 +37,7 @@ class GivenDetector {
 
   std::string path_;
   trace::Deadlines file_;
-  std::vector<std::vector<Beat>> senders_;  // each by seq
+  std::vector<std::vector<Beat>> senders_;  // each sorted by sequence number
   std::size_t matched_ = 0, current_ = 0;
 };
 

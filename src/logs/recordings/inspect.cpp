@@ -29,7 +29,7 @@ nlohmann::ordered_json json_of_kind(const Observed& observed, trace::Kind kind,
   return json;
 }
 
-// Adds the kinds that do not lead to the answer, and gives their JSON.
+// Mentions the other kinds of data that the files hold, and returns their JSON.
 nlohmann::ordered_json add_other_kinds(const Observed& observed, Answer& answer) {
   nlohmann::ordered_json also = nlohmann::ordered_json::array();
   for (const trace::Kind kind : observed.found().kinds) {

@@ -1,4 +1,4 @@
-// flatline inspect of what a cluster has called dead.
+// flatline inspect for logs of alarms.
 
 #include <algorithm>
 #include <cmath>
@@ -44,7 +44,7 @@ report::PageTable table_of(const trace::AlarmLog& log) {
   const bool has_zones = std::any_of(log.alarms.begin(), log.alarms.end(),
                                      [](const trace::Alarm& alarm) { return !alarm.zone.empty(); });
   if (has_zones) table.columns.insert(table.columns.begin() + 2, "zone");
-  // The latest are those that people remember.
+  // Show the latest alarms, which people still remember.
   const std::size_t first = log.alarms.size() - std::min(log.alarms.size(), kMostRows);
   for (std::size_t i = first; i < log.alarms.size(); ++i) {
     const trace::Alarm& alarm = log.alarms[i];

@@ -21,12 +21,12 @@ struct Sender {
 
 // What is missing between the lowest number and the highest was lost.
 std::int64_t lost_of(const TraceScan& scan, std::int64_t distinct) {
-  // A ping counts its own, also those before the first answer and after the last.
+  // ping reports how many it sent, including those before the first answer and after the last.
   if (scan.facts.round_trip && scan.facts.sent_total) return *scan.facts.sent_total - distinct;
   return scan.distinct_span - scan.skipped - distinct;
 }
 
-// Half the gaps are shorter: lost heartbeats and silences do not change it.
+// The median gap, which lost heartbeats and silences hardly change.
 Duration usual_gap(std::vector<std::int64_t> gaps) {
   if (gaps.empty()) return {};
   const auto middle = gaps.begin() + static_cast<std::ptrdiff_t>(gaps.size() / 2);
@@ -58,7 +58,7 @@ Sender sender_of(const TraceInput& input, const TraceScan& scan) {
   return out;
 }
 
-// Times that only a clock since 1970 shows.
+// The first arrival in nanoseconds since 1970; nothing if the trace has no dates.
 std::optional<std::int64_t> since_1970(const TraceScan& scan) {
   constexpr std::int64_t kYear2001 = 978'307'200'000'000'000;
   if (scan.facts.since_1970) return scan.first.ns + *scan.facts.since_1970;
@@ -111,7 +111,7 @@ Inspected inspect_heartbeats(const std::vector<TraceInput>& files) {
   LocalInstant first = LocalInstant::never(), last = LocalInstant::before_all();
   std::int64_t duplicates = 0;
   for (const TraceInput& file : files) {
-    std::int64_t left_out = 0;  // of the whole file, whoever sent
+    std::int64_t left_out = 0;  // of the whole file, not of one sender
     for (const TraceInput& one : senders_of(file)) {
       const TraceScan scanned = scan(one);
       const Sender sender = sender_of(one, scanned);

@@ -18,12 +18,12 @@ double time_of(const report::Row& row) {
   return row.of(Measure::detection_mean).mean;
 }
 
-// Rows of one state, by their numbers.
+// The indices of two rows that are compared.
 struct RowPair {
   std::size_t own = 0, other = 0;
 };
 
-// The choice looks at times alone, so that it does not favour a setting that was lucky.
+// Pairs rows by detection time alone, so that a setting with few alarms by luck is not favoured.
 std::vector<RowPair> row_pairs_in(const report::Rows& all) {
   const std::vector<report::Row>& rows = all.rows;
   const auto takes_part = [](const report::Row& row) {

@@ -11,7 +11,7 @@
 namespace flatline::study {
 namespace {
 
-// What the files hold of a kind, as the object of a sentence. Empty if it is not worth telling.
+// Describes what the files hold of one kind, such as "15 pauses". Empty if it is not worth telling.
 std::string holding_of(const trace::Observations& found, trace::Kind kind) {
   if (kind == trace::Kind::alarms && found.alarms) {
     const std::int64_t alarms = alarms_in(*found.alarms);

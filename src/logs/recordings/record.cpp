@@ -19,8 +19,8 @@
 namespace flatline::study {
 namespace {
 
-// A node that stops is given up after the same wait as one that crashes. This is the mean wait by
-// the detector itself; nothing where members decide together.
+// The mean wait until a stopped or crashed node is given up, computed from the detector itself.
+// Nothing for a team, whose members decide together.
 std::optional<double> exact_wait_s(const scenario::Scenario& scenario) {
   if (scenario.team) return std::nullopt;
   const scenario::JudgedSetting& judged = scenario.detectors.front();
@@ -53,11 +53,11 @@ struct LongerWait {
   }
 
   double ran_s = 0, by_s = 0;
-  Duration spared{};  // the longest alarm
+  Duration spared{};  // the longest alarm that is spared
 };
 
-// The false alarms that a longer wait can spare: the longest of them, in the order of the log.
-// `threshold` becomes the length of the next one.
+// The longest of the false alarms that a longer wait can spare, in the order of the log.
+// `threshold` becomes the length of the longest alarm that is left out.
 std::vector<const trace::Alarm*> longest_alarms(const trace::AlarmLog& log, Duration& threshold) {
   std::vector<const trace::Alarm*> out = alarms_beyond(log, {});
   std::erase_if(out, [](const trace::Alarm* alarm) {
@@ -84,7 +84,7 @@ std::optional<Tail> tail_of_alarms(const trace::AlarmLog& log, double ran_s) {
   return tail;
 }
 
-// The tolerance as a few steps.
+// Approximates the tolerance curve by a few steps.
 std::vector<SilenceThreshold> thresholds_of(const Tolerance& tolerance) {
   constexpr double kSteps = 16;
   std::vector<SilenceThreshold> out;
@@ -114,7 +114,7 @@ std::optional<Blamed> blamed_in(const ByNode& by_node, std::int64_t nodes) {
   }
   if (out.name.empty() || !is_to_blame(out.alarms, out.all, nodes)) return std::nullopt;
   if (out.name.size() <= kLongestName) return out;
-  // The end of a path tells more than its beginning. A character of UTF-8 stays whole.
+  // Keep the end of a path, which tells more than its beginning. Do not split a UTF-8 character.
   std::size_t from = out.name.size() - (kLongestName - 3);
   while (from < out.name.size() && (out.name[from] & 0xC0) == 0x80) ++from;
   out.name.replace(0, from, "...");
@@ -206,7 +206,7 @@ struct Record::Parts {
     if (watches_leader)
       notes.emplace_back(
           "Only the leader is watched, so each node counts as if it had led all the time.");
-    // Heartbeats and pauses that nobody recorded are not known to have been calm.
+    // Time and nodes that were not recorded cannot count as calm.
     if (said.time || said.nodes)
       notes.emplace_back(
           "--in and --on are for logs of alarms; a recording shows itself how much was watched.");

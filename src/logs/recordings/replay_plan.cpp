@@ -16,15 +16,15 @@ namespace {
 
 using Texts = std::vector<std::string>;
 
-constexpr const char* kSource = "settings";  // names what the command line says, in problems
+constexpr const char* kSource = "settings";  // how error messages name the command line
 constexpr const char* kInterval = "/watch/push/interval";
 
 std::string label_in(const std::string& detector) {
   return detector.substr(0, detector.rfind('='));
 }
 
-// One sender and one monitor, with the detectors that are asked for. Interval and duration stand in
-// for what the trace will tell.
+// One sender and one monitor, with the requested detectors. The interval and the duration are
+// placeholders for the values of the trace.
 scenario::Document document_of(const Texts& detectors) {
   std::string entries;
   for (const std::string& text : detectors) {
@@ -45,7 +45,7 @@ scenario::Document document_of(const Texts& detectors) {
 // The document while settings are written into it.
 struct Written {
   scenario::Document document;
-  Texts names;  // that can be set
+  Texts names;  // the names that can be set
   std::set<std::string> places;
 };
 
@@ -79,7 +79,7 @@ bool takes_duration(const std::string& place) {
   });
 }
 
-// An axis whose bare numbers are in `unit`, if that is given and durations stand there.
+// Appends `unit` to the bare numbers of an axis over durations.
 std::string axis_in_unit(const std::string& text, const std::string& unit,
                          const scenario::Document& document) {
   const std::size_t equals = text.find('=');
@@ -101,8 +101,8 @@ std::string axis_in_unit(const std::string& text, const std::string& unit,
   return out;
 }
 
-// Writes `value` wherever `key` stands. Only detectors and the nominal interval can be set: all
-// else is what the trace says. A bare number for a duration is in `unit`, if that is given.
+// Writes `value` wherever `key` stands. Only detectors and the nominal interval can be set, because
+// the trace determines the rest. A bare number for a duration gets `unit`, if there is one.
 void write(Written& written, const std::string& key, const std::string& value,
            const std::string& unit, const std::string& source) {
   const auto places = written.document.places(key);
@@ -123,7 +123,7 @@ void write(Written& written, const std::string& key, const std::string& value,
   }
 }
 
-// Every parameter that must be given and is not.
+// Fails with a list of all required parameters that are missing.
 void require_parameters(const Written& written, const Texts& detectors) {
   Problems missing;
   for (std::size_t i = 0; i < detectors.size(); ++i) {
@@ -188,7 +188,7 @@ Judged judged_of(const ReplayRequest& asked) {
   for (const std::string& given : request.axes) {
     const std::string text = axis_in_unit(given, request.unit, written.document);
     const auto axis = value_or_fail(scenario::parse_axis(text), kUsage);
-    // A parameter that must be given is, by its axis.
+    // Write the first value, so that an axis can supply a required parameter.
     write(written, axis.name, axis.values.front(), "", "--axis " + text);
     written.document = value_or_fail(scenario::with_axis(written.document, text, "--axis"), kUsage);
   }

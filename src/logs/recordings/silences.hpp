@@ -18,7 +18,7 @@ namespace flatline::study {
 struct Silence {
   Duration from{}, to{};
   std::size_t node = 0;
-  double chance = 1;  ///< That it makes a false alarm.
+  double chance = 1;  ///< The probability that it makes a false alarm.
 };
 
 /// REQUIRES: they are in the order of their ends.
@@ -40,22 +40,22 @@ class Silences {
   /// Throws Failure. REQUIRES: the files hold pauses or heartbeats.
   explicit Silences(const Observed& observed);
 
-  /// What the scenario's first detector does with the recorded heartbeats. Nothing if these are not
-  /// the scenario's heartbeats, or too few for the detector.
+  /// Replays the recorded heartbeats through the scenario's first detector. Nothing if the scenario
+  /// has another interval or protocol, or if the detector needs more heartbeats.
   [[nodiscard]] std::optional<Alarming> replayed(const scenario::Scenario& scenario) const;
-  /// The same if each silence was a stop of its node.
+  /// The false alarms if each silence is taken as a stop of its node.
   [[nodiscard]] Alarming as_stops(const Tolerance& tolerance) const;
   /// The longest silences, in the order of their ends.
   [[nodiscard]] const std::vector<Silence>& longest() const { return longest_; }
-  /// The same as stops. Nothing if there are too few.
+  /// The longest silences as lengths of stops. Nothing if there are too few.
   [[nodiscard]] std::optional<Tail> tail() const;
 
   [[nodiscard]] const std::vector<Node>& nodes() const { return nodes_; }
   [[nodiscard]] const WatchedDays& days() const { return days_; }
   [[nodiscard]] const std::string& form() const { return form_; }
-  /// Shorter stops need not show in the recorded heartbeats.
+  /// The longest interval of any sender. A shorter stop need not show in the heartbeats.
   [[nodiscard]] Duration coarsest() const { return coarsest_; }
-  /// Senders with a single heartbeat are left out.
+  /// The number of senders that were left out because they have a single heartbeat.
   [[nodiscard]] std::int64_t heard_once() const { return heard_once_; }
 
  private:

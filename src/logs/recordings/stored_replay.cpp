@@ -63,7 +63,8 @@ std::vector<StoredFile> files_in(const Json& replay) {
                      "replay writes them");
 }
 
-// flatline 0.1.0 kept the detectors of a replay, beside a link that nothing happens to.
+// flatline 0.1.0 stored a replay as its detectors and a faultless link. Simulating that would
+// mislead.
 void refuse_earlier_replay(const std::string& path, const Json& scenario) {
   const auto text = [&](const char* key) {
     return scenario.contains(key) && scenario[key].is_string() ? scenario[key].get<std::string>()

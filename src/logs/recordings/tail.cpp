@@ -43,7 +43,7 @@ TailPosterior::TailPosterior(Tail tail) : tail_(std::move(tail)) {
 double TailPosterior::cautious_count(const std::vector<SilenceThreshold>& thresholds) const {
   constexpr double kSure = 0.93, kLogisticOfNormal = 1.7, kLogRange = 60;
   constexpr int kHalvings = 24;
-  // The number of silences in the tail is uncertain too: its logarithm is about normal.
+  // The number of silences in the tail is uncertain too. Its logarithm is about normal.
   const double silences = static_cast<double>(tail_.lengths.size()) + tail_.burst_size / 2;
   const double steepness = kLogisticOfNormal * std::sqrt(silences / tail_.burst_size);
   std::vector<double> log_counts;

@@ -1,19 +1,19 @@
 #pragma once
-// How many silences outlast a length that a record is too short to show.
+// Extrapolates the tail of a record's silences to lengths that the record is too short to show.
 
 #include <cstddef>
 #include <vector>
 
 namespace flatline::study {
 
-/// A tail is fitted to so many of the longest silences.
+/// A tail is fitted to this many of the longest silences.
 inline constexpr std::size_t kSilencesOfTail = 50;
 
 /// The longest silences of a record, in seconds.
 struct Tail {
   double threshold = 0;         ///< > 0
   std::vector<double> lengths;  ///< None is below the threshold, and there is one at least.
-  double burst_size = 1;        ///< So many of them tell as much as one that comes alone.
+  double burst_size = 1;        ///< This many correlated silences count as one independent one.
 };
 
 /// A silence that is longer than `length` adds `chance` to the false alarms.

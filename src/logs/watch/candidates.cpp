@@ -20,7 +20,7 @@ bool has_parameter(const std::string& detector, const std::string& name) {
                      [&](const auto& one) { return one.name == name; });
 }
 
-// What the key is called for this detector; empty if it is another's.
+// The key without the detector's prefix; empty if the key does not apply to this detector.
 std::string own_name(const std::string& key, const std::string& detector,
                      const std::vector<std::string>& all) {
   if (const std::size_t dot = key.find('.'); dot != std::string::npos)

@@ -16,9 +16,9 @@ struct WatchedCandidate {
 
 struct WatchedCandidates {
   std::vector<sim::JudgedSetting> settings;
-  /// One for each of sim::rows_of(settings); that of a second verdict has "state": "dead".
+  /// One for each of sim::rows_of(settings). The row for `dead_after` has "state": "dead".
   std::vector<WatchedCandidate> rows;
-  Duration interval{};  ///< Of the senders, as given; 0: not.
+  Duration interval{};  ///< The senders' interval; 0 if the user gave none.
 };
 
 /// Throws Failure(kUsage).

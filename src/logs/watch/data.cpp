@@ -1,5 +1,5 @@
-// The scoreboard for scripts and for Prometheus. Texts are joined, because a document with ten
-// thousand senders would take longer to build than their heartbeats take to judge.
+// The scoreboard for scripts and for Prometheus. The text is built directly, because a JSON tree
+// for ten thousand senders takes longer to build than their heartbeats take to judge.
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -23,7 +23,7 @@ std::string seconds_text(Duration time) {
   return format_number(time.seconds(), kDigits);
 }
 
-// An object that is still open, up to its count of false alarms.
+// The start of a JSON object, up to the value of "false_alarms".
 std::string json_head(const WatchedCandidate& candidate) {
   std::string out = "{\"detector\":" + in_quotes(candidate.detector);
   for (const auto& [name, value] : candidate.settings)
@@ -51,7 +51,7 @@ std::string label_of(std::string name, const std::string& value) {
       name.begin(), name.end(), [](char c) { return (c < 'a' || c > 'z') && (c < '0' || c > '9'); },
       '_');
   name += "=\"";
-  // Prometheus takes UTF-8 only, and JSON has replaced what is none.
+  // Prometheus takes only UTF-8. The round trip through JSON replaces invalid bytes.
   for (const char c : nlohmann::json::parse(in_quotes(value)).get<std::string>()) {
     if (c == '\\' || c == '"' || c == '\n') name += '\\';
     name += c == '\n' ? 'n' : c;

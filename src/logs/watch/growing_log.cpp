@@ -32,8 +32,8 @@ GrowingLog::GrowingLog(const std::string& path, std::function<bool()> between)
       between_(std::move(between)),
       taken_(kLargestPiece + 1) {}
 
-// Text without zero bytes, and with lines that can be read. A log that is emptied under a writer
-// that does not append begins with zeros, and so may the part behind a crash.
+// Removes zero bytes from text, and cuts lines that are too long. Zeros appear after a crash, and
+// when a log is truncated while its writer does not append.
 std::string_view GrowingLog::cleaned(std::string_view piece) {
   constexpr std::size_t kLongest = trace::LineReader::kLongestLine - 64;  // leaves room for a stamp
   constexpr std::size_t kFront = 16;
@@ -104,7 +104,7 @@ std::string GrowingLog::copy_of_beginning() {
   bool within_line = false;
   std::string text = prepared_beginning(within_line);
   const std::size_t last_end = text.rfind('\n');
-  // A document may end without a line end, and what is no text has none.
+  // A JSON document may end without a newline, and binary data has no lines.
   const bool is_whole = ended() || text.find('\0') != std::string::npos ||
                         last_end == std::string::npos || text.substr(last_end) == "\n}" ||
                         text.substr(last_end) == "\n]";

@@ -1,6 +1,6 @@
 #pragma once
-// The log that is watched. Its beginning is kept, because how a log is read depends on many of its
-// lines: until enough have come, each reading starts anew.
+// The log that is watched. Recognising its format takes many lines. So its beginning is kept, and
+// is read anew until enough lines have come.
 
 #include <cstdint>
 #include <cstdio>
@@ -20,19 +20,19 @@ class GrowingLog : public trace::Feed {
   /// `between` is called several times a second while read() waits or reads; false ends the log.
   GrowingLog(const std::string& path, std::function<bool()> between);
 
-  /// Adds what has come to the beginning; whether anything had. Throws Failure.
+  /// Adds new input to the beginning, and returns whether there was any. Throws Failure.
   bool gather();
   void wait() { follower_.wait(); }
   [[nodiscard]] bool ended() const { return follower_.ended(); }
   [[nodiscard]] std::int64_t now() const { return follower_.now(); }
-  /// The beginning as it has come.
+  /// The beginning, without added time stamps.
   [[nodiscard]] const std::string& beginning() const { return beginning_; }
 
-  /// Whether each line gets the time at which it came in front.
+  /// Whether each line is prefixed with the time at which it came.
   void set_stamps(bool stamps) { stamps_ = stamps; }
   [[nodiscard]] bool stamps() const { return stamps_; }
-  /// The path of a copy of the beginning, without a last line that is still being written. It holds
-  /// until the next call.
+  /// The path of a copy of the beginning, without an unfinished last line. The path is valid until
+  /// the next call.
   std::string copy_of_beginning();
 
   /// Gives the beginning, and then all that comes.
@@ -64,7 +64,7 @@ class GrowingLog : public trace::Feed {
   std::optional<bool> is_text_;  // known from the first byte that is not zero
   std::string cleaned_;
   std::size_t line_length_ = 0;  // of the last line so far
-  bool is_document_ = false;     // the last line may be one
+  bool is_document_ = false;     // the last line may be a JSON document
   trace::OtherWords long_lines_;
   std::vector<std::int64_t> first_lines_;
   bool is_read_ = false, within_line_ = false, is_stopped_ = false, is_capture_ = false;

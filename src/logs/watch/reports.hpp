@@ -11,11 +11,11 @@ namespace flatline::study {
 /// What a report needs beside the scoreboard.
 struct WatchContext {
   std::int64_t since_1970 = 0;      ///< To be added to the log's times.
-  std::int64_t lines_left_out = 0;  ///< That may have been heartbeats.
+  std::int64_t lines_left_out = 0;  ///< Skipped lines that may have been heartbeats.
   std::vector<std::string> notes;
 };
 
-// Each ends with a line end. REQUIRES: a heartbeat has come.
+// Each report ends with a newline. REQUIRES: a heartbeat has come.
 std::string watch_table(const Scoreboard& board, const WatchContext& context, std::size_t width);
 std::string watch_line(const Scoreboard& board, const WatchContext& context);
 std::string watch_json(const Scoreboard& board, const WatchContext& context);
@@ -25,7 +25,7 @@ std::string watch_metrics(const Scoreboard* board);
 
 /// A time of the log: in UTC if the log has dates, else how long after its beginning.
 std::string time_in_log(const Scoreboard& board, const WatchContext& context, LocalInstant at);
-/// That the log was off, and for how long.
+/// A sentence on how often and how long the log was off.
 std::string off_text(const Scoreboard& board);
 /// "timeout=5s"; with the detector's name where there are several.
 std::string name_of(const WatchedCandidates& candidates, std::size_t row);

@@ -14,7 +14,7 @@ constexpr std::size_t kMostSenders = 100'000;
 // Losses do not explain that several senders are silent for so long at once.
 constexpr Duration kLeastOff = seconds(10);
 constexpr std::int64_t kLeastIntervalsOff = 5;
-// A prime, so that the sample does not keep step with what recurs.
+// A prime, so that the sample does not align with periodic events.
 constexpr std::int64_t kSampleEvery = 17;
 
 }  // namespace
@@ -52,7 +52,7 @@ void Scoreboard::advance(LocalInstant at, std::size_t place, bool begins_file) {
     const Duration least = off_after_.value_or(std::max(kLeastOff, usual * kLeastIntervalsOff));
     // The silence of the only sender is its own, unless a new file shows that the log was off.
     const bool are_several = other_heard_at_ && now_ - *other_heard_at_ <= least;
-    // Long gaps that follow each other are a slower beat.
+    // Consecutive long gaps mean a longer interval, not an outage of the log.
     const bool was_regular = !long_gap_ended_ || now_ - *long_gap_ended_ > least;
     if (usual.ns > 0 && gap > least && ((are_several && was_regular) || begins_file)) {
       offs_.push_back({now_, at});
@@ -69,8 +69,8 @@ void Scoreboard::advance(LocalInstant at, std::size_t place, bool begins_file) {
   now_ = at;
 }
 
-// A heartbeat may have come at any time while the log was off, so the longest piece of the silence
-// counts, and at least a usual gap.
+// The sender's silence without the times in which the log was off. A heartbeat may have come during
+// any of them, so only the longest piece counts, and at least a usual gap.
 Duration Scoreboard::silence_before(LocalInstant at, Sender& sender) const {
   LocalInstant from = sender.last;
   Duration longest{};
@@ -84,7 +84,7 @@ Duration Scoreboard::silence_before(LocalInstant at, Sender& sender) const {
   return std::min(std::max(longest, at - from), at - sender.last);
 }
 
-// `silence` is what is left of the time since the sender's last heartbeat.
+// `silence` is the time since the sender's last heartbeat, as silence_before() counts it.
 void Scoreboard::count(std::size_t place, const sim::Arrival& beat, LocalInstant at,
                        Duration silence) {
   Sender& sender = senders_[place];
@@ -138,7 +138,7 @@ void Scoreboard::take(const trace::Arrival& arrival, const std::string& name, bo
   if (sender.arrived > 0) {
     if (const Duration left_out = arrival.at - sender.last - silence; left_out.ns > 0) {
       sender.left_out += left_out;
-      // Detectors that expect a heartbeat by its number must not miss those of that time either.
+      // Skip the sequence numbers of that time too, or some detectors would count them as lost.
       const double steps =
           silence.seconds() / std::max(sender.usual_gap(), nanoseconds(1)).seconds();
       const std::int64_t kept = std::max<std::int64_t>(1, std::llround(steps));

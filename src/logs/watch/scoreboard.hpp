@@ -35,11 +35,11 @@ class Scoreboard {
 
   /// Of one candidate over all senders.
   struct Total {
-    /// Both lack the silences that are so long that they count as crashes.
+    /// Both tallies exclude silences that are long enough to count as crashes.
     AlarmTally alarms;
-    AlarmTally with_common;        ///< As if the log had been on whenever that is only guessed.
-    double waited_s = 0;           ///< Sum over the sample of heartbeats.
-    std::vector<double> too_long;  ///< By target: waits of the sample that are beyond it.
+    AlarmTally with_common;  ///< Also counts the times in which the log is only guessed to be off.
+    double waited_s = 0;     ///< Sum over the sample of heartbeats.
+    std::vector<double> too_long;  ///< For each target, the sampled waits that exceed it.
   };
 
   /// REQUIRES: `candidates` and `targets` outlive this.
@@ -66,10 +66,10 @@ class Scoreboard {
   [[nodiscard]] LocalInstant now() const { return now_; }
   [[nodiscard]] std::size_t times_off() const { return offs_.size(); }
   [[nodiscard]] Duration time_off() const { return time_off_; }
-  /// Where only a common silence of all senders suggests that the log was off, that is believed
-  /// once. If it happens again, upper bounds count these silences.
+  /// A silence of all senders is taken once as a sign that the log was off. If it recurs, this is
+  /// true, and upper bounds count these silences.
   [[nodiscard]] bool counts_common() const { return times_guessed_ > 1; }
-  /// The time of senders that was left out on such a guess.
+  /// The time that was left out on such a guess, summed over senders.
   [[nodiscard]] double guessed_s() const { return guessed_s_; }
   /// The judged time of senders in silences that count as crashes.
   [[nodiscard]] double crashed_s() const { return crashed_s_; }
@@ -95,15 +95,15 @@ class Scoreboard {
   std::vector<Total> totals_;
   double sampled_ = 0;
   LocalInstant first_{}, now_{};
-  std::size_t newest_ = 0;                      // who was heard at now_
+  std::size_t newest_ = 0;                      // the sender that was heard at now_
   std::optional<LocalInstant> other_heard_at_;  // the last heartbeat of anybody else
   std::optional<LocalInstant> long_gap_ended_;
   std::vector<Off> offs_;
   Duration time_off_{};
   std::size_t times_guessed_ = 0;
-  LocalInstant guessed_from_ = LocalInstant::before_all();  // the last such silence
+  LocalInstant guessed_from_ = LocalInstant::before_all();  // the start of the last guess
   double guessed_s_ = 0, crashed_s_ = 0;
-  WatchedDays absent_;  // negative
+  WatchedDays absent_;  // the times of crashes, with a negative weight
 };
 
 }  // namespace flatline::study

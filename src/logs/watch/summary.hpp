@@ -12,21 +12,21 @@ namespace flatline::study {
 struct WatchSummary {
   struct Row {
     std::int64_t alarms = 0;
-    std::optional<double> wait_s;        ///< After a heartbeat, on average.
+    std::optional<double> wait_s;        ///< The mean wait after a heartbeat.
     std::optional<double> most_monthly;  ///< For a sender: the upper end of the 95 % interval.
     bool is_fast_enough = true;
     bool can_promise = false;
-    double still_s = 0;  ///< So long it has to stay quiet before it can; 0 if that is not known.
+    double still_s = 0;  ///< The quiet time that a promise still needs; 0 if unknown.
   };
 
   std::vector<Row> rows;
   std::int64_t arrived = 0;
   double judged_s = 0;   ///< Of all senders together.
   double longest_s = 0;  ///< The same of the sender that was judged longest.
-  std::size_t cold = 0;  ///< Senders of which nothing counts yet.
+  std::size_t cold = 0;  ///< Senders whose detectors are still warming up.
   const Scoreboard::Sender* most_silent = nullptr;
-  std::vector<const Scoreboard::Sender*> silent_now;  ///< For far longer than is usual.
-  bool has_limit = false;                             ///< On false alarms.
+  std::vector<const Scoreboard::Sender*> silent_now;  ///< Silent far longer than usual.
+  bool has_limit = false;                             ///< A target limits false alarms.
   std::optional<std::size_t> best;  ///< The fastest row that can promise the targets.
 };
 

@@ -15,9 +15,9 @@
 namespace flatline::study {
 namespace {
 
-// What cannot be followed is read again whenever it has grown, up to this size.
+// A log that cannot be read incrementally is read again whenever it has grown, up to this size.
 constexpr std::size_t kLargestDocument = std::size_t{64} << 20;
-// A reading is followed by a rest so many times as long.
+// After reading the beginning, rest this many times as long as the reading took.
 constexpr std::int64_t kRestFactor = 60;
 
 constexpr Duration kFarAhead = hours(1);
@@ -63,7 +63,7 @@ class Watcher {
     return watch_table(*board_, context_, request_.width ? request_.width() : layout::kUsualWidth);
   }
 
-  // Serves Prometheus and the screen; whether the watch goes on.
+  // Serves Prometheus and redraws the screen. Returns whether the watch goes on.
   bool look_around() {
     if (server_)
       server_->serve([&] { return watch_metrics(has_heartbeats() ? &*board_ : nullptr); });
@@ -76,7 +76,8 @@ class Watcher {
     return !request_.is_stopped();
   }
 
-  // Reads the beginning again and again; whether the log can be followed from there.
+  // Reads the beginning until its format is sure. Returns whether the log can be followed from
+  // there.
   bool learn() {
     std::size_t read = 0;
     std::int64_t read_at = 0;
@@ -110,7 +111,7 @@ class Watcher {
     return trace::ArrivalReader::open(log_.copy_of_beginning(), request_.columns);
   }
 
-  // More lines may mend what is wrong with few.
+  // A problem is not final while more lines may still resolve it.
   void read_beginning(bool is_last, bool is_enough) {
     Result<trace::ArrivalReader> reader = open_beginning();
     std::optional<Problem> problem = reader ? judge(reader.value()) : reader.problems().front();
@@ -170,7 +171,7 @@ class Watcher {
     is_changed_ = true;
   }
 
-  // A heartbeat that is dated far ahead counts if the next one follows it there.
+  // A heartbeat that is dated far ahead counts only if the next one confirms the jump.
   void settle(const Heard& ahead, const Heard& next, const trace::ArrivalReader& reader) {
     if (ahead.arrival.at - next.arrival.at <= kFarAhead) return take(ahead, reader);
     Problem problem = file_problem(name_, "its time is far ahead of the lines around it");
@@ -185,7 +186,7 @@ class Watcher {
     take_notes(reader);
   }
 
-  // Reports the minute that this heartbeat is beyond, and gives the end of the next.
+  // Reports the minute that ended before this heartbeat, and returns the end of the current one.
   LocalInstant end_minute(const trace::Arrival& arrival, const trace::ArrivalReader& reader) {
     if (!arrival.sent) refuse_send_times(candidates_.settings);
     take_notes(reader);

@@ -14,7 +14,7 @@
 namespace flatline::study {
 namespace {
 
-// A name from a log must not steer the terminal.
+// A name from a log must not send control characters to the terminal.
 std::string harmless(std::string text) {
   std::replace_if(
       text.begin(), text.end(), [](char c) { return (c >= 0 && c < ' ') || c == '\x7f'; }, '?');
@@ -84,7 +84,7 @@ std::string off_text(const Scoreboard& board) {
 }
 
 std::string time_in_log(const Scoreboard& board, const WatchContext& context, LocalInstant at) {
-  // No clock that counts from its own start has run for twenty years.
+  // A time beyond twenty years counts from 1970, because no machine has been up for so long.
   constexpr std::int64_t kTwentyYearsNs = 630'000'000 * std::int64_t{1'000'000'000};
   if (board.first().ns + context.since_1970 > kTwentyYearsNs)
     return trace::in_utc(at.ns + context.since_1970);

@@ -1,6 +1,6 @@
 #pragma once
-// Troubles whose false alarms follow from a formula: each as a scenario writes it, beside what it
-// does to a simple timeout. Seconds throughout.
+// Faults whose false alarms follow from a formula. Each has its text for a scenario, and its rate
+// for a simple timeout. All times are in seconds.
 
 #include <algorithm>
 #include <cmath>
@@ -65,16 +65,15 @@ struct KnownFault {
   std::string push = {};  ///< What it needs among the settings of heartbeats.
 };
 
-/// Pr(a trouble in which no heartbeat arrives, and after which they go on at their old times, makes
-/// at least `slots` heartbeats miss in a row).
+/// The chance that a fault makes at least `slots` heartbeats in a row go missing. No heartbeat
+/// arrives during the fault, and later ones keep their schedule.
 inline double misses(const Length& length, double interval, double slots) {
   return oracle::false_suspicion_from_pause(length.law, interval, slots * interval,
                                             AfterPause::skips_to_grid);
 }
 
-/// Pr(one trouble makes a false alarm). Lost heartbeats before and after it lengthen the silence:
-/// so many on both sides have the chances of a geometric law. Left out is what losses do alone at
-/// that moment, which is as rare as a whole timeout of them.
+/// The chance that one fault makes a false alarm. Lost heartbeats before and after it lengthen the
+/// silence, and their numbers are geometric. False alarms from losses alone are left out.
 inline double alarms_of_one(const Length& length, const Beats& beats, double timeout,
                             AfterPause after) {
   const double eta = beats.interval, lost = beats.loss;
@@ -97,7 +96,7 @@ inline double alarms_of_one(const Length& length, const Beats& beats, double tim
   return sum;
 }
 
-/// Of a trouble that comes so long after the last one has ended.
+/// The rate of a fault that begins a given time after the last one has ended.
 inline Monthly monthly_of(double distance, const Length& length, AfterPause after) {
   return [=](const Beats& beats, double timeout) {
     return kMonth / (distance + length.mean) * alarms_of_one(length, beats, timeout, after);
@@ -179,13 +178,13 @@ inline Link slow(double mean_delay, double loss = 0) {
   return link_of(delay.text, delay.law, loss);
 }
 
-/// Whose bad times are the same for all nodes, or each node's own.
+/// A link whose bursts of loss are shared by all nodes, or separate for each node.
 enum class Whose : std::uint8_t { shared, own };
 inline std::string text_of(Whose whose) {
   return whose == Whose::shared ? R"(,"shared":"uplink"}}})" : "}}}";
 }
 
-/// Bad times of random length, in which a part is lost.
+/// Bursts of random length, in which a share of the heartbeats is lost.
 inline Link bad_times(double good, double bad, double loss_bad, Whose whose, double loss_good = 0) {
   return {
       R"({"loss":{"gilbert_elliott":{"good_mean":)" + quoted(good) + R"(,"bad_mean":)" +
@@ -198,8 +197,8 @@ inline Link bad_times(double good, double bad, double loss_bad, Whose whose, dou
       }};
 }
 
-/// Bad times of one length at fixed distances. Of n heartbeats the first and each that follows one
-/// that arrived may begin k losses in a row: p^k (1 + (n - k) (1 - p)) false alarms.
+/// Bursts of one length at fixed distances. Among n heartbeats, a run of k losses can begin at the
+/// first, or after any that arrived. That gives p^k (1 + (n - k) (1 - p)) false alarms.
 inline Link bad_evenings(double good, double bad, double loss_bad, Whose whose) {
   return {R"({"loss":{"alternating":{"good":)" + quoted(good) + R"(,"bad":)" + quoted(bad) +
               R"(,"loss_bad":)" + format_number(loss_bad) + text_of(whose),

@@ -68,8 +68,8 @@ std::vector<World> bad_hours() {
   };
 }
 
-// Timeouts that are whole multiples of the interval, where heartbeats come at their deadline. What
-// is allowed would be passed even if half of those were in time.
+// Timeouts that are whole multiples of the interval, so that heartbeats come at their deadline. The
+// limit would be exceeded even if half of those heartbeats were in time.
 std::vector<World> ties() {
   return {
       asked("1 % lost, whole seconds", 1, 1, steady(0.01), {}, "20/month", multiples(1, 2, 10)),

@@ -18,21 +18,20 @@ struct World {
   std::vector<double> timeouts = {};  ///< To choose from; empty: any.
   double within = 0;                  ///< Seconds in which crashes shall be noticed; 0: not asked.
 
-  /// False alarms of one node in a month: those of all troubles together, since they hardly ever
-  /// meet. A heartbeat that comes exactly at its deadline is late: the least spread of delays makes
-  /// it so.
+  /// False alarms per node and month. The rates of the faults add up, because faults hardly ever
+  /// overlap. A heartbeat that is due exactly at its deadline is late, as any jitter would make it.
   [[nodiscard]] double monthly(double timeout) const;
-  /// What is allowed of them.
+  /// The limit on that rate.
   [[nodiscard]] double allowed() const;
   /// The shortest timeout that keeps to it.
   [[nodiscard]] double best_timeout() const;
   /// Whether some timeout keeps to all that is asked.
   [[nodiscard]] bool can_be_met() const;
-  /// As a file has it.
+  /// The text of the scenario file.
   [[nodiscard]] std::string scenario() const;
 };
 
-/// Every fourth one has another kind of trouble: together they are a sample of all.
+/// Every fourth world has another kind of fault, so those worlds are a sample of all.
 const std::vector<World>& worlds();
 
 }  // namespace flatline::study::known

@@ -17,11 +17,11 @@ namespace flatline::study::known {
 namespace {
 
 struct Reply {
-  bool is_met = false;   // it says so
-  bool is_none = false;  // it says that no setting will do
+  bool is_met = false;   // the answer says that the targets are met
+  bool is_none = false;  // the answer says that no setting will do
   double timeout = 0;
   double p99 = 0;    // detection time, which moves with the timeout
-  double cpu_s = 0;  // that the answer took
+  double cpu_s = 0;  // the time that the answer took
 };
 
 sweep::Plan plan_of_world(const World& world, std::uint64_t seed) {
@@ -62,9 +62,9 @@ Reply ask(const World& world, std::uint64_t seed) {
 // How the answers of many tunes stand to the truth.
 struct Score {
   int answers = 0;
-  int met = 0;   // by their own words
-  int held = 0;  // of those, in truth
-  int near = 0;  // to the best setting; or they say that there is none, and there is none
+  int met = 0;   // answers that claim to meet the targets
+  int held = 0;  // those of them that really do
+  int near = 0;  // answers near the best setting, or rightly without any
 };
 
 void judge(const World& world, const Reply& reply, Score& score) {
