@@ -19,16 +19,16 @@ namespace flatline::study {
 /// A configuration file, or a folder with some.
 struct ConfigFile {
   std::string name;  ///< As the user wrote it.
-  std::string path;  ///< Where it can be read.
+  std::string path;  ///< The path to open.
 };
 
-/// What the cluster has really done.
+/// Logs or recordings of what the cluster has really done.
 struct EvidenceInput {
   std::vector<TraceInput> files;
   AlarmInput alarms;
   std::optional<Duration> time;       ///< How long it was watched, if the log does not show it.
-  std::optional<std::int64_t> nodes;  ///< The same for how many nodes.
-  /// The names of those files that stood among the configurations.
+  std::optional<std::int64_t> nodes;  ///< The number of nodes, if the log does not show it.
+  /// The evidence files that the user listed among the configurations.
   std::vector<std::string> misplaced = {};
   /// The files and their options, as a command line has them.
   std::string arguments = {};
@@ -36,14 +36,14 @@ struct EvidenceInput {
 
 struct CheckRequest {
   std::vector<ConfigFile> files;
-  std::vector<ConfigFile> against;        ///< Before a change; empty: there was none.
+  std::vector<ConfigFile> against;        ///< The files before a change; may be empty.
   std::optional<systems::System> system;  ///< Nothing: all products that the files configure.
   std::vector<std::string> set;           ///< KEY=VALUE; they win over the files.
   std::string seed;
   std::vector<scenario::Target> targets;
   EvidenceInput evidence;
   std::function<sweep::ExecuteOptions(const sweep::Plan&)> execute;
-  /// Before anything is simulated: the product, and how many of its nodes are watched at once.
+  /// Is called before anything is simulated, with the product and its number of watched nodes.
   std::function<void(const systems::System&, std::size_t)> on_product;
   std::vector<systems::Silence> survives = {};  ///< Further targets: each must make no false alarm.
   /// For the command that the answer proposes: the targets and --system as the user typed them.
@@ -51,10 +51,10 @@ struct CheckRequest {
   bool is_explained = false;  ///< The details are shown, so the steps after a crash are simulated.
 };
 
-/// In the order in which one spoils the whole.
+/// From best to worst. The worst part decides the whole.
 enum class Promise : std::uint8_t { held, cannot_tell, broken };
 
-/// Something that is not held, at the line that it is about.
+/// A promise that is not held, with the line that it concerns.
 struct Complaint {
   Promise promise = Promise::broken;
   std::string sentence, file;
@@ -64,14 +64,14 @@ struct Complaint {
 struct Checked {
   Promise promise = Promise::held;
   Answer answer;
-  std::string sentence;  ///< For the colleague who made the change.
-  std::string file;      ///< The line that it is about.
+  std::string sentence;  ///< The verdict and its reason.
+  std::string file;      ///< With `line`: where the deciding setting stands.
   int line = 1;
   std::vector<Complaint> complaints = {};  ///< Of all products, conflicts and stacks; worst first.
 };
 
-/// Reads the settings, simulates them, and holds them, their neighbours and the evidence against
-/// the targets. Throws Failure.
+/// Reads the settings and simulates them. Judges them, their conflicts and the evidence by the
+/// targets. Throws Failure.
 Checked check(const CheckRequest& request);
 
 /// Whether a file that was given as a configuration is a log or a recording.

@@ -10,9 +10,9 @@
 
 namespace flatline::study {
 
-/// The rules for the targets on false alarms. `nodes` are watched at once; the rules count them
-/// themselves, so the number only decides what is said of how soon they fire. Throws
-/// Failure(kUsage) if there is no such target, or no metric of the product is known.
+/// The rules for the targets on false alarms. The rules count the nodes themselves, so `nodes` only
+/// affects the description of how soon they fire. Throws Failure(kUsage) if there is no such
+/// target, or if no metric of the product is known.
 std::string prometheus_rules(const systems::System& system,
                              const std::vector<scenario::Target>& targets, std::size_t nodes);
 

@@ -23,13 +23,13 @@ class Follower {
     std::size_t size = 0;
     bool begins_file = false;  ///< The log was rotated, and these are the first bytes since.
   };
-  /// Takes what is there now, and does not wait.
+  /// Reads the bytes that are available, without waiting.
   Result<Taken> take(char* to, std::size_t room);
   /// Waits for more, a tenth of a second at most.
   void wait();
   /// Whether a pipe was closed. A file never ends.
   [[nodiscard]] bool ended() const;
-  /// Nanoseconds since 1970, by a clock that is not set while the log is followed.
+  /// Nanoseconds since 1970. The clock is monotonic, so it ignores changes of the system time.
   [[nodiscard]] std::int64_t now() const;
 
  private:

@@ -20,7 +20,7 @@ class MetricsServer {
 
   /// "http://127.0.0.1:9464/metrics"
   [[nodiscard]] const std::string& url() const;
-  /// Does what can be done now; `text` is asked once for each scrape.
+  /// Serves all clients as far as possible without waiting. Calls `text` once for each scrape.
   void serve(const std::function<std::string()>& text);
 
  private:

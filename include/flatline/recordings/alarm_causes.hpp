@@ -1,5 +1,5 @@
 #pragma once
-// What in the files points to a cause of the alarms: a node, its pauses, an hour, a zone, a line.
+// Looks for causes of alarms in the files: a node, its pauses, an hour, a zone or a log line.
 
 #include <string>
 #include <vector>
@@ -19,11 +19,11 @@ struct AlarmCauses {
 /// `pauses`: what the same files tell of pauses.
 AlarmCauses alarm_causes(const trace::AlarmLog& log, const std::vector<trace::HostPauses>& pauses);
 
-/// Whether one of so many nodes has most of the alarms, and chance gives that to any of them in
-/// fewer than 1 of 100 records.
+/// Whether a node with `alarms` of `all` has the majority, beyond chance. Chance would give that to
+/// any of the `nodes` in fewer than 1 of 100 records.
 bool is_to_blame(double alarms, double all, std::int64_t nodes);
 
-/// A node as people are told it: a long id is shortened, and gets the name of the node's own log.
+/// A node's name for people. A long id is shortened, and gets the name of the node's own log.
 std::string node_text(const trace::AlarmLog& log, const std::string& node);
 
 }  // namespace flatline::study

@@ -1,6 +1,6 @@
 #pragma once
-// How a log of alarms is counted, and how much watching it stands for. `inspect`, `tune` and
-// `check` count alike.
+// How a log of alarms is counted, and how much time and how many nodes it covers. `inspect`, `tune`
+// and `check` count alike.
 
 #include <cstdint>
 #include <optional>
@@ -21,10 +21,10 @@ std::int64_t alarms_in(const trace::AlarmLog& log);
 bool tells_fates(const trace::AlarmLog& log);
 /// Whether it also tells the lengths of at least half of the false alarms.
 bool tells_lengths(const trace::AlarmLog& log);
-/// False alarms that no timeout spares.
+/// The false alarms that no timeout prevents.
 std::int64_t beyond_timeout_in(const trace::AlarmLog& log);
 
-/// The alarms that may be false and are left if those up to this length are spared; 0 spares none.
+/// The alarms that may be false, without those that ended within `spared`. With 0, all remain.
 std::vector<const trace::Alarm*> alarms_beyond(const trace::AlarmLog& log, Duration spared);
 /// REQUIRES: the alarms are of this log, in its order.
 AlarmTally tally_of(const trace::AlarmLog& log, const std::vector<const trace::Alarm*>& alarms);
@@ -33,7 +33,7 @@ WatchedDays days_of(const trace::AlarmLog& log);
 /// counts as a false alarm.
 Count count_beyond(const trace::AlarmLog& log, Duration spared);
 
-/// What the user says about the watching behind a log.
+/// The time and the nodes that the user states for a log.
 struct SaidExtent {
   std::optional<Duration> time;         ///< --in
   std::optional<std::int64_t> nodes;    ///< --on
@@ -43,15 +43,15 @@ struct SaidExtent {
 /// Throws Failure(kUsage) if the user says less than the files show.
 void require_extent(const SaidExtent& said, double seconds, std::int64_t nodes);
 
-/// How much watching a log of alarms stands for.
+/// The time and the nodes that a log of alarms covers.
 struct AlarmExtent {
   double seconds = 0;
-  std::int64_t nodes = 1;     ///< At least so many were watched.
+  std::int64_t nodes = 1;     ///< At least this many nodes were watched.
   bool is_of_leader = false;  ///< Only the leader is watched: `nodes` is 1.
   bool is_said = false;       ///< The user gave the number of nodes.
   bool knows_nodes = true;    ///< False if the log names sessions and the user gave no number.
 
-  /// How many false alarms the target allows in this watching.
+  /// How many false alarms the target allows for this time and these nodes.
   [[nodiscard]] double allowed(const scenario::Target& target) const;
   /// Whether allowed() is only a lower bound, because the number of nodes is not known.
   [[nodiscard]] bool may_allow_more(const scenario::Target& target) const;

@@ -1,5 +1,5 @@
 #pragma once
-// Logs, events and metrics of what a cluster has called dead.
+// Logs, events and metrics in which a cluster declares nodes dead.
 
 #include <optional>
 #include <string>
@@ -10,24 +10,24 @@
 
 namespace flatline::study {
 
-/// What the user says of his log. Without it the patterns of all products are tried.
+/// What the user says about a log. By default the patterns of all products are tried.
 struct AlarmInput {
   std::optional<systems::System> system;  ///< The product that wrote it.
   std::vector<std::string> down, up;      ///< Patterns of a log that no product's file knows.
-  std::optional<trace::Kind> kind = {};   ///< What to use of all that the files hold.
-  bool may_be_quiet = false;              ///< A log without an alarm is a record of none.
+  std::optional<trace::Kind> kind = {};   ///< Which kind of data to use if there are several.
+  bool may_be_quiet = false;              ///< Accepts a log without any alarm.
 };
 
-/// The patterns to read logs by. Throws Failure on one that is none.
+/// The patterns for reading logs. Throws Failure if a pattern is invalid.
 trace::AlarmWords alarm_words(const AlarmInput& input);
 
-/// Whether the file is such a log. Throws Failure(kInvalid) if it cannot be read.
+/// Whether the file is a log of alarms. Throws Failure(kInvalid) if it cannot be read.
 bool holds_alarms(const std::string& path, const trace::AlarmWords& words);
 
-/// What in the log points to a cause, a sentence each: one hour of the day, one node, one zone.
+/// One sentence for each likely cause of the alarms, such as an hour of the day, a node or a zone.
 std::vector<std::string> causes_in(const trace::AlarmLog& log);
 
-/// What a reader must know of how it was read, a sentence each.
+/// Sentences on how the log was read.
 std::vector<std::string> remarks_on(const trace::AlarmLog& log);
 
 /// "15 pauses", "1 pause"

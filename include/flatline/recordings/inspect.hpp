@@ -12,7 +12,7 @@ namespace flatline::study {
 
 /// Describes files that belong together. Throws Failure.
 Answer inspect(const std::vector<TraceInput>& files, const AlarmInput& alarms = {});
-/// The same of files that are read already. `lists_lines`: shows the lines that were taken.
+/// The same for files that are already read. `lists_lines` shows the lines that were used.
 Answer inspect(const Observed& observed, bool lists_lines);
 
 }  // namespace flatline::study

@@ -1,5 +1,5 @@
 #pragma once
-// What several traces tell beyond their pooled rows: how far they differ, and who beats whom.
+// What several traces tell beyond their pooled rows: how far they differ, and which detector wins.
 
 #include <string>
 #include <vector>
@@ -24,9 +24,9 @@ struct TraceResult {
 /// traces.csv: the rows of all traces, behind a column with the trace's name.
 results::Table traces_table(const std::vector<TraceResult>& traces);
 
-/// wins.csv: each setting against the slowest setting of each other detector that is not slower.
-/// Their false alarms are compared in the same stretches of all traces. The level of the intervals
-/// is so high that all comparisons together are wrong in one case of twenty at most.
+/// wins.csv: compares each setting with the slowest setting of each other detector that is at least
+/// as fast. Their false alarms are paired by stretch, over all traces. The intervals have a
+/// Bonferroni correction, so that all comparisons together have a confidence of 95 %.
 results::Table wins_table(const results::Table& pooled, const std::vector<TraceResult>& traces);
 
 /// For people: the least, the median and the most of each setting in traces.csv.

@@ -21,7 +21,8 @@ class Observed {
   [[nodiscard]] trace::Kind kind() const { return found_.kind(); }
   /// REQUIRES: found().alarms.
   [[nodiscard]] const trace::AlarmLog& alarms() const;
-  /// Each file of heartbeats, each host with pauses, or each matrix. They carry what was read.
+  /// One input for each file of heartbeats, each host with pauses, or each matrix. An input carries
+  /// the data that was already read.
   [[nodiscard]] std::vector<TraceInput> traces(trace::Kind of) const;
   /// Throws Failure(kInvalid) if kind() does not show what happened over time.
   void require_times() const;
@@ -33,7 +34,7 @@ class Observed {
   trace::Observations found_;
 };
 
-/// The doubts as scripts get them.
+/// The texts of the doubts for the JSON, without duplicates.
 std::vector<std::string> texts_of(const std::vector<trace::Doubt>& doubts);
 /// The doubts as sentences of an answer.
 std::vector<std::string> sentences_on(const std::vector<trace::Doubt>& doubts);

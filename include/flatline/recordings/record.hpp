@@ -15,18 +15,18 @@
 
 namespace flatline::study {
 
-/// A setting that is held against a record.
+/// A setting that is judged by a record.
 struct Tried {
   scenario::Scenario scenario;      ///< Its first detector, or its protocol, is the setting.
-  Tolerance tolerance;              ///< Of stops.
+  Tolerance tolerance;              ///< Which pauses it survives.
   std::optional<double> noticed_s;  ///< Simulated mean; nothing if no crash was noticed.
-  Duration back_after{};            ///< The product logs a node's return so much too late.
+  Duration back_after{};            ///< The delay with which the product logs a return.
 };
 
 class Record {
  public:
-  /// `product`: who judges; a log of alarms needs one. `ran`: the settings that are taken to have
-  /// written such a log; lines that name another one raise a doubt. Throws Failure.
+  /// A log of alarms needs `product`. `ran` has the settings that are taken to have written such a
+  /// log; lines that name another setting raise a doubt. Throws Failure.
   Record(std::shared_ptr<const Observed> observed, const std::optional<systems::System>& product,
          const SaidExtent& said, const std::vector<systems::System>& ran = {});
 
@@ -34,22 +34,23 @@ class Record {
   /// alarms; other records ignore it. A setting that waits longer never has more.
   [[nodiscard]] Count count(const Tried& setting, const Tried& ran) const;
 
-  /// A cautious estimate of the false alarms in so long a record, from the tail of the silences
-  /// that it shows. It serves where the record is too short for a proof, and it falls as the
-  /// setting waits longer. Nothing if the record has no tail to go by.
+  /// A cautious estimate of the false alarms in a record of this length, from the tail of its
+  /// silences. It is for records that are too short for a proof, and it falls as the setting waits
+  /// longer. Nothing if the record has no usable tail.
   [[nodiscard]] std::optional<double> estimate(const Tried& setting, const Tried& ran) const;
 
   /// How many false alarms the target allows in what was watched.
   [[nodiscard]] double allowed(const scenario::Target& target) const;
-  /// How the count stands if the files are taken as they were read, and with the doubts about them.
+  /// How a count stands to a target. as_read() trusts the files, and standing() includes the doubts
+  /// about them.
   [[nodiscard]] report::Standing as_read(const Count& count, const scenario::Target& target,
                                          Bar bar) const;
   [[nodiscard]] report::Standing standing(const Count& count, const scenario::Target& target,
                                           Bar bar) const;
 
-  /// What the count of this setting hides, as short sentences: one node that has most of the false
-  /// alarms, or alarms that crowd into a few days. With `targets` it also tells if that node alone
-  /// breaks a limit of one node.
+  /// Short warnings on what the count of this setting hides: one node that has most of the false
+  /// alarms, or alarms that cluster on a few days. With `targets` it also tells whether that node
+  /// breaks a limit per node.
   [[nodiscard]] std::vector<std::string> cautions(
       const Tried& setting, const Tried& ran,
       const std::vector<scenario::Target>& targets = {}) const;
@@ -68,7 +69,7 @@ class Record {
   /// "a log of cassandra"
   [[nodiscard]] const std::string& form() const;
   [[nodiscard]] const std::vector<trace::Doubt>& doubts() const;
-  /// Sentences on how the files were taken.
+  /// Sentences on how the files were read.
   [[nodiscard]] const std::vector<std::string>& notes() const;
 
  private:

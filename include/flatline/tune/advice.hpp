@@ -22,9 +22,9 @@ namespace flatline::study {
 
 /// What the rates of false alarms rest on.
 enum class Basis : std::uint8_t {
-  assumed,    ///< The stops that the product's machines, its file or the user assume.
+  assumed,    ///< Pauses that the product's file or the user assumes.
   scenario,   ///< A scenario, which is taken as true.
-  count,      ///< The count at today's setting. For other settings, assumed troubles scale it.
+  count,      ///< A count at today's setting, scaled to others by assumed faults.
   recording,  ///< Recorded pauses or heartbeats.
   alarms      ///< The lengths of the alarms in a log.
 };
@@ -37,7 +37,7 @@ struct NamedValue {
   bool operator==(const NamedValue&) const = default;
 };
 
-/// A figure, in the unit of its target, and how it stands.
+/// A figure in the unit of its target, and whether it meets that target.
 struct JudgedFigure {
   qos::Estimate found;
   Standing standing = Standing::undecided;
@@ -45,17 +45,19 @@ struct JudgedFigure {
 
 /// A setting, and what it does.
 struct Candidate {
-  std::vector<NamedValue> values;     ///< What tells it from the other candidates.
+  std::vector<NamedValue> values;     ///< The values in which candidates differ.
   std::vector<NamedValue> following;  ///< Other settings of a product that differ from today's.
   std::vector<std::pair<std::string, results::Cell>> setting;  ///< For scripts: all but defaults.
   std::optional<systems::System> system;
   std::string detector;
   std::optional<detect::Value> dial;
-  std::string default_of;  ///< "default since 1.32"; empty if it is nobody's default.
+  std::string default_of;  ///< "default since 1.32"; empty if it is no default.
   std::string as_typed;    ///< The value of --axis as the user wrote it, or nothing.
   bool is_now = false;     ///< It is known to run today.
 
-  int rank = 0;  ///< A short table has the lowest ranks; 0 is always there, and kAside never.
+  /// A table shows the candidates up to some rank. Rank 0 is always shown, and kAside appears only
+  /// in the details.
+  int rank = 0;
   static constexpr int kAside = 100, kOnPageOnly = 101;
 
   Duration interval{};
@@ -63,18 +65,19 @@ struct Candidate {
   std::optional<double> survives_s;
   bool always_suspects = false;
 
-  /// False alarms a month of one node. Where they are assumed, the ends show only how exactly the
-  /// consequences of the assumption were computed.
+  /// False alarms per node and month. If the rate is assumed, the interval shows only the error of
+  /// the computation, not that of the assumption.
   qos::Estimate monthly;
-  std::optional<std::array<double, systems::kAllMachines.size()>> on_machines;  ///< The same.
-  std::optional<Count> count;      ///< In the record, or in the time of the user's count.
-  std::optional<double> estimate;  ///< A month of one node, by the tail of a record that is short.
+  /// `monthly` for each kind of machines.
+  std::optional<std::array<double, systems::kAllMachines.size()>> on_machines;
+  std::optional<Count> count;      ///< Over the time of the record, or of the user's count.
+  std::optional<double> estimate;  ///< Per node and month, from the tail of a short record.
   std::array<std::int64_t, qos::kCauses> by_cause{};  ///< Of the simulated false alarms.
 
   std::vector<JudgedFigure> targets;  ///< As Advice::targets, then as Advice::survives.
   Standing standing = Standing::met;
 
-  /// The kind of machines that `monthly` is of; nothing if it rests on other stops.
+  /// The kind of machines that `monthly` assumes; nothing if it rests on other pauses.
   [[nodiscard]] std::optional<systems::Machines> machines() const {
     return on_machines ? system->machines() : std::nullopt;
   }
@@ -86,21 +89,21 @@ struct Variant {
   qos::Estimate detection_p99, monthly;
 };
 
-/// Where a value lies, seen from what makers ship.
+/// Where a value lies relative to the range that makers ship.
 enum class Shipping : std::uint8_t { unknown, within, below, above };
 
 struct Advice {
-  /// What was asked. Scripts get each in a shape of its own.
+  /// The kind of question. Each kind has its own rows and JSON.
   enum class Form : std::uint8_t {
     verdict,  ///< Which setting to take.
-    offer,    ///< What can be had.
+    offer,    ///< Some settings to choose from, without a target.
     choices   ///< What each value of one setting of a product does.
   };
   Form form = Form::verdict;
   Basis basis = Basis::assumed;
 
   std::string title;
-  std::size_t nodes = 1;  ///< That are watched at once.
+  std::size_t nodes = 1;  ///< The nodes that are watched at once.
   std::string dial;       ///< "timeout"; empty if nothing has a dial.
   std::string axis;       ///< The setting of a product that --axis names, or nothing.
   std::vector<scenario::Target> targets;
@@ -118,12 +121,14 @@ struct Advice {
 
   Survival survival;       ///< Of the chosen one.
   bool ends_list = false;  ///< The chosen one is the longest of the given values.
-  std::optional<systems::Silence> kept_silence, given_up_silence;  ///< The product's own.
+  /// The silence that the product itself causes: it either forbids a quicker setting, or is not
+  /// survived.
+  std::optional<systems::Silence> kept_silence, given_up_silence;
 
   std::shared_ptr<const Record> record;
   std::optional<Seen> seen;
-  std::optional<double> node_months;           ///< That the record or the user's count covers.
-  std::optional<scenario::Evidence> evidence;  ///< Behind a fitted model that gives the rates.
+  std::optional<double> node_months;           ///< Covered by the record or the user's count.
+  std::optional<scenario::Evidence> evidence;  ///< The record behind a fitted model.
   std::optional<AlarmCauses> causes;
   Origin origin;
   std::string assumed;                ///< Sentences on what the simulation takes for granted.
@@ -158,8 +163,8 @@ const char* name_of(Shipping shipping);
 /// Finds the setting. Throws Failure.
 Advice advise(const TuneRequest& request);
 
-/// Judges the setting as the request has it, which is `chosen`, and searches nothing. The request's
-/// choices follow it as candidates; the one whose `whose` is "now" runs today. Throws Failure.
+/// Judges the request's own setting without a search. It becomes `chosen`, and the request's
+/// choices follow as candidates. The choice with `whose` "now" runs today. Throws Failure.
 Advice appraise(const TuneRequest& request, Bar bar);
 
 /// The answer of `tune` in all its forms.

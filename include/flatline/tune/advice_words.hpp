@@ -14,12 +14,12 @@ class RateWords {
   /// Takes the unit of the limit, else that of the user's count, else all nodes in a month.
   explicit RateWords(const Advice& advice);
 
-  /// "0.37", with one digit if it is assumed. `monthly` is of one node, as everywhere. A rate above
-  /// the limit is never rounded down to it.
+  /// "0.37"; one digit if the rate is assumed. `monthly` is always per node. A rate above the limit
+  /// is never rounded down to the limit.
   [[nodiscard]] std::string number(double monthly) const;
   /// A rate that was counted, with two digits.
   [[nodiscard]] std::string counted(double monthly) const;
-  /// A rate with two digits, never less than it is.
+  /// A rate, rounded up to two digits.
   [[nodiscard]] std::string bound(double monthly) const;
   /// "0.3 to 0.74"
   [[nodiscard]] std::string interval(const qos::Estimate& monthly) const;
@@ -52,7 +52,7 @@ std::vector<NamedValue> values_apart(const Candidate& candidate, const Candidate
 /// Those values in a sentence: "election-timeout 1000 (1 s)", "interval 1 s and timeout 5 s".
 std::string name_of(const Candidate& candidate, const Candidate* other = nullptr);
 
-/// As scripts get a target of --survives: "survives >= 10s", "survives >= vmotion".
+/// A target of --survives in the JSON: "survives >= 10s", "survives >= vmotion".
 std::string target_text(const systems::Silence& silence);
 
 /// "1.8 s", "2 min 17 s". A time is never rounded across a limit of the advice.
@@ -79,12 +79,12 @@ report::PageTable table_of(const Advice& advice, int rank);
 /// The command that gives an answer on the user's own cluster, as a closing sentence.
 std::string own_figures(const systems::System& system);
 
-/// Adds what --why shows of a product: its cure, what makers ship, what is assumed and not
-/// simulated, the sources, and the steps after a crash. The last are simulated.
+/// Adds what --why shows of a product: cures for false alarms, what makers ship, what is not
+/// simulated, the sources, and the steps after a crash. It simulates those steps.
 void explain_product(const Advice& advice, report::ChartPage& page);
 
 /// Moves sentences from the summary and the closing into the details, in the order of `spare`,
-/// until the page fits a terminal of 80 x 24. `remarks` follow it there. Tells whether it fits.
+/// until the page and `remarks` fit a terminal of 80 x 24. Returns whether they fit.
 bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
                 const std::vector<std::string>& remarks = {});
 

@@ -20,27 +20,27 @@ namespace flatline::study {
 
 struct AlarmTuneRequest {
   std::vector<std::string> files;
-  /// The product that raised the alarms; nothing: the one whose log it is.
+  /// How to read the log. Without a product, the log itself must show which product wrote it.
   AlarmInput input;
   std::string now;      ///< NAME=VALUE: the setting behind the alarms; empty: its default.
   Overrides overrides;  ///< --set and --axis: of the product.
   std::vector<scenario::Target> targets;
   std::function<sweep::ExecuteOptions(const sweep::Plan&)> execute;
   std::function<void(const std::string&)> on_look;  ///< Before each round of simulations.
-  /// Before anything is simulated: the product, and how many of its nodes are watched. May be
-  /// empty.
+  /// Is called before anything is simulated, with the product and its number of watched nodes. May
+  /// be empty.
   std::function<void(const systems::System&, std::size_t)> on_product = {};
   std::optional<Duration> time = {};  ///< How long it was watched, if the log does not show it.
-  std::optional<std::int64_t> nodes = {};  ///< The same for how many nodes.
+  std::optional<std::int64_t> nodes = {};  ///< The number of nodes, if the log does not show it.
   std::vector<std::string> more_now = {};  ///< Further settings behind the alarms.
 };
 
-/// Counts which alarms a longer timeout would have spared: those that ended within what it is
-/// longer. Simulates what no log can tell: how much later a crash is noticed, and what rarer
-/// trouble the product's file knows. Throws Failure.
+/// Counts the alarms that a longer timeout would have spared: those that ended within the extra
+/// time. Simulates what a log cannot tell: how much later a crash is noticed, and the rarer faults
+/// in the product's file. Throws Failure.
 Answer tune_alarms(const AlarmTuneRequest& request);
-/// The same question as tune() takes it, of files that are read already. Throws Failure.
-/// REQUIRES: they hold alarms.
+/// Builds the request for tune() from files that are already read. Throws Failure. REQUIRES: the
+/// files hold alarms.
 TuneRequest request_on_alarms(const AlarmTuneRequest& request,
                               std::shared_ptr<const Observed> observed);
 

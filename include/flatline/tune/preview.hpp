@@ -1,5 +1,5 @@
 #pragma once
-// A first answer in milliseconds, for those who wait for the simulated one.
+// A rough answer within milliseconds, to show while the simulation runs.
 
 #include "flatline/tune/tune.hpp"
 

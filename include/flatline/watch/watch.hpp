@@ -25,11 +25,11 @@ struct WatchRequest {
   ReplayRequest candidates;  ///< Without a detector: fixed timeouts.
   std::vector<scenario::Target> targets;
   std::optional<Duration> off_after;  ///< If all are silent for longer, the log was off.
-  std::string metrics;                ///< Where Prometheus is answered; empty: nowhere.
+  std::string metrics;                ///< The address for Prometheus; empty: no server.
   WatchOutput output = WatchOutput::lines;
   std::function<void(const std::string&)> print;   ///< Takes the output, piece by piece.
   std::function<void(const std::string&)> remark;  ///< Takes what the user should know at once.
-  std::function<void()> on_open;                   ///< The log is open, and nothing is read yet.
+  std::function<void()> on_open;  ///< Is called when the log is open, before any read.
   std::function<bool()> is_stopped;
   std::function<std::size_t()> width;  ///< Of the terminal, which may change. Without it: 80.
 };
