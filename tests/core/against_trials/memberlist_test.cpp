@@ -60,7 +60,8 @@ void check_lossy(const Lossy& each, bool removals) {
 
 }  // namespace
 
-TEST_CASE("memberlist: how long until the first and the last know that a member was killed") {
+TEST_CASE("memberlist: how long until the first and the last know that a member was killed",
+          "[slow]") {
   const auto runs = trials();
   struct Run {
     const char* name;

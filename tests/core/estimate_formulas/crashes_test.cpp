@@ -46,7 +46,7 @@ void check_crashes_agree(const scenario::Scenario& scenario,
 
 }  // namespace
 
-TEST_CASE("random crashes take as long to detect as the crash experiments say") {
+TEST_CASE("random crashes take as long to detect as the crash experiments say", "[slow]") {
   scenario::Scenario scenario =
       test::push_world(10, s(1), test::exponential(ms(400)), .1, s(600'000));
   scenario.world.faults.random_crashes.push_back(

@@ -66,7 +66,7 @@ TEST_CASE("phi with a short window is wrong as often as the closed form says") {
 // Values for short windows: an independent simulation, good to about half a percent. The exact
 // value for a known mean delay is that of NFD-S with shift E(D) + alpha. A window of records only
 // would converge to 3.81.
-TEST_CASE("NFD-E converges to NFD-U as its window grows, late arrivals included") {
+TEST_CASE("NFD-E converges to NFD-U as its window grows, late arrivals included", "[slow]") {
   const DelayLaw law = DelayLaw::exponential(.05).shifted(.05);
   const NfdSQos exact = nfd_s(law, 0, .1, .2);
   CHECK_PRINTED(exact.mistake_recurrence, "5.49685");

@@ -147,7 +147,7 @@ void check_intervals(const LongMemory& world, int runs, double least) {
 
 }  // namespace
 
-TEST_CASE("intervals hold the truth where troubles last, are shared or come rarely") {
+TEST_CASE("intervals hold the truth where troubles last, are shared or come rarely", "[slow]") {
   // Of 40 runs with a true 95 %, fewer than 34 hold it once in 70 times.
   for (const LongMemory* world :
        {&kBadForHours, &kBadHourAMonth, &kBusyAfternoons, &kUplink, &kBusyTimes, &kRarePauses})

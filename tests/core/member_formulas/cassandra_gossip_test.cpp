@@ -118,7 +118,8 @@ TEST_CASE("Cassandra's gossip: all hear of a heartbeat after as many rounds as a
 }
 
 TEST_CASE(
-    "Cassandra's gossip: crashes that happen are noticed when the rumour of the last one ends") {
+    "Cassandra's gossip: crashes that happen are noticed when the rumour of the last one ends",
+    "[slow]") {
   constexpr std::int64_t kCrashes = 500;
   constexpr std::uint32_t kMembers = 20;
   scenario::Scenario scenario = rounds_together(kMembers, minutes(3) * kCrashes);
@@ -141,7 +142,7 @@ TEST_CASE(
         4 * rounds.last.deviation() / std::sqrt(kCrashes) + kOnWay);
 }
 
-TEST_CASE("Cassandra's gossip: gaps between news of a member are those of rumours") {
+TEST_CASE("Cassandra's gossip: gaps between news of a member are those of rumours", "[slow]") {
   constexpr std::size_t kMembers = 30;
   const scenario::Scenario scenario = rounds_together(kMembers, hours(2));
   // Between two rounds, so that each tells how many gaps are longer.

@@ -50,7 +50,7 @@ Spreading rounds_until_all_know(std::size_t members) {
 
 }  // namespace
 
-TEST_CASE("gossip: the last knows of a crash after as many rounds as the analysis says") {
+TEST_CASE("gossip: the last knows of a crash after as many rounds as the analysis says", "[slow]") {
   constexpr std::int64_t kCrashes = 600;
   for (const std::uint32_t members : {10u, 50u}) {
     INFO(members);

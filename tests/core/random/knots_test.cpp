@@ -74,7 +74,7 @@ void check_knots(const Distribution& d, std::size_t stride) {
 
 }  // namespace
 
-TEST_CASE("every 37th knot of every law is the correctly rounded quantile") {
+TEST_CASE("every 37th knot of every law is the correctly rounded quantile", "[slow]") {
   for (const Distribution& d : wide_laws()) check_knots(d, 37);
 }
 

@@ -103,11 +103,13 @@ class Labels(ProgramTest):
         for name, scenario in GRIDS.items():
             self.check(name, scenario)
 
+    @slow
     def test_rates_down_to_once_a_year(self):
         self.check("rare", grid("rare", duration="6h", down_to="1/year",
                                 sweep={"interval": INTERVALS, "timeout": TIMEOUTS, "where": LONG_ENOUGH}))
         self.assertIn(">once a year<", (self.folder / "rare/latency_mistakes.svg").read_text(encoding="utf-8"))
 
+    @slow
     def test_long_names_and_many_panels(self):
         long = "the watchdog of the WWW gateways in München with its new rules"
         self.check("long", grid(long, duration="2h", detectors=[
@@ -115,6 +117,7 @@ class Labels(ProgramTest):
             sweep={"loss": [0.01, 0.03, 0.1, 0.2], "ratio": [0.05, 0.3], "interval": ["500ms", "1s"],
                    "timeout": TIMEOUTS[2:6]}))
 
+    @slow
     def test_settings_without_a_dial(self):
         self.check("loose", grid("loose", duration="4h", sweep={}, detectors=[
             {"fixed_timeout": {"timeout": f"{2500 + 100 * i}ms"}, "label": f"watchdog number {i}"} for i in range(7)]))

@@ -84,7 +84,7 @@ std::string damaged(std::string text, std::mt19937_64& draw) {
 
 }  // namespace
 
-TEST_CASE("a damaged scenario is read or refused with words") {
+TEST_CASE("a damaged scenario is read or refused with words", "[slow]") {
   REQUIRE(read(kSeedText).ok());
   REQUIRE(read(kFailing).ok());
   std::mt19937_64 draw(20240229);

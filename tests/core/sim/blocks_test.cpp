@@ -67,14 +67,14 @@ void check_blocks(std::initializer_list<std::pair<std::size_t, bool>> ways) {
 
 }  // namespace
 
-TEST_CASE("senders in blocks of any size, merged in any order, give the same measures") {
+TEST_CASE("senders in blocks of any size, merged in any order, give the same measures", "[slow]") {
   check_blocks({{1, true}, {3, false}});
 }
 TEST_CASE("senders in blocks of every size give the same measures", "[exhaustive]") {
   check_blocks({{1, false}, {2, false}, {2, true}, {3, true}, {5, false}, {5, true}});
 }
 
-TEST_CASE("an isolated group of nodes changes no row") {
+TEST_CASE("an isolated group of nodes changes no row", "[slow]") {
   const auto scenario = busy_world();
   auto larger = scenario;
   // Before the others in the file and by name: every dense index moves.
@@ -100,7 +100,7 @@ TEST_CASE("an isolated group of nodes changes no row") {
   }
 }
 
-TEST_CASE("a further detector changes no other row") {
+TEST_CASE("a further detector changes no other row", "[slow]") {
   const auto scenario = busy_world();
   const auto settings = every_detector(scenario.push.interval);
   const auto together = run(scenario, settings, s(5));

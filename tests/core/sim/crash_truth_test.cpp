@@ -242,7 +242,7 @@ TEST_CASE("the crash experiments hold in many more worlds", "[exhaustive]") {
   check_pairs_that_ask(11, 100);
 }
 
-TEST_CASE("the crash experiments hold around real crashes of both nodes") {
+TEST_CASE("the crash experiments hold around real crashes of both nodes", "[slow]") {
   std::size_t spans = 0;
   for (std::uint64_t seed = 1; seed <= 25; ++seed) {
     test::Dice dice(seed);

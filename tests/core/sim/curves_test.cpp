@@ -94,7 +94,7 @@ void compare_with_each_alone(const scenario::Scenario& scenario,
 
 }  // namespace
 
-TEST_CASE("rows judged together get what each gets alone") {
+TEST_CASE("rows judged together get what each gets alone", "[slow]") {
   std::size_t shared = 0;
   for (std::uint64_t seed = 1; seed <= kCurveWorlds; ++seed) {
     auto scenario = random_pair(seed);

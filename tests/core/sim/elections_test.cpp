@@ -51,7 +51,7 @@ constexpr Published kThesis[] = {{150, 175, 141.0, 163.7},
 
 }  // namespace
 
-TEST_CASE("elections: the time without a leader in the thesis on Raft") {
+TEST_CASE("elections: the time without a leader in the thesis on Raft", "[slow]") {
   for (const Published& each : kThesis) {
     CAPTURE(each.least, each.most);
     RaftSettings settings = paper(milliseconds(each.least), milliseconds(each.most));
@@ -90,7 +90,7 @@ TEST_CASE("elections: rows of results say what was heard") {
   }
 }
 
-TEST_CASE("elections: split votes as often as order statistics say") {
+TEST_CASE("elections: split votes as often as order statistics say", "[slow]") {
   // Of `left` members whose timeouts are uniform on 1 to 2 s, so many stand within one way of the
   // first that nobody gets most votes.
   struct Split {
@@ -201,7 +201,7 @@ struct Terms {
 
 }  // namespace
 
-TEST_CASE("elections: no term has two leaders, unless members forget their votes") {
+TEST_CASE("elections: no term has two leaders, unless members forget their votes", "[slow]") {
   Terms kept, forgotten;
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     scenario::Scenario scenario = troubled_electors(seed), broken = scenario;

@@ -78,7 +78,8 @@ TEST_CASE("both engines give the same tallies where deadlines and arrivals coinc
   }
 }
 
-TEST_CASE("both engines give the same tallies when heartbeats lie a few nanoseconds apart") {
+TEST_CASE("both engines give the same tallies when heartbeats lie a few nanoseconds apart",
+          "[slow]") {
   for (std::uint64_t seed = 1; seed <= 8; ++seed) {
     Dice dice(seed);
     const Duration interval{static_cast<std::int64_t>(20 + dice.below(40))};
@@ -151,7 +152,7 @@ TEST_CASE("heartbeats that arrive at once are read in the order of sending, acro
 }
 
 // Heartbeats far longer on the way than they are apart, which arrive together in their order.
-TEST_CASE("both engines give the same tallies where links keep order and senders crash") {
+TEST_CASE("both engines give the same tallies where links keep order and senders crash", "[slow]") {
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {
     auto scenario = nasty_world(seed);
     const Duration interval = scenario.push.interval;

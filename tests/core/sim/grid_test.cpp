@@ -73,7 +73,8 @@ void compare_grids(std::uint64_t first, std::uint64_t last) {
 
 }  // namespace
 
-TEST_CASE("both engines give the same tallies for grids whose lowest settings err often") {
+TEST_CASE("both engines give the same tallies for grids whose lowest settings err often",
+          "[slow]") {
   compare_grids(1, 200);
 }
 

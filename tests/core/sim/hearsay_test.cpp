@@ -37,7 +37,7 @@ scenario::Scenario troubled_gossip(std::uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE("gossip: judged in runs or one by one, heartbeats give the same tallies") {
+TEST_CASE("gossip: judged in runs or one by one, heartbeats give the same tallies", "[slow]") {
   std::int64_t detected = 0, mistakes = 0;
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     const scenario::Scenario scenario = troubled_gossip(seed);

@@ -77,7 +77,7 @@ TEST_CASE("most heartbeats go in runs on every kind of link") {
   }
 }
 
-TEST_CASE("both engines give the same tallies in long runs on every kind of link") {
+TEST_CASE("both engines give the same tallies in long runs on every kind of link", "[slow]") {
   for (const KindOfLink& kind : kinds_of_links()) {
     INFO(kind.name);
     for (std::uint64_t seed = 1; seed <= 6; ++seed) {

@@ -62,7 +62,7 @@ void check_same(const qos::RowBatch& a, const qos::RowBatch& b) {
 
 }  // namespace
 
-TEST_CASE("replaying a recorded pair gives the tallies of the simulation") {
+TEST_CASE("replaying a recorded pair gives the tallies of the simulation", "[slow]") {
   for (std::uint64_t seed = 1; seed <= kReplayedWorlds; ++seed) {
     const auto scenario = world_to_record(seed);
     const auto settings = settings_of(scenario);

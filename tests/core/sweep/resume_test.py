@@ -8,6 +8,7 @@ import time
 
 import program
 from program import ProgramTest, digest, main, small
+from tiers import slow
 
 # The first worlds are done in a moment, the last ones take most of the time.
 SCENARIO = small(name="long", nodes={"worker": 4, "monitor": 1}, duration="40m",
@@ -79,6 +80,7 @@ class Resume(ProgramTest):
         self.assertEqual(code, -signal.SIGKILL)
         self.check_goes_on()
 
+    @slow
     def test_a_damaged_part_is_made_again(self):
         self.stop_with(signal.SIGKILL)
         kept = self.folder / "out/.flatline-parts"

@@ -231,7 +231,7 @@ std::int64_t compare_queue(std::uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE("runs on links with anything extra give what single messages give") {
+TEST_CASE("runs on links with anything extra give what single messages give", "[slow]") {
   with_each_instruction_set([] {
     MetInRuns met;
     for (std::uint64_t seed = 1; seed <= 400; ++seed) compare_link(seed, met);

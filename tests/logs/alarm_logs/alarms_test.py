@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from alarm_samples import BEGIN, LENGTHS, PRODUCTS, TRUTH, answer, event, iso, log_of, node
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 
 def up_at(number, at):
@@ -45,6 +46,7 @@ class Alarms(ProgramTest):
         for length, true in zip(found[2], LENGTHS):
             self.assertLessEqual(abs(length - true), off, found)
 
+    @slow
     def test_products(self):
         for name, product in PRODUCTS.items():
             with self.subTest(name):

@@ -36,6 +36,7 @@ class ProductLogs(ProgramTest):
     def inspect(self, *arguments):
         return json.loads(self.succeed("inspect", *arguments, "--format", "json", "-q").out)
 
+    @slow
     def test_stories(self):
         for product, title, expected, files in stories():
             with self.subTest(f"{product}: {title}"):

@@ -140,6 +140,7 @@ class Laws(ProgramTest):
                 changed = {first: self.with_lines(files[first], more), **{file: files[file] for file in rest}}
                 self.same(self.read(changed), self.plain(name), (*COUNTS, "span_s"))
 
+    @slow
     def test_what_is_not_known_is_null(self):
         for name, product in PRODUCTS.items():
             if name.startswith("unknown"):
@@ -149,6 +150,7 @@ class Laws(ProgramTest):
                 found = self.read({"a.log": only_down})
                 self.assertEqual([found[key] for key in ("alarms", "false_alarms", "crashes")], [9, None, None])
 
+    @slow
     def test_an_open_alarm_is_no_crash(self):
         for name, product in PRODUCTS.items():
             with self.subTest(name):

@@ -114,7 +114,8 @@ TEST_CASE("95 % intervals hold the planted parameters, and true laws are seldom 
 
 // Intervals of the least value may be too long where it is within the rounding: only the lower
 // bound is a promise.
-TEST_CASE("95 % intervals hold the planted parameters of values rounded to milliseconds") {
+TEST_CASE("95 % intervals hold the planted parameters of values rounded to milliseconds",
+          "[slow]") {
   for (const Plant& plant : {Plant{law(Family::lognormal, k10ms, 0.5, k5ms)},
                              Plant{law(Family::exponential, k10ms, 0, k5ms)},
                              Plant{law(Family::weibull, k10ms, 1.5, k5ms)},

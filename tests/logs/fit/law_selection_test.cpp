@@ -77,7 +77,7 @@ void check_selection(int traces) {
 // trace in 300. None of 16 fails: a criterion that errs in a tenth of all traces passes with 19 %
 // (with 22 % if two of 40 might fail), one that errs in a fifth with 3 %. The ordinary tests see
 // three traces of each of seven laws: one that errs in a tenth of them passes with 11 %.
-TEST_CASE("The criterion names the planted family in each of 3 traces of 5000 values") {
+TEST_CASE("The criterion names the planted family in each of 3 traces of 5000 values", "[slow]") {
   check_selection(3);
 }
 

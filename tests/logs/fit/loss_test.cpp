@@ -141,8 +141,8 @@ TEST_CASE("intervals cover where bad sojourns last three intervals or one loss i
   check_bursts({seconds(30), seconds(1), 0.001, 1}, 40'000);
 }
 
-TEST_CASE(
-    "independent loss is told from bursts, its interval covers and its runs are as expected") {
+TEST_CASE("independent loss is told from bursts, its interval covers and its runs are as expected",
+          "[slow]") {
   int chosen = 0, covered = 0, burst_rejected = 0, gap_rejected = 0;
   int traces = 0;
   // Twice the likelihood gains ln 40000 = 10.6 by chance in 0.1 % to 1 %.

@@ -118,7 +118,7 @@ void check_silences(const random::Distribution& law, double mean_s) {
 
 }  // namespace
 
-TEST_CASE("silences of every length come as often as planted stalls make them") {
+TEST_CASE("silences of every length come as often as planted stalls make them", "[slow]") {
   check_silences(law_of(Family::lognormal, milliseconds(300), 0.8), 0.3 * std::exp(0.32));
 }
 

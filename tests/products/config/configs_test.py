@@ -48,6 +48,7 @@ class Configs(ProductTest):
         self.assertRegex(told, "Not in the file, so judged with the default.*down-after-milliseconds")
         self.assertIn("patronictl show-config", " ".join(self.read(self.write("patroni.yml", PATRONI))["sentences"]))
 
+    @slow
     def test_a_slip_in_a_name_and_an_assumed_number_are_named(self):
         text = "sentinel monitor db 10.0.0.5 6379 5\nsentinel down-after-miliseconds db 9000\n"
         told = " ".join(self.flatline("check", self.write("sentinel.conf", text), "--why").out.split())

@@ -143,6 +143,7 @@ class Chain(ProductTest):
                 mean = self.explained(name)["detection_time_s"]["mean"]
                 self.assertTrue(least <= mean <= most, mean)
 
+    @slow
     def test_a_product_acts_when_its_users_say_so(self):
         for name, (least, most) in ACTED.items():
             with self.subTest(system=name):

@@ -51,6 +51,7 @@ class Freezes(ProductTest):
     def test_pauses_of_every_length_do_so(self):
         self.check_pauses_make_as_many_false_alarms_as_in_the_real_program(is_full=True)
 
+    @slow
     def test_the_survived_pause_lies_where_real_freezes_begin_to_make_alarms(self):
         for real in REAL:
             with self.subTest(system=real["system"]):

@@ -181,6 +181,7 @@ class Systems(ProductTest):
         self.assertEqual(values("cassandra", "version=5.0.3")["cassandra.fd_max_interval_ms"], "2000000000")
         self.refuse(2, ["validate", "kubernetes", "--set", "version=1.2"], "version 1.2", "from 1.14 on")
 
+    @slow
     def test_snippets_are_what_the_product_reads(self):
         for name, (read, dial) in SNIPPETS.items():
             with self.subTest(system=name):
