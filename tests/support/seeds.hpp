@@ -1,5 +1,5 @@
 #pragma once
-// The seeds of a long test. Its own range fits the hour that all long tests share.
+// The seeds of an exhaustive test. Its own range fits the hour that all such tests share.
 
 #include <cstdint>
 #include <cstdlib>

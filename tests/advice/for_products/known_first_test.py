@@ -42,7 +42,7 @@ SHIPPED = {
     "spark": ("spark.network.timeout", 120, 800),
     "zookeeper": ("sessionTimeout", 18000, 90000),
 }
-# These take seconds each, so only the long test asks them.
+# These take seconds each, so only the exhaustive test asks them.
 SLOW = {"consul", "corosync", "galera", "mongodb", "patroni", "redis-cluster", "redis-sentinel"}
 
 # Stops of a node on each kind of machines: how many a month, their median in seconds, and their sigma.

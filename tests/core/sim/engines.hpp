@@ -19,10 +19,10 @@ namespace flatline::sim {
 
 using namespace test;
 
-/// Worlds of each long test. A world takes about 8 ms.
+/// Worlds of each exhaustive test. A world takes about 8 ms.
 inline constexpr std::uint64_t kManyWorlds = 6000;
 
-// Shows how far a long test is.
+// Shows how far an exhaustive test is.
 inline void tell_progress(std::uint64_t seed) {
   if (seed % 1000 == 0) std::fprintf(stderr, "seed %llu\n", static_cast<unsigned long long>(seed));
 }

@@ -39,7 +39,7 @@ def check_inside(flatline, name, folder):
 def why_not(name):
     missing = [need for need in ("unshare", "ip", "mount", *CHECKS[name].needs) if not is_installed(need)]
     if missing:
-        return f"{', '.join(missing)} not found; tools/test --products installs the products"
+        return f"{', '.join(missing)} not found; tools/test --real-products installs the products"
     if subprocess.run([*UNSHARE, "true"], capture_output=True, check=False).returncode != 0:
         return "namespaces cannot be made here; that needs root, and CAP_SYS_ADMIN in a container"
     return None
