@@ -8,7 +8,7 @@ option(FLATLINE_INSTALL "Create the install rules" ${PROJECT_IS_TOP_LEVEL})
 option(FLATLINE_DEVELOPER "Treat warnings as errors" OFF)
 option(FLATLINE_QUICK "Optimise cold code less, which compiles sooner" OFF)
 option(FLATLINE_CORE_ONLY "Build only the simulator, its tests and the program flatline-core" OFF)
-option(FLATLINE_FUZZ "Make the programs of tests/fuzz with libFuzzer (clang)" OFF)
+option(FLATLINE_FUZZ "Make the fuzz targets with libFuzzer (clang)" OFF)
 set(FLATLINE_SANITIZE "" CACHE STRING "Sanitizers to build with, for example address,undefined")
 
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)

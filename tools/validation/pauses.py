@@ -23,4 +23,4 @@ def survived(page: Any, lab: Any) -> None:
         lines.append([name, *tried[first:first + 2], f"{json.loads(done.stdout)['survives_s']:.2f} s"])
     page.table(["system", "real: last without an alarm", "real: first with alarms", "`survives_s`"], lines)
     page.text("The rates that follow from the same curves agree with full simulations of every product within 15 %. "
-              "`build/release/tests/test_study \"[exhaustive]\"` checks that.")
+              "`build/release/tests/test_product_study \"[exhaustive]\"` checks that.")

@@ -10,7 +10,6 @@ import program
 from program import SOURCE, ProgramTest, main
 
 
-
 class Demo(ProgramTest):
     def demo(self, folder):
         done = subprocess.run([self.root / "tools/demo"], cwd=folder, capture_output=True, text=True, check=False,

@@ -12,7 +12,6 @@ from program import SOURCE
 from tiers import skip_all
 
 
-
 def sentinel(wait):
     """30000 meets the target of 40 s, and 60000 misses it."""
     return f"sentinel monitor main 10.0.0.5 6379 2\nsentinel down-after-milliseconds main {wait}\n"
