@@ -46,6 +46,20 @@ class Yaml(ProgramTest):
     def test_text_between_the_outputs(self):
         self.has_the_alarm("[root@a ~]# kubectl get events -o yaml\n" + listed(DOWN) +
                            "Mon Mar  2 22:10:05 UTC 2026\nNo resources found\nerror: a: b\n" + listed(UP))
+        for line in ("WARNING: The file is group-readable. Location: /a", "Error: unknown flag: --x", "-----",
+                     "bash: foo: command not found", "-bash: warning: setlocale: LC_ALL", "--- prod ---"):
+            self.has_the_alarm(f"{line}\n{listed(DOWN)}{line}\n{listed(UP)}")
+        self.has_the_alarm(" $ kubectl get events -o yaml\n" + listed(DOWN, UP))
+
+    def test_any_byte_in_a_message(self):
+        for odd in ("\x92", "\x85", "\xe2\x80", "\x00", "\x7f", "\xed\xa0\x80", "\xe0\x80\x80", "\xe2\x80\xa8",
+                    "\xf4\x90\x80\x80", "\xef\xbf\xbf"):
+            self.has_the_alarm(listed(DOWN, UP).replace("status", f"sta{odd}tus"), "latin-1")
+
+    def test_a_quote_that_swallows_later_objects_is_no_cut(self):
+        later = UP.replace('"', "")
+        text = listed(DOWN.replace("type: ", 'type: "'), later).replace('""', "1")
+        self.is_refused(text, "a.yaml:14:", "no valid YAML")
 
     def test_encodings_and_line_ends(self):
         text = listed(DOWN, UP).replace("status", "état")
@@ -78,7 +92,7 @@ class Yaml(ProgramTest):
             self.assertIn("The end of the last answer is missing", " ".join(found["doubts"]))
 
     def test_invalid_yaml(self):
-        for damage in ("count: a: b", "count: \x01", "count: [1}", "count:\n\t- 1"):
+        for damage in ("count: a: b", "count: [1}", "count:\n\t- 1"):
             line = 15 + damage.count("\n") + 1
             self.is_refused(listed(DOWN, UP.replace("count: 1", damage)), f"a.yaml:{line}:", "no valid YAML")
 

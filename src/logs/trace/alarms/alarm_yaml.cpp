@@ -19,13 +19,48 @@ namespace {
 
 constexpr const char* kYamlExpected = "the output of kubectl -o yaml";
 
+bool is_indented(std::string_view line) {
+  return line.starts_with(' ') || line.starts_with('\t');
+}
+
 // Whether a line is a shell prompt, a date or an error message between the outputs of kubectl.
-// kubectl indents every line except top-level keys and punctuation.
+// kubectl indents every line except punctuation and top-level keys, which begin in lower case.
 bool is_outside_yaml(std::string_view line) {
-  if (line.empty() || std::string_view(" \t-#{}]").find(line.front()) != std::string_view::npos)
+  if (line.empty() || is_indented(line) ||
+      std::string_view("#{}]").find(line.front()) != std::string_view::npos)
     return false;
   const std::string_view word = line.substr(0, line.find(' '));
-  return !word.ends_with(':') || word == "Warning:" || word == "error:";
+  const std::string_view rest = line.substr(std::min(line.size(), word.size() + 1));
+  if (word == "-") return false;
+  if (word == "---") return !rest.empty() && rest.find_first_of("#{") != 0;
+  if (!word.ends_with(':') || word.front() < 'a' || word.front() > 'z' || word == "error:")
+    return true;
+  // "bash: foo: command not found". A value with a colon would have quotes or brackets.
+  return rest.find_first_of("\"'{[") != 0 && rest.find(": ") != std::string_view::npos;
+}
+
+// The text in UTF-8, with "?" for each character that YAML forbids or takes for a line break.
+// Messages quote other programs, so they can hold any byte.
+std::string with_allowed_characters(std::string_view text) {
+  if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; }))
+    return std::string(text);
+  const std::string utf8 = as_utf8(text);
+  std::string out;
+  for (std::size_t at = 0; at < utf8.size();) {
+    const auto first = static_cast<unsigned char>(utf8[at]);
+    const std::size_t size = first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
+    const std::string_view character = std::string_view(utf8).substr(at, size);
+    // UTF-8 sorts as the code points do.
+    const auto is_in = [&](std::string_view low, std::string_view high) {
+      return low <= character && character <= high;
+    };
+    const bool is_allowed = first == '\t' || is_in(" ", "~") || is_in("\u00a0", "\u07ff") ||
+                            is_in("\u0800", "\u2027") || is_in("\u202a", "\ud7ff") ||
+                            is_in("\ue000", "\ufffd") || is_in("\U00010000", "\U0010ffff");
+    out += is_allowed ? character : "?";
+    at += size;
+  }
+  return out;
 }
 
 // The events that libyaml finds in the lines of a file.
@@ -53,6 +88,10 @@ class YamlEventReader {
   // Whether the error only comes from a file that is cut off.
   [[nodiscard]] bool is_cut_off() const {
     if (problem_) return false;
+    // A quote that is never closed also fails only at the end, but has swallowed later objects.
+    if (parser_.error == YAML_SCANNER_ERROR &&
+        static_cast<std::int64_t>(parser_.context_mark.line) + 1 < last_object_line_)
+      return false;
     if (!lines_.ended() && error_line() >= lines_.line()) return true;
     return is_at_end_ && error_line() > lines_.line();
   }
@@ -60,7 +99,10 @@ class YamlEventReader {
   [[nodiscard]] Problem problem() const {
     if (problem_) return *problem_;
     const std::string cause = parser_.problem != nullptr ? parser_.problem : "it is too large";
-    return document_problem(lines_.path(), std::min(error_line(), lines_.line()),
+    const bool is_unclosed = parser_.error == YAML_SCANNER_ERROR && error_line() > lines_.line();
+    const auto opened = static_cast<std::int64_t>(parser_.context_mark.line) + 1;
+    return document_problem(lines_.path(),
+                            std::min(is_unclosed ? opened : error_line(), lines_.line()),
                             "this is no valid YAML: " + cause, kYamlExpected);
   }
 
@@ -95,9 +137,11 @@ class YamlEventReader {
     const std::string_view text =
         line.value()->substr(line.value()->starts_with("\xef\xbb\xbf") ? 3 : 0);
     // An empty line takes the place of foreign text, so that the line numbers stay right.
-    if (!is_outside_yaml(text)) line_ = text;
-    if (std::ranges::any_of(line_, [](char c) { return static_cast<unsigned char>(c) >= 0x80; }))
-      line_ = as_utf8(line_);
+    if (!is_outside_yaml(text) &&
+        (has_begun_ || !is_indented(text) || text.find(": ") != std::string::npos))
+      line_ = with_allowed_characters(text);
+    has_begun_ = has_begun_ || (!line_.empty() && !line_.starts_with('#'));
+    if (line_.find("apiVersion:") != std::string::npos) last_object_line_ = lines_.line();
     line_ += '\n';
     bytes_since_event_ += line_.size();
     if (bytes_since_event_ > kLongestScalar)
@@ -110,6 +154,8 @@ class YamlEventReader {
   std::string line_;
   std::size_t supplied_ = 0;  // bytes of `line_` that libyaml has got
   std::size_t bytes_since_event_ = 0;
+  std::int64_t last_object_line_ = 0;
+  bool has_begun_ = false;  // Before that, an indented line without a key is foreign text.
   bool is_at_end_ = false;
   std::optional<Problem> problem_;  // of the file, as opposed to its syntax
 };
