@@ -161,7 +161,7 @@ std::string stacked(const std::vector<Column>& columns, const TableFrame& frame)
     for (std::size_t i = 0; i < columns.size(); ++i) {
       if (columns[i].values[r].empty()) continue;
       // The later lines of a cell are indented more than the next cell.
-      const std::size_t margin = frame.margin + (i == 0 ? 0 : 2);
+      const std::size_t margin = frame.margin + (row.empty() ? 0 : 2);
       row += layout::paragraph(labelled(columns[i], r), frame.width, std::string(margin + 2, ' '))
                  .erase(0, 2);
     }
