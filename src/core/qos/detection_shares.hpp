@@ -15,8 +15,7 @@ inline constexpr double kNs = 1e-9;
 /// Long detection times that a run may have missed.
 struct Unseen {
   double share = 0;  ///< The share of all crashes that they may make up.
-  /// The time that a share `rest` of the crashes exceeds may be this multiple of the longest time
-  /// seen.
+  /// Bounds the (1 - rest) quantile of the detection time, as a multiple of the longest time seen.
   std::function<double(double rest)> longer;
 
   /// An upper estimate of the missed times, given the longest time seen.

@@ -124,7 +124,7 @@ class GroupEstimate {
     source_index_.proposals().forcing.learn();
   }
 
-  // The share of the minimum number of runs that is done, in the class with the fewest runs.
+  // Runs done divided by runs needed, in the class with the fewest runs.
   [[nodiscard]] double share_tried() const {
     const double share = std::max(kLeastShare, 1 / static_cast<double>(classes_.size()));
     const double wanted =
