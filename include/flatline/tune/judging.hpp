@@ -1,5 +1,5 @@
 #pragma once
-// Judges the rows of cells.csv against the targets.
+// The rows of cells.csv held against what was asked.
 
 #include <cstddef>
 #include <cstdint>
@@ -14,55 +14,51 @@
 
 namespace flatline::study {
 
-/// Parses the values of --within and --at-most. Throws Failure(kUsage) if one is invalid, or if two
-/// limit the same measure.
+/// Targets as --within and --at-most take them. Throws Failure(kUsage), also for two on one
+/// measure.
 std::vector<scenario::Target> given_targets(const std::vector<std::string>& within,
                                             const std::vector<std::string>& at_most);
 
-/// The scenario's targets plus the given ones. A given target replaces the scenario's targets on
-/// the same measure.
+/// The targets of a scenario, but on a measure that is among those given beside it only these.
 std::vector<scenario::Target> with_given(std::vector<scenario::Target> of_scenario,
                                          const std::vector<scenario::Target>& given);
 
-/// The index of the state that the target judges (results::judged_state).
+/// Which of the states that a setting has a target judges (results::judged_state).
 std::optional<std::size_t> judged_state(const scenario::Target& target,
                                         const std::vector<std::string>& states);
 
-/// In a protocol whose members act on their verdicts, only simulated crashes give a detection time.
-/// If such a scenario has no crashes, returns a message that says how to add some. Otherwise
-/// returns an empty text.
+/// "Nobody crashes here ...", with what to do; empty unless that is so where members act on what
+/// they find: only crashes that happen tell there how soon one is noticed.
 std::string missing_crashes(const scenario::Scenario& scenario);
 
-/// The targets, and the facts of the run that judging needs.
+/// What rows are held against.
 struct Judging {
   std::vector<scenario::Target> targets;
-  /// The lowest rate of one pair that the recording can prove.
-  std::optional<double> rarest_per_hour;
-  /// The duration of each replication; empty for a trace.
+  std::optional<double> rarest_per_hour;  ///< Of one pair: the rarest that the record can tell.
+  /// Simulated in each replication, and so to be lengthened; nothing for a trace.
   std::optional<Duration> simulated;
   std::string missing;  ///< missing_crashes()
   std::uint32_t replications = 1;
-  bool can_estimate = false;                                ///< --down-to supports the scenario.
+  bool can_estimate = false;                                ///< --down-to serves the scenario.
   std::shared_ptr<const scenario::Scenario> scenario = {};  ///< Null for a trace.
 };
-/// Takes the targets from a scenario. `simulated` is false if a trace was replayed.
+/// By the targets of a scenario; `simulated`: it was, and no trace replayed.
 Judging judging_of(const scenario::Scenario& scenario, bool simulated);
 
-/// Adds the column "targets": the row's worst standing against the targets for its state, as
-/// name_of(Standing) writes it. The cell is empty if no target judges that state.
+/// The same rows with one more column, "targets": how each stands to those that judge its state, as
+/// name_of(Standing) says it; empty where none does.
 report::TableLots judged(const report::TableLots& rows, const Judging& judging);
 
-/// The verdict on all settings of a table.
+/// How the settings of a table stand together.
 struct Outcome {
   std::size_t settings = 0;
-  std::size_t meeting = 0;  ///< Settings that meet all targets.
-  /// Names the best of them, or says why there is none and what to do next.
-  std::string sentence;
+  std::size_t meeting = 0;  ///< All targets.
+  std::string sentence;     ///< Who they are, or why there is none and what to do next.
 };
 Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging);
 
-/// The approximate factor by which the simulation must grow to decide every target. It is 1 if all
-/// targets are decided, or if no simulation can decide them.
+/// About how many times as long one would have to simulate until every target is met or missed; 1
+/// if each is, or if no simulation could tell.
 Result<double> times_to_decide(const report::TableLots& rows, const Judging& judging);
 
 }  // namespace flatline::study

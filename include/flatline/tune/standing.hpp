@@ -1,5 +1,5 @@
 #pragma once
-// Whether a row meets a target.
+// Whether a row meets what was asked.
 
 #include <optional>
 #include <string>
@@ -13,8 +13,8 @@ namespace flatline::study {
 using report::name_of;
 using report::Standing;
 
-/// The standing of a measure against its target. `rarest` is the lowest rate that the scenario's
-/// recording can prove, in the unit of the measure. It is empty without a recording.
+/// How a measure stands to its bound. `rarest`: the rarest rate, in the unit of the measure, that
+/// the record behind the scenario can speak of; empty without a record.
 Standing standing_of(const scenario::Target& target, const qos::Estimate& measured,
                      std::optional<double> rarest);
 

@@ -3,8 +3,8 @@
 #include <cmath>
 #include <memory>
 
-#include "conclusion/batch_judge.hpp"
 #include "conclusion/conclusion_world.hpp"
+#include "conclusion/lot_judge.hpp"
 #include "flatline/report/report.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/episodes.hpp"
@@ -19,7 +19,7 @@ report::Asked asked_by(const Judging& given) {
   for (const scenario::Target& target : given.targets)
     out.limits.push_back({report::measure_named(target.measure), target.most, target.state});
   out.judge = [judging](std::span<const report::Row> rows) {
-    const TargetJudged worst = BatchJudge(rows, *judging).worst({0, rows.size()});
+    const TargetJudged worst = LotJudge(rows, *judging).worst({0, rows.size()});
     return report::Fit{worst.standing, static_cast<std::uint32_t>(worst.target), worst.excess};
   };
   out.to_decide = [judging](std::size_t target, const report::Estimate& measured) {

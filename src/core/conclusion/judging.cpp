@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "conclusion/batch_judge.hpp"
+#include "conclusion/lot_judge.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
@@ -79,7 +79,7 @@ report::TableLots judged(const report::TableLots& rows, const Judging& judging) 
   return [lots = whole_settings(rows), judging](const report::UseLot& use) {
     return lots([&](const results::Table& lot) {
       std::vector<std::optional<Standing>> standings(lot.rows.size());
-      const BatchJudge judge(lot, judging);
+      const LotJudge judge(lot, judging);
       for (const SettingRows& setting : judge.settings()) {
         for (std::size_t t = 0; t < judging.targets.size(); ++t) {
           const TargetJudged one = judge.judge(setting, t);

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-#include "conclusion/batch_judge.hpp"
+#include "conclusion/lot_judge.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 
@@ -31,7 +31,7 @@ class Counted {
   explicit Counted(const Judging& judging) : judging_(judging) {}
 
   void add(const results::Table& lot) {
-    const BatchJudge judge(lot, judging_);
+    const LotJudge judge(lot, judging_);
     for (const SettingRows& setting : judge.settings()) {
       const TargetJudged worst = judge.worst(setting);
       const std::size_t at = worst.row.value_or(setting.first);
@@ -133,7 +133,7 @@ std::string to_decide(const Judging& judging, std::size_t target, const qos::Est
 Result<double> times_to_decide(const report::TableLots& rows, const Judging& judging) {
   double times = 1;
   const auto done = whole_settings(rows)([&](const results::Table& lot) {
-    const BatchJudge judge(lot, judging);
+    const LotJudge judge(lot, judging);
     for (const SettingRows& setting : judge.settings()) {
       for (std::size_t t = 0; t < judging.targets.size(); ++t) {
         const TargetJudged judged = judge.judge(setting, t);

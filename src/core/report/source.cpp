@@ -32,7 +32,7 @@ const Json& member_of(const Json& object, const char* key) {
   return at == object.end() ? kNothing : *at;
 }
 
-// NaN if the member is not a duration, for example if it is a distribution.
+// NaN if the member is no duration, as a distribution is not.
 double seconds_of(const Json& object, const char* key) {
   const auto time = parse_duration(text_of(object, key));
   return time.ok() ? time.value().seconds() : kAbsent;
@@ -57,7 +57,7 @@ const std::vector<FaultWords>& fault_words() {
   return kFaults;
 }
 
-// Whether an axis of the sweep may change the time or the length of a fault.
+// Whether an axis may move a fault in time, or change its length.
 bool moves_faults(const Json& scenario) {
   for (const auto& axis : member_of(scenario, "sweep").items()) {
     const std::string& name = axis.key();
@@ -88,8 +88,7 @@ void read_faults_of_kind(const Json& scenario, const FaultWords& kind, Source& o
     once.spans.emplace_back(at, at + (fault.contains(length) ? seconds_of(fault, length) : 0));
   }
   if (once.spans.empty() || kind.causes.empty()) return;
-  // These causes have other sources too: links delay messages, a fitted delay may include stalls,
-  // and clocks may drift.
+  // Links delay messages, a record of delays brings stalls, and clocks may drift.
   if (kind.causes.front() == "delay" ||
       (kind.one == "stall" && out.scenario.find("_stalls\"") != std::string::npos) ||
       (kind.causes.front() == "clock" && !member_of(scenario, "clocks").empty()))

@@ -1,4 +1,4 @@
-#include "conclusion/batch_judge.hpp"
+#include "conclusion/lot_judge.hpp"
 
 #include <limits>
 #include <string_view>
@@ -13,13 +13,13 @@ namespace flatline::study {
 using report::Measure;
 using results::Table;
 
-BatchJudge::BatchJudge(const Table& batch, const Judging& judging)
-    : rows_(value_or_fail(report::read_rows(batch), kInvalid).rows), judging_(judging) {}
+LotJudge::LotJudge(const Table& lot, const Judging& judging)
+    : rows_(value_or_fail(report::read_rows(lot), kInvalid).rows), judging_(judging) {}
 
-BatchJudge::BatchJudge(std::span<const report::Row> rows, const Judging& judging)
+LotJudge::LotJudge(std::span<const report::Row> rows, const Judging& judging)
     : rows_(rows.begin(), rows.end()), judging_(judging) {}
 
-std::vector<SettingRows> BatchJudge::settings() const {
+std::vector<SettingRows> LotJudge::settings() const {
   std::vector<SettingRows> out;
   for (std::size_t r = 0; r < rows_.size(); ++r) {
     if (r == 0 || rows_[r].cell != rows_[r - 1].cell) out.push_back({r, r});
@@ -28,7 +28,7 @@ std::vector<SettingRows> BatchJudge::settings() const {
   return out;
 }
 
-TargetJudged BatchJudge::judge(const SettingRows& setting, std::size_t t) const {
+TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   const scenario::Target& target = judging_.targets[t];
   std::vector<std::string> states;
   for (std::size_t r = setting.first; r < setting.last; ++r) states.push_back(rows_[r].state);
@@ -48,7 +48,7 @@ TargetJudged BatchJudge::judge(const SettingRows& setting, std::size_t t) const 
   return out;
 }
 
-TargetJudged BatchJudge::worst(const SettingRows& setting) const {
+TargetJudged LotJudge::worst(const SettingRows& setting) const {
   TargetJudged worst = judge(setting, 0);
   for (std::size_t t = 1; t < judging_.targets.size(); ++t) {
     TargetJudged next = judge(setting, t);
@@ -58,12 +58,12 @@ TargetJudged BatchJudge::worst(const SettingRows& setting) const {
   return worst;
 }
 
-std::optional<double> BatchJudge::rarest(const scenario::Target& target,
-                                         const report::Row& row) const {
+std::optional<double> LotJudge::rarest(const scenario::Target& target,
+                                       const report::Row& row) const {
   if (!judging_.rarest_per_hour || !target.is_rate()) return std::nullopt;
   const double monthly = *judging_.rarest_per_hour * kHoursOfMonth;
   if (!target.of_cluster()) return monthly;
-  // Scales by the number of nodes, which the ratio of the row's two rates gives.
+  // As many nodes as the row counts together.
   const auto of_node = row.measured(Measure::alarms_of_node).hi;
   const auto of_cluster = row.measured(Measure::alarms_of_cluster).hi;
   return of_node && of_cluster && *of_node > 0 ? monthly * *of_cluster / *of_node : monthly;

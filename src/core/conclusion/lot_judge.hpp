@@ -1,5 +1,5 @@
 #pragma once
-// Judges the settings in one batch of rows of cells.csv against the targets.
+// The settings in some rows of cells.csv, each held against the targets.
 
 #include <cstddef>
 #include <optional>
@@ -15,34 +15,32 @@
 
 namespace flatline::study {
 
-/// The rows of one setting, one for each state: from `first` to before `last`.
+/// The rows of one setting, a state each: from `first` to before `last`.
 struct SettingRows {
   std::size_t first = 0, last = 0;
 };
 
-/// The verdict on one setting for one target.
+/// What a target makes of a setting.
 struct TargetJudged {
-  std::size_t target = 0;  ///< Index in Judging::targets.
-  /// Empty if the setting lacks the target's state. It then misses the target.
-  std::optional<std::size_t> row;
+  std::size_t target = 0;          ///< Its number.
+  std::optional<std::size_t> row;  ///< Nothing: the setting has no such state, and misses it.
   qos::Estimate measured;
-  /// The lowest rate that the recording can prove, in the target's unit.
-  std::optional<double> rarest;
+  std::optional<double> rarest;  ///< Rate that the record can tell, as the target counts.
   Standing standing = Standing::missed;
-  double excess = 0;  ///< The measured value divided by the limit.
+  double excess = 0;  ///< How many times the bound is measured.
 };
 
-/// REQUIRES: the batch has all states of each of its settings, and `judging` outlives the judge.
-class BatchJudge {
+/// REQUIRES: the table has every setting with all its states; `judging` outlives this.
+class LotJudge {
  public:
-  /// Throws Failure if the batch does not have the form of cells.csv.
-  BatchJudge(const results::Table& batch, const Judging& judging);
-  BatchJudge(std::span<const report::Row> rows, const Judging& judging);
+  /// Throws Failure if the table is none of cells.
+  LotJudge(const results::Table& lot, const Judging& judging);
+  LotJudge(std::span<const report::Row> rows, const Judging& judging);
 
   [[nodiscard]] const report::Row& row(std::size_t number) const { return rows_[number]; }
   [[nodiscard]] std::vector<SettingRows> settings() const;
   [[nodiscard]] TargetJudged judge(const SettingRows& setting, std::size_t target) const;
-  /// The verdict for the target that the setting misses most. REQUIRES: there is a target.
+  /// The target that the setting is furthest from. REQUIRES: there is one.
   [[nodiscard]] TargetJudged worst(const SettingRows& setting) const;
 
  private:
@@ -55,7 +53,7 @@ class BatchJudge {
 
 using report::whole_settings;
 
-/// Advice on how to decide an open target: "simulate 3 times as long to know (--set duration=3d)".
+/// What decides whether a target is met: "simulate 3 times as long to know (--set duration=3d)".
 std::string to_decide(const Judging& judging, std::size_t target, const qos::Estimate& measured);
 
 }  // namespace flatline::study
