@@ -36,6 +36,13 @@ scenario::Document with_setting(scenario::Document document, const std::string& 
   return document;
 }
 
+[[noreturn]] void refuse_second_axis(const std::string& name, const std::string& first,
+                                     const std::string& second) {
+  fail(kUsage, "--axis " + first + " and --axis " + second +
+                   ": the axis is given twice; expected one --axis " + name +
+                   "=... with all its values");
+}
+
 }  // namespace
 
 std::vector<std::string> Overrides::named() const {
@@ -56,12 +63,8 @@ std::pair<std::string, std::string> key_value(const std::string& text, const std
 void require_different_axes(const std::vector<std::string>& axes) {
   std::map<std::string, std::string> given;
   for (const std::string& axis : axes) {
-    const std::string name = axis.substr(0, axis.find('='));
-    const auto [first, is_new] = given.emplace(name, axis);
-    if (is_new) continue;
-    fail(kUsage, "--axis " + first->second + " and --axis " + axis +
-                     ": the axis is given twice; expected one --axis " + name +
-                     "=... with all its values");
+    const auto [first, is_new] = given.emplace(axis.substr(0, axis.find('=')), axis);
+    if (!is_new) refuse_second_axis(first->first, first->second, axis);
   }
 }
 
