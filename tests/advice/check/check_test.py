@@ -14,6 +14,7 @@ TARGETS = ["--within", "40s", "--at-most", "1/month"]
 
 
 class Changes(CheckTest):
+    @slow
     def test_each_target_can_be_broken(self):
         self.judged(HELD, self.sentinel(30000), *TARGETS)
         self.assertRegex(self.judged(BROKEN, self.sentinel(3000), "--at-most", "1/year")["sentence"],
@@ -34,6 +35,7 @@ class Changes(CheckTest):
     def test_a_new_file_is_judged_by_itself(self):
         self.judged(BROKEN, self.sentinel(60000), "--against", "/dev/null", *TARGETS)
 
+    @slow
     def test_a_line_that_is_taken_out_brings_the_default(self):
         self.write("before.conf", "cluster-node-timeout 5000\n")
         answer = self.judged(BROKEN, self.write("now.conf", "port 7000\n"), "--against", "before.conf", "--within=15s")
@@ -46,6 +48,7 @@ class Changes(CheckTest):
         self.write("now.cfg", before.replace("inter 3s", "inter 20s"))
         self.assertIn("backend shop", self.judged(BROKEN, "now.cfg", "--against", "before.cfg", *TARGETS)["sentence"])
 
+    @slow
     def test_github_is_told_the_line(self):
         self.write("a,b/sentinel.conf", SENTINEL.format(60000))
         done = self.flatline("check", "./a,b/sentinel.conf", *TARGETS, GITHUB_ACTIONS="true")
@@ -105,6 +108,7 @@ class Assumptions(CheckTest):
                 self.assertAlmostEqual(answer["before"]["survives_s"], before / 1000, delta=1.5)
         self.refuse(2, ["check", self.sentinel(30000), "--survives", "vmotoin"], "vmotion")
 
+    @slow
     def test_tune_states_the_same_figures(self):
         answer = self.judged(HELD, self.sentinel(30000), *TARGETS)
         tuned = json.loads(self.succeed("tune", "redis-sentinel", *TARGETS, "--format", "json").out)
@@ -199,6 +203,7 @@ class Evidence(CheckTest):
             self.judged(CANNOT_TELL, "new.cfg", "--against", "haproxy.cfg", *asked)
             self.judged(HELD, "haproxy.cfg", "--against", "new.cfg", *asked)
 
+    @slow
     def test_pauses_show_no_dead_connection(self):
         asked = ["--evidence", self.write("gc.csv", pause_log(100, days=200)), "--at-most", "1/month"]
         self.judged(HELD, self.write("flags", "--node-monitor-grace-period=50s\n"), *asked)

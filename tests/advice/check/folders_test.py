@@ -15,6 +15,7 @@ def verdicts(answer):
 
 
 class Products(GateTest):
+    @slow
     def test_the_broken_product_decides(self):
         self.files("d", sentinel_conf=sentinel(), pod_yaml=probe(60, 5))
         for given in (["d"], ["d/"], ["d/sentinel.conf", "d/pod.yaml"]):
@@ -35,6 +36,7 @@ class Products(GateTest):
         self.write("pod.yaml", "livenessProbe:\n  tcpSocket: {port: 80}\nreadinessProbe:\n  periodSeconds: 1\n")
         self.assertEqual(self.judged(BROKEN, "pod.yaml", "--within", "10s")["settings"]["periodSeconds"], "10")
 
+    @slow
     def test_a_member_without_the_line_has_the_default(self):
         self.files("d", etcd1_yml=etcd(5000), etcd2_yml=etcd(None))
         self.files("e/prod", etcd_yml=etcd(None))
@@ -59,6 +61,7 @@ class Products(GateTest):
         self.files("b/conf.d", web_cfg=backend)
         self.judged(BROKEN, "b", *SOON)
 
+    @slow
     def test_set_goes_to_the_products_that_have_the_setting(self):
         self.files("d", sentinel_conf=sentinel("$WAIT"), etcd_yml=etcd())
         self.judged(CANNOT_TELL, "d", *SOON)
@@ -82,6 +85,7 @@ class Products(GateTest):
 
 
 class Folders(GateTest):
+    @slow
     def test_what_sets_nothing_is_passed_over(self):
         slow = sentinel(90000)
         self.files("d", sentinel_conf=sentinel(), README_md=slow, sentinel_bak=slow,

@@ -10,6 +10,7 @@ from gates import BROKEN, CANNOT_TELL, HELD, GateTest
 from program import main
 from real_trials import trials
 from stack_files import checked_server
+from tiers import slow
 
 LOOSE = ["--within", "1h"]
 SERVER = "  server s 10.0.0.1:80 check"
@@ -40,6 +41,7 @@ class Haproxy(GateTest):
         told = " ".join(self.judged(BROKEN, "http.cfg", "--within", "8s")["sentences"])
         self.assertRegex(told, "^Broken: with inter 1 s and timeout_check 10 s .* 33 s if a server hangs")
 
+    @slow
     def test_values_are_read_as_haproxy_reads_them(self):
         for options, key, value in (("cookie fall rise 4", "fall", "3"), ("inter 2sec", "inter", "2s"),
                                     ("inter 1min", "inter", "60s"), ("inter 1500001us", "inter", "1501ms"),
@@ -62,6 +64,7 @@ class Haproxy(GateTest):
             self.assertEqual(answer["settings"]["inter"], "7s")
             self.assertEqual(answer["line"], line or 1)
 
+    @slow
     def test_a_branch_hides_only_what_stands_in_it(self):
         for begin, other, end in ((".if defined(P)", ".else", ".endif"), ("{% if p %}", "{% else %}", "{% endif %}"),
                                   ("{{- if .p }}", "{{- else }}", "{{- end }}"),

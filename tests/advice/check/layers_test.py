@@ -37,6 +37,7 @@ class Stacks(GateTest):
             self.write(f"{folder}/{file_name}", text)
         return folder
 
+    @slow
     def test_each_step_ends_when_it_did_in_the_trials(self):
         for name in ("a-usual", "a-fast", "r-usual"):
             answer = self.answer(self.stack(name), *LOOSE)
@@ -49,6 +50,7 @@ class Stacks(GateTest):
                     self.assertAlmostEqual(step["mean"] / statistics.mean(real), 1, delta=0.05)
                     self.assertAlmostEqual(step["p99"] / max(real), 1, delta=0.05)
 
+    @slow
     def test_a_leader_of_etcd_that_fails_too_delays_the_failover(self):
         for name in ("c-usual-1000", "c-usual-5000"):
             [variant] = self.answer(self.stack(name), *LOOSE)["stacks"][0]["variants"]
@@ -91,6 +93,7 @@ class Stacks(GateTest):
         self.judged(HELD, usual, "--against", usual, "--within", "35s")
         self.judged(BROKEN, self.stack("a-usual", rise=3), "--against", usual, "--within", "35s")
 
+    @slow
     def test_a_hidden_value_hides_the_time(self):
         answer = self.judged(CANNOT_TELL, self.stack("a-usual", rise="{{ rise }}"), *LOOSE)
         self.assertIsNone(answer["end_to_end_s"])
@@ -101,6 +104,7 @@ class Stacks(GateTest):
         self.assertIsNone(answer["end_to_end_s"])
         self.assertIn("No backend of HAProxy asks Patroni", " ".join(answer["sentences"]))
 
+    @slow
     def test_each_spelling_of_a_check_is_a_stack(self):
         send = "http-check send meth GET uri"
         for number, check in enumerate((f"{send} /primary\n option httpchk",
@@ -109,6 +113,7 @@ class Stacks(GateTest):
             folder = self.files(f"s{number}", haproxy_cfg=haproxy(check=check), p_yml=patroni(), s_conf=sentinel())
             self.assertIsNotNone(self.answer(folder, *LOOSE)["end_to_end_s"], check)
 
+    @slow
     def test_one_screen_and_a_picture(self):
         for folder in (self.stack("b-fast-2500", election_timeout=17000, more="maxconn 9"), self.stack("r-usual")):
             lines = self.flatline("check", folder, "--within", "20s", "--at-most", "1/month",
@@ -202,6 +207,7 @@ class Conflicts(GateTest):
             self.assertTrue(all(length > always for length in case["exited"]), case)
             self.assertTrue(all(length < always + retry for length in case["survived"]), case)
 
+    @slow
     def test_each_layer_meets_its_nearest_neighbour(self):
         self.files("all/prod", patroni_yml=patroni(), etcd_yml=etcd(1000))
         self.files("all/wan", patroni_yml=patroni(failsafe_mode=True), etcd_yml=etcd(5000))

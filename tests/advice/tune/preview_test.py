@@ -7,6 +7,7 @@ from statistics import NormalDist
 
 from products import FILES
 from program import ProgramTest, main, small
+from tiers import slow
 
 HOURLY = ["--set", "pause_every=1h", "--set", "pause_length=500ms"]
 
@@ -28,6 +29,7 @@ class Preview(ProgramTest):
                      for monthly, median, sigma in ((30, 0.1, 0.8), (0.5, 3, 0.9)))
         self.assertAlmostEqual(longer, 1, delta=0.01)
 
+    @slow
     def test_the_simulated_setting_waits_as_long_or_up_to_half_as_long_again(self):
         for question in (["kubernetes"], ["zookeeper", "--set", "pause_length=2s"], ["kafka-broker"]):
             question = [*question, "--at-most", "1/year"]

@@ -5,6 +5,7 @@ import json
 import math
 
 from program import ProgramTest, flowing, main, small
+from tiers import slow
 
 CALM = {"delay": "1ms"}
 # Each 20 days all nodes are cut off, for 40 s on average; each 5 minutes a node pauses for half a second.
@@ -24,6 +25,7 @@ class Rare(ProgramTest):
         self.write("s.json", small(link=CALM, faults=faults))
         return json.loads(self.flatline("tune", "s.json", *wish, "--format", "json", "-q").out)
 
+    @slow
     def test_a_wide_range_of_settings_cuts_no_trouble_short(self):
         # 1.5 cuts a month, of which exp(-(timeout - 0.5 s) / 40 s) outlast the timeout: 0.3 a month at 65 s.
         for within in ("10m", "30m"):

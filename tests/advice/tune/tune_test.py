@@ -43,6 +43,7 @@ class Tune(ProgramTest):
         self.assertEqual(answer["binds"], "false_alarms <= 300 per node-month")
         self.assertIsNone(answer["snippet"])
 
+    @slow
     def test_the_answer_does_not_depend_on_the_number_of_threads(self):
         path = self.write("s.json", lossy())
         answers = {self.succeed("tune", path, "--at-most", "3000/month", "--jobs", jobs).out for jobs in "123"}
@@ -84,6 +85,7 @@ class Tune(ProgramTest):
                              f"time={20 + i % 7}.1 ms")
         return self.write(f"ping-{interval}.txt", "\n".join(lines) + "\n")
 
+    @slow
     def test_half_an_hour_of_ping_names_the_quietest_setting(self):
         path = self.ping(1)
         done = self.flatline("tune", path, "--within", "30s", "--at-most", "1/month", "--quiet")
@@ -94,6 +96,7 @@ class Tune(ProgramTest):
         self.assertIn("in 33 minutes of ping to one host: none. That is at most 4,800 a month", text)
         self.assertIn("To prove your limit, watch 1 node for 120 days", text)
 
+    @slow
     def test_the_records_of_two_hosts_tell_twice_as_much(self):
         # 33 hours of each: one answer a minute is simulated sooner than one a second.
         path = self.ping(60)
@@ -168,6 +171,7 @@ class Tune(ProgramTest):
                                 count, "--now", "timeout=10s")
             self.assertAlmostEqual(answer["now"]["false_alarms_per_node_month"]["value"], monthly)
 
+    @slow
     def test_the_length_of_false_alarms_tells_which_trouble_causes_them(self):
         scenario = {"name": "two troubles", "nodes": {"node": 1, "monitor": 1},
                     "watch": {"push": {"from": "node", "to": "monitor", "interval": "1s"}},
@@ -207,6 +211,7 @@ class Tune(ProgramTest):
                               capture_output=True, text=True, check=True)
         return done.stdout
 
+    @slow
     def test_losses_are_weighed(self):
         # Without a rate to keep, years are simulated: with one heartbeat a minute they take less time.
         scenario = lossy(watch={"push": {"from": "worker", "to": "monitor", "interval": "1m"}})

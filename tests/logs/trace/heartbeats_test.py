@@ -194,6 +194,7 @@ class Heartbeats(ProgramTest):
             with self.subTest(name):
                 self.assertEqual(self.inspect("x", ALONE[name])["from"], expected)
 
+    @slow
     def test_several_senders_are_told_apart(self):
         forms = {
             "table": "ts_ms,node,seq\n" + "".join(f"{ms(at)},{name},{n}\n" for at, name, n in team()),

@@ -6,6 +6,7 @@ import json
 from datetime import datetime, timedelta
 
 from program import ProgramTest, main
+from tiers import slow
 
 LENGTHS = [8, 12, 25, 9, 40, 2600, 11, 310, 16, 0.4, 21, 33]  # ms; one each ten minutes
 COUNTED = [length for length in LENGTHS if length >= 1]
@@ -55,6 +56,7 @@ class Pauses(ProgramTest):
         self.assertIn(done.code, (0, 10), done)
         self.assertAlmostEqual(json.loads(done.out)["evidence"]["record_s"], 600 * (len(LENGTHS) - 1), delta=1)
 
+    @slow
     def test_the_pauses_of_a_log_count_for_a_product_of_leaders(self):
         # A pause each hour of 30 days. Each 60th takes 3 s, which outlasts etcd's 1 to 2 s; the others take 50 ms.
         self.write("gc.log", "".join(

@@ -143,6 +143,7 @@ class Loops(ProgramTest):
         self.counts(beats[:40] + [line + " again" for line in beats[40:60]] + beats[60:], "in other words")
         self.counts([f"{iso(60 * n)} INFO Compacted {n} tables" for n in range(50)], "Nothing but their regular times")
 
+    @slow
     def test_a_stray_stamp_changes_no_span(self):
         for place in (0, 50, 99):
             for year in ("1970", "2036"):
