@@ -38,6 +38,8 @@ install(FILES ${manual}/flatline.fish DESTINATION ${share}/fish/vendor_completio
 install(FILES ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/CITATION.cff ${PROJECT_SOURCE_DIR}/cmake/debian/copyright
         DESTINATION ${share}/doc/flatline COMPONENT program)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${manual}/docs DESTINATION ${share}/doc/flatline COMPONENT program)
+# SCENARIO.md links only to its neighbours.
+install(FILES ${PROJECT_SOURCE_DIR}/docs/scenario.schema.json DESTINATION ${share}/doc/flatline/docs/reference COMPONENT program)
 # The notebooks name "../scenarios", so they lie beside that folder.
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/notebooks DESTINATION ${share}/flatline COMPONENT program
         FILES_MATCHING PATTERN *.ipynb PATTERN *.py PATTERN __pycache__ EXCLUDE PATTERN .ipynb_checkpoints EXCLUDE)
