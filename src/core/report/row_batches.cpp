@@ -7,7 +7,8 @@
 namespace flatline::report {
 
 TableLots file_lots(const std::string& path) {
-  constexpr std::size_t kRowsAtOnce = 1000;
+  // A row takes about 7 kB while it is printed.
+  constexpr std::size_t kRowsAtOnce = 200;
   return [path](const UseLot& use) { return results::read_csv_lots(path, kRowsAtOnce, use); };
 }
 
