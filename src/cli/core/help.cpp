@@ -37,7 +37,8 @@ constexpr const char* kHelpFormats = "text|man";
 
 constexpr const char* kFirstSteps =
     "  flatline init   describe your cluster in scenario.json\n"
-    "  flatline sweep scenario.json   compare intervals, timeouts and thresholds\n"
+    "  flatline sweep scenario.json   compare intervals, timeouts and thresholds\n";
+constexpr const char* kFirstStepsToTune =
     "  flatline list systems   or find your product\n"
     "  flatline tune kubernetes --within 60s --at-most 1/month   find a setting for your targets\n"
     "  flatline tune ping.txt --within 10s --at-most 1/month   the same for your own network\n";
@@ -108,7 +109,9 @@ void print_short_help(const CommandHelp& whole) {
 }  // namespace
 
 std::string overview(std::size_t width) {
-  std::string out = "Start here:\n" + examples_text(kFirstSteps, width) + "\n";
+  std::string out = "Start here:\n" + examples_text(kFirstSteps, width);
+  if (find_command("tune") != nullptr) out += examples_text(kFirstStepsToTune, width);
+  out += "\n";
   out += layout::lines(
       "flatline recommends heartbeat settings: it simulates a cluster, runs failure detectors "
       "against it, and weighs how soon a crash is noticed against false alarms.\n\n"

@@ -10,7 +10,6 @@
 
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/open_input.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/study/starter.hpp"
@@ -84,7 +83,9 @@ int init_command(const Command& command, const Arguments& arguments) {
     return kOk;
   }
   // A file of that name would hide the product from every later command.
-  if (study::add_on::is_product_name(path) && !is_plain_file(path))
+  std::error_code error;
+  if (study::add_on::is_product_name(path) &&
+      (!std::filesystem::exists(path, error) || std::filesystem::is_directory(path, error)))
     fail(kUsage, path + " is a product, and needs no scenario file. Ask it directly:\n" +
                      "  flatline tune " + path);
   write_new_file(path, text);

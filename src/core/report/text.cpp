@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/time_units.hpp"
 #include "columns.hpp"
 #include "flatline/report/rows.hpp"
 
@@ -121,7 +122,6 @@ class Sample {
 
  private:
   void look_at(const Row& row) {
-    constexpr double kHoursOfWeek = 168;
     const bool is_together = row.state != "suspected" && row.state != "dead";
     shape_.has_together = shape_.has_together || is_together;
     shape_.states.insert(row.state);
@@ -130,8 +130,8 @@ class Sample {
     if (!row.estimated.empty()) shape_.estimated = row.estimated;
     shape_.is_judged = shape_.is_judged || !row.targets.empty();
     // How many nodes, or pairs, are up and watched at once.
-    const double watched =
-        row.of(Measure::alarms_of_cluster).hi / row.of(Measure::mistake_rate).hi / kHoursOfWeek;
+    const double watched = row.of(Measure::alarms_of_cluster).hi /
+                           row.of(Measure::mistake_rate).hi / units::kHoursPerWeek;
     double& most = most_watched_[is_together ? 1 : 0];
     if (watched > most) most = watched;
   }

@@ -4,6 +4,7 @@
 #include <map>
 #include <string_view>
 
+#include "flatline/base/open_input.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/scenario/node.hpp"
@@ -69,7 +70,7 @@ void require_different_axes(const std::vector<std::string>& axes) {
 }
 
 ScenarioFile read_scenario_file(const std::string& given) {
-  const std::string path = given == "-" ? "/dev/stdin" : given;
+  const std::string path = given == "-" ? kStdinPath : given;
   std::string text = value_or_fail(results::read_file(path), kInputOutput);
   auto parsed = scenario::Document::parse(text, path);
   if (!parsed.ok() && !is_scenario(path) && add_on::is_recording(path))
@@ -77,7 +78,7 @@ ScenarioFile read_scenario_file(const std::string& given) {
   if (parsed.ok() && parsed.value().root().find("replay") != nullptr)
     fail(kInvalid, path + ": this repeats the replay of a trace; flatline run and sweep take it");
   // A scenario from a pipe names its files from the working directory.
-  const bool is_pipe = path == "/dev/stdin" || path.starts_with("/dev/fd/");
+  const bool is_pipe = path == kStdinPath || path.starts_with("/dev/fd/");
   return {path, std::move(text), is_pipe ? "" : std::filesystem::path(path).parent_path().string(),
           value_or_fail(std::move(parsed), kInvalid)};
 }
@@ -98,7 +99,8 @@ std::string suggest_name(Problem& problem, const std::string& key, std::vector<s
   return nearest;
 }
 
-scenario::Document with_settings(scenario::Document document, const std::vector<std::string>& set) {
+scenario::Document with_overrides(scenario::Document document,
+                                  const std::vector<std::string>& set) {
   for (const std::string& setting : set) document = with_setting(std::move(document), setting);
   return document;
 }
@@ -121,7 +123,7 @@ LoadedScenario validated(scenario::Document document, const std::string& folder,
 }
 
 LoadedScenario load_file(ScenarioFile file, const Overrides& overrides) {
-  return validated(with_settings(std::move(file.document), overrides.set), file.folder,
+  return validated(with_overrides(std::move(file.document), overrides.set), file.folder,
                    add_on::file_readers(), overrides);
 }
 

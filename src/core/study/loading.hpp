@@ -56,7 +56,7 @@ std::pair<std::string, std::string> in_scenario_words(const std::string& text);
 std::string suggest_name(Problem& problem, const std::string& key, std::vector<std::string> names);
 
 /// Applies each --set. Throws Failure(kUsage).
-scenario::Document with_settings(scenario::Document document, const std::vector<std::string>& set);
+scenario::Document with_overrides(scenario::Document document, const std::vector<std::string>& set);
 
 /// Applies all overrides but --set, and validates the result. Throws Failure.
 LoadedScenario validated(scenario::Document document, const std::string& folder,

@@ -105,7 +105,7 @@ Loaded loaded(scenario::Document document, const scenario::ReadOptions& options,
     for (const std::string& setting : overrides.set)
       document = with_setting(std::move(document), setting, overrides.where, *system);
   } else {
-    document = with_settings(std::move(document), overrides.set);
+    document = with_overrides(std::move(document), overrides.set);
   }
   return with_product(validated(std::move(document), "", options, overrides), std::move(system));
 }
