@@ -65,9 +65,9 @@ class Outlook {
   [[nodiscard]] Reach for_moments(Reach reach, double window_s) const;
   /// The shares are of `watched_s`. A trouble affects the detector for `window_s` after its end.
   [[nodiscard]] Unusual unusual(double watched_s, double window_s) const;
-  /// How much longer than the longest trouble in this run a trouble may be, if still longer ones
-  /// affect the detector for only a share `rest` of the time. Returns a factor; infinite if the run
-  /// may have missed the trouble altogether.
+  /// Bounds the length of a trouble, as a multiple of the longest one in this run. Troubles beyond
+  /// the bound affect the detector for at most a share `rest` of the time. Infinite if the run may
+  /// have missed the trouble altogether.
   [[nodiscard]] double longer_than_seen(double rest, double watched_s, double window_s) const;
 
  private:
