@@ -29,6 +29,7 @@ struct Asking {
                              ///< not after it began.
   std::int64_t retries = 0;  ///< So often it asks again, at once, before a check has failed.
   bool deep = false;         ///< It asks the service, which may be dead while its process lives.
+  bool connected = false;    ///< All its links are tcp, so each pair pings over one connection.
 };
 
 /// Members that pass on how far each of them has counted, in place of heartbeats that go straight

@@ -73,6 +73,8 @@ struct Evidence {
 /// What a record of this length has not seen happens less often, with 97.5 % certainty.
 double rarest_per_hour(double record_s);
 
+struct NodeSample;
+
 struct Scenario {
   std::string name;
   std::string why;
@@ -98,6 +100,10 @@ struct Scenario {
   /// The rate down to which false alarms are estimated, as parse_down_to() takes it. Empty: they
   /// are only counted.
   std::optional<std::string> down_to = {};
+  /// The ordinary run simulates only so many of each group of alike watched nodes. Empty: all.
+  std::optional<std::int64_t> sample_nodes = {};
+  /// What the simulated nodes stand for. Null if none is left out.
+  std::shared_ptr<const NodeSample> node_sample = {};
 };
 
 /// How many nodes it is a mistake to suspect, at any moment.

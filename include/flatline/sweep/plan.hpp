@@ -20,6 +20,8 @@ namespace flatline::sweep {
 struct Cell {
   std::size_t detector = 0;  ///< Place in the scenario's list.
   sim::JudgedSetting judged;
+  /// Replaces World::values if it is not empty: the waits of pings share one world.
+  std::vector<std::string> values = {};
 };
 
 /// One combination of the axes that change the world, or a part of its cells if it has very many.

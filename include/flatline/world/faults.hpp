@@ -125,6 +125,7 @@ struct RandomPartitions {
   Duration mean_time_between{};
   random::Distribution length;
   Variation variation = {};
+  bool each = false;  ///< Every node of side a is cut off by itself, at times of its own.
 };
 
 /// When a fault of the kinds below strikes: at a set time, again and again if it repeats, or at
