@@ -10,11 +10,11 @@
 #include <span>
 #include <utility>
 
+#include "base/fifo.hpp"
 #include "flatline/base/ids.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/qos/cause.hpp"
 #include "flatline/world/recorded.hpp"
-#include "sim/fifo.hpp"
 
 namespace flatline::sim {
 

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace flatline::sim {
+namespace flatline {
 
 template <typename T>
 class Fifo {
@@ -41,4 +41,4 @@ class Fifo {
   std::size_t first_ = 0;  // those before it are gone
 };
 
-}  // namespace flatline::sim
+}  // namespace flatline
