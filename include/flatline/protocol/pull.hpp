@@ -65,7 +65,8 @@ inline constexpr auto kShape<It> = shape<It>(
     {"pull", "Health checks: `watch.pull`",
      "Monitors send checks, like load balancers and kubelets, and an answer counts as a heartbeat. "
      "Without `detectors` a node is down after `fall` failed checks in a row, and up again after "
-     "`rise` successful ones.",
+     "`rise` successful ones. With `fall` 1 and `rise` 1 this is ping and wait, as on WebSockets. "
+     "Over tcp each pair keeps one connection, and a late answer still arrives.",
      R"("pull": {"from": "balancer", "to": "server", "interval": "2s", "timeout": "1s"})"},
     field("from", &It::from, "The monitors, which send the checks.", key::required, key::setting),
     field("to", &It::to, "The nodes that are watched.", key::required),

@@ -112,7 +112,7 @@ struct TimelineEntry {
 };
 
 /// Whether something couples the pairs, so that they run together on the event engine: a queue that
-/// links share, members that act on what they find, or monitors that ask.
+/// links share, members that act on what they find, or monitors that ask without a connection.
 bool needs_events(const scenario::Scenario& scenario);
 
 /// The block with all senders that its own share something with: what must run to see what it sees.
@@ -127,7 +127,7 @@ qos::Tally run_reference(const PreparedWorld& world, const std::vector<JudgedSet
                          const Block& block, const std::atomic<bool>* stop);
 
 /// The same on the stream engine, which gives the same tally to the last bit. It takes scenarios
-/// whose protocol is passive: no message answers another. Push heartbeats are. REQUIRES: not
+/// whose pairs do not influence each other: push heartbeats, and pings over tcp. REQUIRES: not
 /// needs_events().
 qos::Tally run_stream(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
                       const Block& block, const std::atomic<bool>* stop);

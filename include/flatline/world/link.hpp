@@ -81,9 +81,11 @@ struct Passage {
   Fate fate = Fate::delivered;
   SimInstant arrival{};
   std::optional<SimInstant> duplicate;  ///< When the second copy arrives, if there is one.
-  /// Why it is late though nothing is lost. `held`: by a hold-up of the link. tcp: what the first
-  /// transmission met, if it or one that it waits for had to be sent again.
+  /// Why it is late though nothing is lost. `held`: by a hold-up of the link. tcp: what the
+  /// connection met, if the message or one that it waits for had to be sent again.
   Fate held_up_by = Fate::delivered;
+  /// tcp: how long after the message its sender sent the packet that brought it.
+  Duration waited{};
 };
 
 /// How messages are lost for a while.
@@ -107,9 +109,11 @@ struct Incidents {
   };
   std::vector<Copy> copies;       ///< Passage::duplicate.
   std::vector<std::size_t> late;  ///< They arrive, but Passage::held_up_by is `lost`.
+  std::vector<Duration> waited;   ///< Passage::waited of each of the late ones.
 };
 
 class LinkSteering;
+struct ReturnPath;
 struct Transmission;
 
 /// What strikes a link from outside.
@@ -119,6 +123,8 @@ struct Conditions {
   std::vector<Backlog> backlogs;
   Timeline hold_ups;
   LinkSteering* steering = nullptr;  ///< Null in an ordinary run; else it outlives the link.
+  /// tcp: the way of the acknowledgements. Null: they take as long as messages, and all arrive.
+  std::shared_ptr<ReturnPath> return_path = {};
 };
 
 /// The queue of the links whose law names `law.queue.shared`, for all of them: its stream is
@@ -140,7 +146,7 @@ class Link {
   /// Sends message `index` of `bytes` (headers included) at `t`. Arrival is at least 1 ns later.
   Passage transmit(SimInstant t, std::uint64_t index, std::int64_t bytes);
 
-  /// Whether transmit_run() may be used: always, unless retransmissions are steered.
+  /// Whether transmit_run() may be used: always.
   [[nodiscard]] bool runs() const;
   /// When the link is next cut, held up or steered: `t` if it is, never() if it will never be. A
   /// connection stays interrupted while messages wait for one that was cut off or held up.
@@ -182,12 +188,9 @@ class Link {
   [[nodiscard]] SimInstant arrival_after(SimInstant t, std::uint64_t bits, Duration extra);
   // What a message meets at its send instant.
   [[nodiscard]] Fate met(SimInstant t, std::uint64_t index);
-  [[nodiscard]] Fate met_by(SimInstant t, std::uint64_t bits);
-  // The transmission at `at` of a message sent at `sent`; nothing unless it is steered.
-  [[nodiscard]] std::optional<Transmission> steered(SimInstant sent, SimInstant at);
-  void connect(const Tcp& law, const random::Stream& retries);
+  // The transmission at `t`; nothing unless it is steered.
+  [[nodiscard]] std::optional<Transmission> steered(SimInstant t);
   Passage transmit_specially(SimInstant t, std::uint64_t index, std::int64_t bytes);
-  Passage transmit_reliably(SimInstant t, std::uint64_t index, Fate first, Duration way);
 
   struct Chance {
     std::uint64_t threshold = 0;
@@ -217,7 +220,6 @@ class Link {
   std::unique_ptr<Copies> copies_;
   bool fifo_ = false;
   bool may_lose_ = false;
-  bool retransmits_ = false;
   random::Stream loss_draws_, delay_draws_;
   TimelineView partitions_;
   SimInstant last_arrival_ = SimInstant::before_all();

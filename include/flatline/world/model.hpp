@@ -92,10 +92,11 @@ struct Queue {
 
 /// A reliable transport: what is lost is sent again, and everything behind it waits.
 struct Tcp {
-  Duration first_timeout = milliseconds(200);  ///< Before the first retransmission (RTO), > 0.
+  /// The least margin above the round trip before the first retransmission, > 0.
+  Duration first_timeout = milliseconds(200);
   Duration longest_timeout = seconds(120);     ///< The timeout doubles up to this.
-  std::int64_t retries =
-      15;  ///< After so many the connection is reset: what waits is lost. 0 to 63.
+  /// After a probe and so many more the connection is reset: what waits is lost. 0 to 63.
+  std::int64_t retries = 15;
 };
 
 /// A recorded delay taken a stretch at a time, so that its slow times stay together: time is cut

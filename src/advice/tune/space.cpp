@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <utility>
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
@@ -154,6 +155,22 @@ bool sweeps_interval(const std::vector<Site>& sites) {
                      [&](const Site& site) { return site.interval() != sites.front().interval(); });
 }
 
+// One world for each combination of the world axes. A plan cuts a combination with very many cells
+// into several worlds, and gives all waits of pings one world.
+std::vector<sweep::World> worlds_of(const sweep::Plan& plan) {
+  std::vector<sweep::World> out;
+  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
+    sweep::World world = plan.world(w);
+    bool begins = w == 0 || plan.worlds[w].combination != plan.worlds[w - 1].combination;
+    for (sweep::Cell& cell : std::exchange(world.cells, {})) {
+      if (!cell.values.empty()) world.values = std::exchange(cell.values, {});
+      if (std::exchange(begins, false) || world.values != out.back().values) out.push_back(world);
+      out.back().cells.push_back(std::move(cell));
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 std::vector<detect::Value> ascending(std::vector<detect::Value> values) {
@@ -171,9 +188,7 @@ std::vector<Site> sites_of(const TuneRequest& request) {
     const double share =
         is_host ? plan.base.evidence->record.seconds() / evidence->record.seconds() : 1;
     std::vector<std::size_t> conditions(sites.size(), 0);  // of this plan so far, by site
-    std::optional<std::uint64_t> last;
-    for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
-      sweep::World world = plan.world(w);
+    for (sweep::World& world : worlds_of(plan)) {
       std::vector<std::pair<std::string, std::string>> chosen;
       for (std::size_t a = 0; a < plan.world_axes.size(); ++a) {
         if (plan.settings[a]) chosen.emplace_back(plan.world_axes[a], world.values[a]);
@@ -181,17 +196,9 @@ std::vector<Site> sites_of(const TuneRequest& request) {
       const auto [at, is_new] = place.emplace(chosen, sites.size());
       if (is_new) sites.push_back({{}, chosen});
       conditions.resize(sites.size(), 0);
-      std::vector<Met>& worlds = sites[at->second].worlds;
-      // A combination with very many cells is several worlds of the plan.
-      if (last == plan.worlds[w].combination) {
-        auto& cells = worlds.back().world.cells;
-        cells.insert(cells.end(), world.cells.begin(), world.cells.end());
-      } else {
-        world.scenario.evidence = evidence;
-        come_more_often(world.scenario.world, request.times, request.more_often);
-        worlds.push_back({std::move(world), conditions[at->second]++, share});
-      }
-      last = plan.worlds[w].combination;
+      world.scenario.evidence = evidence;
+      come_more_often(world.scenario.world, request.times, request.more_often);
+      sites[at->second].worlds.push_back({std::move(world), conditions[at->second]++, share});
     }
   }
   return sites;

@@ -7,6 +7,7 @@
 
 #include "detect/entry.hpp"
 #include "detect/fixed_point.hpp"
+#include "detect/ping_counter.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 
@@ -76,6 +77,7 @@ Table& table() {
 }
 
 const Entry& entry_of(const DetectorInfo& info) {
+  if (const Entry* const counter = ping_counter_entry(info)) return *counter;
   const auto& entries = table().entries;
   const auto found = std::find_if(entries.begin(), entries.end(),
                                   [&](const Entry& entry) { return entry.info.name == info.name; });

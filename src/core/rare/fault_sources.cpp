@@ -83,14 +83,19 @@ const FaultSources& FaultSourceIndex::of(std::size_t sender) {
   sources.monitors = probe_.push.monitors_of(sender).size();
   // A fault at the sender matters far more than the same fault at a monitor, so it gets its own
   // proposals.
+  const NodeId node = probe_.push.from[sender];
   SourceRecorder own;
   world::Truth truth = world_.truth({0, 0});
   truth.steer(&own);
-  static_cast<void>(truth.stalls(probe_.push.from[sender]));
-  static_cast<void>(truth.overloads(probe_.push.from[sender]));
+  static_cast<void>(truth.stalls(node));
+  static_cast<void>(truth.overloads(node));
   for (const auto& [stream, trouble] : recorder.troubles)
     add_trouble(sources, stream, trouble, Placement::window, own.troubles.contains(stream));
-  for (const auto& [from, to] : recorder.links) add_link(sources, from, to, recorder.links.size());
+  const std::size_t links = probe_.push.asks ? recorder.links.size() : sources.monitors;
+  for (const auto& [from, to] : recorder.links) {
+    add_link(sources, from, to, links);
+    sources.links.back().acknowledges = !probe_.push.asks && from != node;
+  }
   share_out(sources.troubles);
   return sources;
 }

@@ -27,6 +27,7 @@ struct FaultSources {
     NodeId from{}, to{};
     const ForcedLink* forced = nullptr;
     std::optional<std::size_t> bursts;  ///< Index of the link's loss bursts in `troubles`.
+    bool acknowledges = false;          ///< It carries only the acknowledgements of tcp.
   };
   std::size_t sender = 0;  ///< Index in push.from.
   std::size_t monitors = 0;

@@ -26,6 +26,14 @@ void for_each_rule(const world::Model& model, const Use& use) {
   for (const world::LinkRule& rule : model.links) use(rule);
 }
 
+bool has_tcp(const world::Model& model) {
+  bool found = false;
+  for_each_rule(model, [&](const world::LinkRule& rule) {
+    found = found || rule.transport == world::Transport::tcp;
+  });
+  return found;
+}
+
 // A length that only one sample in 10,000 exceeds, in seconds.
 double longest_s(const random::Distribution& law) {
   constexpr double kHardlyEver = 1e-4;
@@ -63,12 +71,10 @@ double rest_s(const world::Model& model, double active_s) {
   constexpr double kCorrelationTimes = 6;
   double rest = kCorrelationTimes * correlation_s(model);
   Duration backoff = world::Tcp{}.longest_timeout;
-  bool has_tcp = false;
   for_each_rule(model, [&](const world::LinkRule& rule) {
-    has_tcp = has_tcp || rule.transport == world::Transport::tcp;
     if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
   });
-  if (has_tcp) rest += std::min(backoff.seconds(), active_s);
+  if (has_tcp(model)) rest += std::min(backoff.seconds(), active_s);
   for (const world::Overload& overload : model.faults.overloads)
     rest += active_s * overload.growth / overload.drain;
   if (model.reconnect) rest += longest_s(model.reconnect->takes);
@@ -174,14 +180,16 @@ std::vector<Group> groups_of(const Scenario& steady, const std::vector<SenderCla
   };
   const double interval_s = steady.push.interval.seconds();
   const double lingering = lingering_s(steady);
+  // A connection may back off for as long as the silence before that silence begins.
+  const double silences = has_tcp(steady.world) ? 2 : 1;
   const std::vector<Duration> patience = patience_of(steady, classes, settings);
   std::map<std::pair<int, int>, Needs> by_steps;
   for (std::size_t s = 0; s < settings.size(); ++s) {
     const JudgedSetting& judged = settings[s];
     const Duration later =
         judged.check_every.value_or(Duration{}) + (judged.guard ? judged.guard->hold : Duration{});
-    const double lead_s = kMargin * patience[s].seconds() + kMarginInIntervals * interval_s +
-                          later.seconds() + lingering;
+    const double lead_s = kMargin * silences * patience[s].seconds() +
+                          kMarginInIntervals * interval_s + later.seconds() + lingering;
     const double memory = memory_s(steady, judged);
     Needs& needs = by_steps[{step_of(memory / interval_s), step_of(lead_s / interval_s)}];
     needs.settings.push_back(s);

@@ -67,7 +67,7 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration ever
     loss = bursts.loss_good;
     loss_in_burst = bursts.loss_bad;
     shares_bursts = !bursts.shared.empty() && all > 1;
-    // TCP is excluded, because retransmissions ask for the chain's state out of order.
+    // Over tcp an attempt also fails by its acknowledgement, which the chain's filter cannot see.
     if (!bursts.laws && !shares_bursts && law.transport != world::Transport::tcp) {
       const double good_s = bursts.good_mean.seconds(), bad_s = bursts.bad_mean.seconds();
       chain = Chain{bad_s / (good_s + bad_s), 1 / good_s + 1 / bad_s};
@@ -110,10 +110,13 @@ void LinkScript::begin(std::size_t episode) {
   one_link_ = all_links_ = {};
   troubles_seen_ = 0;
   was_lost_ = false;
-  was_in_burst_ =
-      changes_ &&
-      (std::upper_bound(changes_->begin(), changes_->end(), last_) - changes_->begin()) % 2 == 1;
+  was_in_burst_ = is_in_burst(last_);
   chance_of_burst_ = was_in_burst_ ? 1 : 0;
+}
+
+bool LinkScript::is_in_burst(SimInstant t) const {
+  return changes_ &&
+         (std::upper_bound(changes_->begin(), changes_->end(), t) - changes_->begin()) % 2 == 1;
 }
 
 double LinkScript::loss_at(SimInstant sent, bool in_burst) {
@@ -128,6 +131,11 @@ double LinkScript::loss_at(SimInstant sent, bool in_burst) {
 LinkScript::Moment LinkScript::moment_at(SimInstant sent, bool in_burst) {
   const double interval_s = link_->interval.seconds();
   Moment moment{loss_at(sent, in_burst)};
+  if (acknowledgements_ != nullptr) {
+    const ForcedLink& back = *acknowledgements_->link_;
+    moment.ack_loss = acknowledgements_->is_in_burst(sent) ? back.loss_in_burst : back.loss;
+  }
+  moment.failure = moment.loss + (1 - moment.loss) * moment.ack_loss;
   if ((sent - last_).seconds() > kSilence * interval_s) moment.start_of_all = kStartAfterTrouble;
   if (!link_->chain && in_burst && !was_in_burst_)
     (link_->shares_bursts ? moment.start_of_all : moment.start_of_own) = kStartAfterTrouble;
@@ -154,7 +162,7 @@ void LinkScript::learn(double loss, bool is_lost) {
 
 LinkScript::Next LinkScript::next_from(std::size_t state, LinkForcing forcing,
                                        const Moment& moment) const {
-  const bool can_lose = moment.loss > 0;
+  const bool can_lose = moment.failure > 0;
   Next next;
   next.reach = link_->delays.size();
   if (state == kUnforced) {
@@ -171,7 +179,7 @@ LinkScript::Next LinkScript::next_from(std::size_t state, LinkForcing forcing,
     next.few = can_lose ? 1 - kFewEnd : 0;
   } else if (state == kLosing) {
     if (can_lose)
-      next.losing = 1 - std::clamp(rough_log(moment.loss) / -kLogOfRun, kLeastStop, kMostStop);
+      next.losing = 1 - std::clamp(rough_log(moment.failure) / -kLogOfRun, kLeastStop, kMostStop);
     next.late = next.reach == 0 ? 0 : (1 - next.losing) / 2;
   } else {
     // A silence needs less and less delay as it goes on.
@@ -198,7 +206,7 @@ double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& mom
   const Tails& delays = link_->delays;
   std::size_t tails = seen.delay ? 0 : delays.size();
   while (tails < delays.size() && seen.delay->time > delays[tails].above) ++tails;
-  const std::size_t used = seen.is_lost || tails > 0 ? kLate + tails : 1;
+  const std::size_t used = seen.is_lost || tails > 0 || moment.ack_loss > 0 ? kLate + tails : 1;
   if (used == 1 && belief.used == 1) return next_from(kUnforced, forcing, moment).unforced;
   Belief now{{}, used};
   for (std::size_t from = 0; from < belief.used; ++from) {
@@ -207,8 +215,10 @@ double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& mom
     const Next next = next_from(from, forcing, moment);
     now.of[kUnforced] += chance * next.unforced;
     if (seen.is_lost) {
-      now.of[kLosing] += chance * next.losing / moment.loss;
-      now.of[kLosingFew] += chance * next.few / moment.loss;
+      now.of[kLosing] += chance * next.losing / moment.failure;
+      now.of[kLosingFew] += chance * next.few / moment.failure;
+    } else if (moment.ack_loss > 0) {
+      now.of[kLosing] += chance * next.losing * moment.ack_loss / moment.failure;
     }
     const double each =
         chance * next.late / static_cast<double>(std::max<std::size_t>(1, next.reach));
@@ -223,18 +233,39 @@ double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& mom
   return sum;
 }
 
-std::optional<world::Transmission> LinkScript::transmit(SimInstant sent, SimInstant at,
+bool LinkScript::loses(const Moment& moment) {
+  if (state_ != kLosing && state_ != kLosingFew) return draws_.uniform() < moment.loss;
+  return moment.ack_loss == 0 || draws_.uniform() * moment.failure < moment.loss;
+}
+
+// The state does not change between a message and its acknowledgement.
+std::optional<world::Transmission> LinkScript::decide_acknowledgement(SimInstant at, double loss) {
+  if (loss == 0 || at.ns < 0 || run_->episodes->at(at) != episode_) return std::nullopt;
+  const bool is_lost = state_ == kLosing || draws_.uniform() < loss;
+  const auto update = [&](Belief& belief) {
+    belief.of[kLosing] *= is_lost ? 1 / loss : 0;
+    double sum = 0;
+    for (std::size_t i = 0; i < belief.used; ++i) sum += belief.of[i];
+    for (std::size_t i = 0; i < belief.used; ++i) belief.of[i] /= sum;
+    return sum;
+  };
+  run_->steps.push_back({last_, update(one_link_), update(all_links_)});
+  return world::Transmission{is_lost};
+}
+
+// Each packet of a connection is a message of its own here, so `at` is `sent`.
+std::optional<world::Transmission> LinkScript::transmit(SimInstant sent, SimInstant /*at*/,
                                                         bool in_burst) {
+  if (messages_ != nullptr)
+    return messages_->decide_acknowledgement(sent, in_burst ? link_->loss_in_burst : link_->loss);
   const std::size_t episode = run_->episodes->at(std::max(sent, SimInstant{}));
-  // Retransmissions must not go on into the next episode.
-  if (at >= run_->episodes->end(episode)) return world::Transmission{};
   if (sent < run_->episodes->window_begin(episode)) return std::nullopt;
   if (episode != episode_) begin(episode);
   const Moment moment = moment_at(sent, in_burst);
   const LinkForcing forcing = run_->forcing[episode];
   if (forcing != LinkForcing::none) change_state(next_from(state_, forcing, moment));
   world::Transmission out;
-  out.is_lost = state_ == kLosing || state_ == kLosingFew || draws_.uniform() < moment.loss;
+  out.is_lost = loses(moment);
   if (!out.is_lost)
     out.delay =
         state_ >= kLate ? link_->delays.draw(state_ - kLate, draws_) : link_->delays.draw(draws_);

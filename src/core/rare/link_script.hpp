@@ -4,6 +4,9 @@
 // A hidden Markov chain steers the link. In each state the link is unforced, loses every message,
 // or draws every delay from one tail of its distribution. The state may change before each message.
 // A forward filter gives the probability of the messages so far, summed over all paths of states.
+//
+// Over tcp a lost acknowledgement fails an attempt as a lost message does. So one chain steers
+// both: in a run of losses, each attempt loses the one or the other.
 
 #include <array>
 #include <cstdint>
@@ -73,6 +76,12 @@ class LinkScript final : public world::LinkSteering {
     return changes_;
   }
 
+  /// From now on this link carries only the acknowledgements of `messages`, whose chain steers it.
+  void acknowledge(LinkScript& messages) {
+    messages_ = &messages;
+    messages.acknowledgements_ = this;
+  }
+
   static constexpr std::size_t kMostTails = 14;
 
  private:
@@ -88,6 +97,7 @@ class LinkScript final : public world::LinkSteering {
   // What decides how the state changes before a transmission.
   struct Moment {
     double loss = 0;
+    double ack_loss = 0, failure = 0;  // of its acknowledgement, and of one of the two
     // Lower bounds on the chance that a forced run begins: after a trouble that strikes all links,
     // and after one that strikes only this link.
     double start_of_all = 0, start_of_own = 0;
@@ -99,7 +109,10 @@ class LinkScript final : public world::LinkSteering {
   };
 
   void begin(std::size_t episode);
+  [[nodiscard]] bool is_in_burst(SimInstant t) const;
   double loss_at(SimInstant sent, bool in_burst);
+  bool loses(const Moment& moment);
+  std::optional<world::Transmission> decide_acknowledgement(SimInstant at, double loss);
   Moment moment_at(SimInstant sent, bool in_burst);
   void learn(double loss, bool is_lost);
   [[nodiscard]] Next next_from(std::size_t state, LinkForcing forcing, const Moment& moment) const;
@@ -109,6 +122,7 @@ class LinkScript final : public world::LinkSteering {
 
   const ForcedLink* link_;
   Run* run_;
+  LinkScript *messages_ = nullptr, *acknowledgements_ = nullptr;
   SequentialDraws draws_;
   std::shared_ptr<const std::vector<SimInstant>> changes_;
   std::size_t episode_ = SIZE_MAX;

@@ -43,6 +43,10 @@ class SteeredRun final : public world::Steering {
                           link.bursts ? &troubles_[*link.bursts].intervals() : nullptr,
                           streams.stream("steering/link/" + std::to_string(links_.size())));
     }
+    for (std::size_t l = 0; l < links_.size(); ++l) {
+      const FaultSources::Link& back = sources.links[l];
+      if (back.acknowledges) links_[l].acknowledge(*script_of(back.to, back.from));
+    }
   }
 
   std::vector<world::Interval> intervals(const std::string& stream,
@@ -53,12 +57,7 @@ class SteeredRun final : public world::Steering {
     return {};
   }
 
-  world::LinkSteering* link(NodeId from, NodeId to) override {
-    for (std::size_t l = 0; l < links_.size(); ++l) {
-      if (sources_->links[l].from == from && sources_->links[l].to == to) return &links_[l];
-    }
-    return nullptr;
-  }
+  world::LinkSteering* link(NodeId from, NodeId to) override { return script_of(from, to); }
 
   // Replaces the likelihood ratios of each episode by their running products. Call it once, after
   // the run.
@@ -99,6 +98,13 @@ class SteeredRun final : public world::Steering {
   struct Forced {
     std::size_t trouble = 0, tail = 0;
   };
+
+  LinkScript* script_of(NodeId from, NodeId to) {
+    for (std::size_t l = 0; l < links_.size(); ++l) {
+      if (sources_->links[l].from == from && sources_->links[l].to == to) return &links_[l];
+    }
+    return nullptr;
+  }
 
   [[nodiscard]] std::span<const double> tails_of(
       const FaultSources::RecurringFault& trouble) const {

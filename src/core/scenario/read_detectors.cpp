@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "detect/ping_counter.hpp"
 #include "flatline/base/text.hpp"
 #include "scenario/shapes_scenario.hpp"
 
@@ -162,7 +163,8 @@ DetectorEntry counter_of(const protocol::PullSettings& pull) {
   const Duration in_vain = pull.in_vain();
   const bool waits = pull.asks.after_reply;
   DetectorEntry entry;
-  entry.info = detect::find_detector("health_check");
+  entry.info = pull.asks.connected ? &detect::ping_counter(pull.fall, pull.rise)
+                                   : detect::find_detector("health_check");
   entry.setting =
       detect::read_setting(
           *entry.info,

@@ -1,6 +1,7 @@
 #include <cmath>
 
 #include "flatline/base/text.hpp"
+#include "scenario/connected.hpp"
 #include "scenario/shapes_scenario.hpp"
 #include "scenario/watch.hpp"
 
@@ -92,6 +93,8 @@ void read_watch(Fields& fields, Scenario& out) {
     return;
   }
   out.watch = std::move(found);
+  if (auto* const pull = std::get_if<protocol::PullSettings>(&out.watch))
+    pull->asks.connected = is_connected(*pull, out.world);
   std::visit([&](const auto& settings) { follow(settings, out); }, out.watch);
 }
 

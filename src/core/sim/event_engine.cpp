@@ -90,7 +90,7 @@ void EventEngine::add_nodes(const Block& block) {
   }
   for (std::uint32_t i = 0; i < nodes_.size(); ++i) add_pairs(i, nodes_[i].background->beats_to);
   if (push.gossips) hearsay_ = std::make_unique<Hearsay>(scenario.world.cluster.size());
-  if (push.asks || push.gossips) open_network();
+  if ((push.asks && !pings_over_connections(push)) || push.gossips) open_network();
   start_all();
 }
 
@@ -138,7 +138,13 @@ void EventEngine::add_pairs(std::uint32_t sender, const std::vector<NodeId>& mon
     monitor.background->watches.push_back(from.id);
     from.background->routes.push_back({id, nullptr, &from, &monitor, account,
                                        order_of(EventClass::delivery, monitor.rank, from.rank),
-                                       stage_->open_link(from.id, id)});
+                                       std::nullopt});
+    if (pings_over_connections(stage_->world->scenario().push)) {
+      ping_pairs_.emplace_back(*stage_, from.id, id, *account, listener_);
+      queue_pings(order_of(EventClass::ping, monitor.rank, from.rank), ping_pairs_.size() - 1);
+    } else {
+      from.background->routes.back().link = stage_->open_link(from.id, id);
+    }
   }
   Node& from = nodes_[sender];
   for (std::size_t i = 0; i < from.background->routes.size(); ++i) {
@@ -146,6 +152,11 @@ void EventEngine::add_pairs(std::uint32_t sender, const std::vector<NodeId>& mon
         &from.background->routes[(i + 1) % from.background->routes.size()];
   }
   if (!from.background->routes.empty()) from.next_route = from.background->routes.data();
+}
+
+void EventEngine::queue_pings(std::uint64_t order, std::uint64_t pair) {
+  const SimInstant next = ping_pairs_[pair].next();
+  if (next != SimInstant::never()) queue_.push({next.ns, order, pair});
 }
 
 // What the asking monitor has of the node that it asks; null if nobody asks.
@@ -218,6 +229,10 @@ void EventEngine::handle(std::uint64_t order, std::uint64_t data) {
     case EventClass::timer:
       handle_timer(static_cast<std::uint32_t>(data >> 40), data);
       break;
+    case EventClass::ping:
+      ping_pairs_[data].run_until(clock_ + nanoseconds(1));
+      queue_pings(order, data);
+      break;
   }
 }
 
@@ -273,6 +288,7 @@ void EventEngine::finish() {
     }
     tally.node_messages[node.id.value] += node.measured_messages;
   }
+  for (const PingPair& pair : ping_pairs_) pair.count_into(tally);
   tally.messages += measured_messages_;
   tally.bytes += measured_bytes_;
   if (ledger_) ledger_->finish(end_);
@@ -290,6 +306,7 @@ void EventEngine::start_program(std::uint32_t place) {
   node.background->draw_names.clear();
   const protocol::PushSettings& push = scenario.push;
   node.program.reset();  // the next may take its place
+  if (pings_over_connections(push)) return;
   node.program = team_          ? team_->start(node.id)
                  : push.asks    ? protocol::make_asking_node(push, node.background->watches)
                  : push.gossips ? protocol::make_gossiping_node(push, node.id)

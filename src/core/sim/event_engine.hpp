@@ -19,6 +19,7 @@
 #include "sim/hearsay.hpp"
 #include "sim/ledger.hpp"
 #include "sim/listener.hpp"
+#include "sim/ping_pair.hpp"
 #include "sim/stage.hpp"
 
 namespace flatline::sim {
@@ -46,7 +47,7 @@ class EventEngine final : private protocol::Context {
 
  private:
   // Order of events at one instant: class, then node (by name), then sender or timer, then index.
-  enum class EventClass : std::uint64_t { fault = 0, delivery = 1, timer = 2 };
+  enum class EventClass : std::uint64_t { fault = 0, delivery = 1, timer = 2, ping = 3 };
   enum class Fault : std::uint32_t { wake, recover, crash, stall, mend, gray };
 
   struct Background;
@@ -70,6 +71,7 @@ class EventEngine final : private protocol::Context {
   [[nodiscard]] inline Node& node_of(NodeId node);
   [[nodiscard]] inline Message& message_at(std::uint64_t place);
   void add_pairs(std::uint32_t sender, const std::vector<NodeId>& monitors);
+  void queue_pings(std::uint64_t order, std::uint64_t pair);
   inline Route* route_to(NodeId to);
   Route* find_route(NodeId to);
 
@@ -159,6 +161,7 @@ class EventEngine final : private protocol::Context {
   std::unique_ptr<world::Network> network_;  // for messages that go along no route
   std::unique_ptr<Hearsay> hearsay_;         // where heartbeats are told by others; else null
   std::unique_ptr<Ledger> ledger_;
+  std::deque<PingPair> ping_pairs_;  // in place of programs, where pings go over connections
 };
 
 }  // namespace flatline::sim

@@ -114,7 +114,7 @@ void EventEngine::beat(NodeId to, std::span<const std::byte> payload, std::int64
   const std::uint64_t index = network_
                                   ? (std::uint64_t{1} << 62) + current_->sender.sent++
                                   : protocol::beat_index(route.from->incarnation, heartbeat.value);
-  const world::Passage passage = route.link.transmit(clock_, index, bytes + kHeaderBytes);
+  const world::Passage passage = route.link->transmit(clock_, index, bytes + kHeaderBytes);
   const bool delivered = passage.fate == world::Fate::delivered;
   if (listener_ != nullptr) [[unlikely]]
     tell_of_send(route.from->id, route.to_id, heartbeat, delivered);
@@ -128,7 +128,8 @@ void EventEngine::beat(NodeId to, std::span<const std::byte> payload, std::int64
       account.outdate_answers();
     if (passage.held_up_by != world::Fate::delivered) [[unlikely]]
       account.not_in_time(clock_, passage.held_up_by);
-    account.in_flight({clock_, now(), passage.arrival, heartbeat, route.from->incarnation});
+    account.in_flight(
+        {clock_ + passage.waited, now(), passage.arrival, heartbeat, route.from->incarnation});
     if (copy) [[unlikely]]
       account.in_flight({clock_, now(), *copy, heartbeat, route.from->incarnation, true});
   } else {

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstring>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -90,7 +91,7 @@ struct EventEngine::Route {
   Node* to = nullptr;
   PairAccount* account = nullptr;  // of (from, to)
   std::uint64_t order = 0;         // of its deliveries, incarnation 0
-  world::Link link;
+  std::optional<world::Link> link;  // empty: a PingPair has it
 };
 
 // When a timer is due, and for when its expiry lies in the queue: one that is moved back is not

@@ -15,7 +15,8 @@ PairAccount::PairAccount(const PairSetup& setup, Judge judge,
       overloads_(std::move(overloads)),
       mistakes_(setup.monitored, setup.monitor, judge_.panel(), books, view),
       experiments_(judge_, std::move(sample), books, view,
-                   setup.sender_keeps_time && judge_.plain_clock()) {
+                   setup.sender_keeps_time && judge_.plain_clock()),
+      needs_stamps_(setup.has_own_stamps || !experiments_.true_time()) {
   mistakes_.open(verdicts_, setup.begin);
 }
 

@@ -30,6 +30,7 @@ struct PairSetup {
   NodeId monitored{}, monitor{};
   bool sender_keeps_time = true;  ///< The monitored node's clock shows true time.
   SimInstant begin{};
+  bool has_own_stamps = false;  ///< The time stamps of heartbeats are not their times of sending.
 };
 
 class PairAccount {
@@ -194,6 +195,7 @@ class PairAccount {
   Incarnation newest_known_{};  // the newest that any process of the monitor has heard of
   bool monitored_up_ = true;
   bool monitor_up_ = true;
+  bool needs_stamps_;
   bool service_dead_ = false;  // gray: the heartbeats of a dead service
 
   Heard heard_;
@@ -209,7 +211,7 @@ class PairAccount {
     std::size_t count = 0;
     std::array<SimInstant, kMost> sent, at;
     std::array<SeqNo, kMost> seq;
-    std::vector<LocalInstant> stamps;  // only if a clock is wrong
+    std::vector<LocalInstant> stamps;  // only if they are needed
     SimInstant batch_end{};  // of the first: a run is quickest within one batch
   };
   std::unique_ptr<Gathered> gathered_;  // once there is one

@@ -20,8 +20,8 @@ namespace flatline::sim {
 
 /// A heartbeat that got onto the link and that the monitor's program has not taken in.
 struct Flight {
-  SimInstant sent{};
-  LocalInstant stamp{};  ///< The same by the sender's clock.
+  SimInstant sent{};     ///< tcp: when the packet left that brings it.
+  LocalInstant stamp{};  ///< When the program sent it, by the sender's clock.
   SimInstant arrival{};
   SeqNo seq{};
   Incarnation incarnation{};

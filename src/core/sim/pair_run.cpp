@@ -21,6 +21,8 @@ bool PairAccount::gather(SimInstant now, const detect::Observation& observation)
   // Between two that were sent at once (a burst after a stall) lies no crash experiment.
   if (flight == nullptr || flight->sent <= newest.sent || !log_.flights.leads(flight)) return false;
   const SimInstant sent = flight->sent;
+  // One that tcp sent again bears the time stamp of its first try.
+  if (!needs_stamps_ && flight->stamp.ns != sent.ns) return false;
   log_.flights.land(flight);
   if (!gathered_) gathered_ = std::make_unique<Gathered>();
   Gathered& gathered = *gathered_;
@@ -32,7 +34,7 @@ bool PairAccount::gather(SimInstant now, const detect::Observation& observation)
   gathered.sent[i] = sent;
   gathered.at[i] = now;
   gathered.seq[i] = observation.seq;
-  if (!experiments_.true_time()) gathered.stamps.push_back(observation.sent_at);
+  if (needs_stamps_) gathered.stamps.push_back(observation.sent_at);
   if (gathered.count == Gathered::kMost || sent >= gathered.batch_end) judge_gathered();
   return true;
 }

@@ -8,6 +8,7 @@
 #include "sim/silence_tally.hpp"
 #include "sim/stop_flag.hpp"
 #include "sim/stream_engine.hpp"
+#include "sim/stream_pings.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -27,8 +28,8 @@ bool needs_events(const scenario::Scenario& scenario) {
     return rule.queue && rule.queue->bytes_per_second > 0 && !rule.queue->shared.empty();
   };
   const world::Model& model = scenario.world;
-  return scenario.team || scenario.push.asks || scenario.push.gossips ||
-         scenario.push.reports_health || shares(model.default_link) ||
+  return scenario.team || (scenario.push.asks && !pings_over_connections(scenario.push)) ||
+         scenario.push.gossips || scenario.push.reports_health || shares(model.default_link) ||
          std::any_of(model.links.begin(), model.links.end(), shares);
 }
 
@@ -110,21 +111,24 @@ namespace {
 constexpr std::size_t kPairsTogether = 256;
 
 // A node and the pairs that watch it.
+template <typename Pair>
 struct WatchedNode {
   std::unique_ptr<NodeView> view;
-  std::vector<std::unique_ptr<StreamPair>> pairs;
+  std::vector<std::unique_ptr<Pair>> pairs;
 };
 
 // Runs the nodes' pairs to the end and drops them; false if `*stop` was set before.
-bool run_nodes(std::vector<WatchedNode>& nodes, const Stage& stage, const std::atomic<bool>* stop) {
+template <typename Pair>
+bool run_nodes(std::vector<WatchedNode<Pair>>& nodes, const Stage& stage,
+               const std::atomic<bool>* stop) {
   const qos::BatchPlan& batches = stage.world->batches();
   std::size_t pairs = 0;
-  for (const WatchedNode& node : nodes) pairs += node.pairs.size();
+  for (const WatchedNode<Pair>& node : nodes) pairs += node.pairs.size();
   const Duration slice = stage.view_slice(pairs);
   for (SimInstant now{}; now.ns < batches.duration().ns;) {
     const SimInstant batch_end{batches.end_of(now.ns)};
     now = batch_end - now > slice ? now + slice : batch_end;
-    for (const WatchedNode& node : nodes) {
+    for (const WatchedNode<Pair>& node : nodes) {
       SimInstant experiments = now;
       for (const auto& pair : node.pairs) {
         if (!pair->run_until(now, stop)) return false;
@@ -133,12 +137,41 @@ bool run_nodes(std::vector<WatchedNode>& nodes, const Stage& stage, const std::a
       if (node.view) node.view->merge(now, experiments);
     }
   }
-  for (const WatchedNode& node : nodes) {
+  for (const WatchedNode<Pair>& node : nodes) {
     for (const auto& pair : node.pairs) pair->finish();
     if (node.view) node.view->merge(SimInstant::never(), SimInstant::never());
   }
   nodes.clear();
   return true;
+}
+
+template <typename Pair>
+qos::Tally run_pairs(Stage& stage, const Block& block, const std::atomic<bool>* stop) {
+  const PreparedWorld& world = *stage.world;
+  const protocol::PushSettings& push = world.scenario().push;
+  qos::Tally tally = stage.make_tally();
+  Books books(world.batches(), block.replication, tally, true, world.times_detection());
+  SilenceTally silences(stage.panel, tally);
+  // A view of several monitors must hear of each mistake.
+  if (stage.panel.shared() == 0) books.note_in(silences);
+  std::vector<WatchedNode<Pair>> nodes;
+  std::size_t pairs = 0;
+  for (std::size_t i = block.first; i < block.last; ++i) {
+    WatchedNode<Pair>& node = nodes.emplace_back();
+    node.view = stage.open_view(i, books);
+    for (const NodeId monitor : push.monitors_of(i)) {
+      if (is_set(stop)) return tally;
+      node.pairs.push_back(std::make_unique<Pair>(stage, push.from[i], monitor,
+                                                  SimInstant{world.scenario().duration.ns}, books,
+                                                  node.view.get()));
+    }
+    pairs += node.pairs.size();
+    if (pairs < kPairsTogether && i + 1 < block.last) continue;
+    if (!run_nodes(nodes, stage, stop)) break;
+    pairs = 0;
+  }
+  silences.share_out();
+  return tally;
 }
 
 }  // namespace
@@ -161,31 +194,9 @@ qos::Tally run_steered(const PreparedWorld& world, const std::vector<JudgedSetti
 }
 
 qos::Tally run_stream(Stage& stage, const Block& block, const std::atomic<bool>* stop) {
-  const PreparedWorld& world = *stage.world;
-  const protocol::PushSettings& push = world.scenario().push;
-  qos::Tally tally = stage.make_tally();
-  Books books(world.batches(), block.replication, tally, true, world.times_detection());
-  SilenceTally silences(stage.panel, tally);
-  // A view of several monitors must hear of each mistake.
-  if (stage.panel.shared() == 0) books.note_in(silences);
-  std::vector<WatchedNode> nodes;
-  std::size_t pairs = 0;
-  for (std::size_t i = block.first; i < block.last; ++i) {
-    WatchedNode& node = nodes.emplace_back();
-    node.view = stage.open_view(i, books);
-    for (const NodeId monitor : push.monitors_of(i)) {
-      if (is_set(stop)) return tally;
-      node.pairs.push_back(std::make_unique<StreamPair>(stage, push.from[i], monitor,
-                                                        SimInstant{world.scenario().duration.ns},
-                                                        books, node.view.get()));
-    }
-    pairs += node.pairs.size();
-    if (pairs < kPairsTogether && i + 1 < block.last) continue;
-    if (!run_nodes(nodes, stage, stop)) break;
-    pairs = 0;
-  }
-  silences.share_out();
-  return tally;
+  return pings_over_connections(stage.world->scenario().push)
+             ? run_pairs<StreamPings>(stage, block, stop)
+             : run_pairs<StreamPair>(stage, block, stop);
 }
 
 }  // namespace flatline::sim

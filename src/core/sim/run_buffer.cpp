@@ -147,6 +147,9 @@ std::size_t RunBuffer::sort_out(std::int64_t first, std::size_t n) {
     fate = std::min(fate, copy.arrival);
   }
   incidents.copies.clear();
+  for (std::size_t i = 0; i < incidents.waited.size(); ++i)
+    resent.push_back({{first + static_cast<std::int64_t>(incidents.late[i])}, incidents.waited[i]});
+  incidents.waited.clear();
   const Sorter begun{made.data(),       fates.data(),       first,      sent.data() + count,
                      at.data() + count, seq.data() + count, lost.data()};
   const std::size_t losses = sort_all(begun, n);

@@ -29,12 +29,17 @@ struct RunBuffer {
     SimInstant original{}, copy{};
   };
   std::vector<Twice> twice;  ///< Exactly the duplicated heartbeats, by ascending number.
+  struct Resent {
+    SeqNo seq{};
+    Duration waited{};
+  };
+  std::vector<Resent> resent;  ///< Exactly those that tcp brings late, by ascending number.
   std::vector<SimInstant> soonest;
 
   /// Grows the vectors to take n more heartbeats.
   void make_room(std::size_t n);
   /// Splits the n new heartbeats, numbered from `first` on, into those in flight and the lost ones.
-  /// Returns the number of lost ones. Moves the duplicates from `incidents` to `twice`.
+  /// Returns the number of lost ones. Takes `twice` and `resent` from `incidents`.
   std::size_t sort_out(std::int64_t first, std::size_t n);
   /// For each heartbeat in flight, the earliest arrival among it and all later ones. This is `at`
   /// itself if no heartbeat overtakes another. Valid until the buffer changes.

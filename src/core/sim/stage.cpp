@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "detect/ping_counter.hpp"
 #include "flatline/base/draws.hpp"
 #include "flatline/world/steering.hpp"
 #include "sim/ledger.hpp"
@@ -21,13 +22,14 @@ world::Truth truth_of(const PreparedWorld& world, const random::StreamFactory& s
   return truth;
 }
 
-/// How often in a row a check has to fail, by a setting's own count.
-std::int64_t failures_of(const JudgedSetting& judged) {
+/// A parameter of a setting that counts checks, if it has a value.
+template <typename Value>
+std::optional<Value> value_in(const JudgedSetting& judged, std::string_view name) {
   for (std::size_t i = 0; i < judged.setting.size(); ++i) {
-    if (judged.info->parameters[i].name == "fall" && judged.setting[i])
-      return std::get<std::int64_t>(*judged.setting[i]);
+    if (judged.info->parameters[i].name == name && judged.setting[i])
+      return std::get<Value>(*judged.setting[i]);
   }
-  return 1;
+  return std::nullopt;
 }
 
 /// What a crash tells the monitors by closing connections.
@@ -38,8 +40,17 @@ qos::Notice notice_of(const PreparedWorld& world, const JudgedSetting& judged) {
   if (push.asks) {
     // Checks that are refused take no time; who counts silence alone does not notice.
     if (judged.info->name != "health_check") return {};
-    const Duration in_vain = push.asks->timeout * (push.asks->retries + 1);
-    return {(push.asks->after_reply ? in_vain * failures_of(judged) : in_vain).ns, -1};
+    const std::int64_t failures = value_in<std::int64_t>(judged, "fall").value_or(1);
+    Duration in_vain = push.asks->timeout * (push.asks->retries + 1);
+    // The counters of one world may differ in their waits.
+    const bool is_counter = detect::ping_counter_entry(*judged.info) != nullptr;
+    if (is_counter) {
+      in_vain = value_in<Duration>(judged, "interval").value_or(Duration{}) +
+                value_in<Duration>(judged, "timeout").value_or(Duration{}) - push.interval;
+    }
+    // Ping and wait ends with its connection.
+    if (!is_counter || failures > 1)
+      return {(push.asks->after_reply ? in_vain * failures : in_vain).ns, -1};
   }
   const std::size_t watched = push.first_watched();
   const std::vector<NodeId> monitors = push.monitors_of(watched);
@@ -183,8 +194,10 @@ std::unique_ptr<PairAccount> Stage::open_account(NodeId monitored, NodeId monito
                                                  NodeView* view, Listener* listener) {
   Judge judge(panel, monitor(monitor_id), stalls, truth.clock(monitor_id),
               world->scenario().world.cluster.name(monitored), judge_scratch);
+  const bool pings = pings_over_connections(world->scenario().push);
   auto account = std::make_unique<PairAccount>(
-      PairSetup{monitored, monitor_id, truth.clock(monitored).perfect(), truth.begin()},
+      PairSetup{monitored, monitor_id, pings || truth.clock(monitored).perfect(), truth.begin(),
+                pings},
       std::move(judge), open_sample(monitored, monitor_id),
       Overloads(world::TimelineView(truth.overloads(monitored)),
                 world::TimelineView(truth.overloads(monitor_id))),
@@ -203,22 +216,42 @@ std::string Stage::link_name(NodeId from, NodeId to) const {
   return "link/" + cluster.name(from) + "/" + cluster.name(to);
 }
 
-world::Link Stage::open_link(NodeId from, NodeId to) {
-  world::LinkLaw law = world->links().law(from, to);
-  std::shared_ptr<world::Bottleneck> queue;
-  if (!law.queue.shared.empty()) {
-    std::shared_ptr<world::Bottleneck>& shared = queues_[law.queue.shared];
-    if (!shared) shared = world::shared_queue(law, streams, truth.begin());
-    queue = shared;
+world::Conditions Stage::conditions_of(NodeId from, NodeId to) const {
+  return {truth.partitions(from, to), truth.route_shifts(from, to), truth.backlogs(from, to),
+          truth.hold_ups(from, to)};
+}
+
+world::LinkParts Stage::parts_of_link(NodeId from, NodeId to) {
+  world::LinkParts parts{world->links().law(from, to), link_name(from, to),
+                         conditions_of(from, to)};
+  if (truth.steering() != nullptr) parts.conditions.steering = truth.steering()->link(from, to);
+  if (!parts.law.queue.shared.empty()) {
+    std::shared_ptr<world::Bottleneck>& shared = queues_[parts.law.queue.shared];
+    if (!shared) shared = world::shared_queue(parts.law, streams, truth.begin());
+    parts.shared_queue = shared;
   }
-  return {std::move(law),
-          streams,
-          link_name(from, to),
-          {truth.partitions(from, to), truth.route_shifts(from, to), truth.backlogs(from, to),
-           truth.hold_ups(from, to),
-           truth.steering() != nullptr ? truth.steering()->link(from, to) : nullptr},
-          truth.begin(),
-          std::move(queue)};
+  return parts;
+}
+
+// The acknowledgements get a link of their own, which meets the same bursts and faults as the link
+// of the other direction. They do not enter its queue.
+world::ReturnPath Stage::return_path(NodeId from, NodeId to) const {
+  const NodeId receiver = to, sender = from;
+  world::LinkParts back{world->links().law(receiver, sender), link_name(receiver, sender),
+                        conditions_of(receiver, sender)};
+  back.law.queue = {};
+  // Where monitors ask, the steering of that direction belongs to their own messages.
+  if (truth.steering() != nullptr && !world->scenario().push.asks)
+    back.conditions.steering = truth.steering()->link(receiver, sender);
+  return {std::move(back), truth.crashes(sender)};
+}
+
+world::Link Stage::open_link(NodeId from, NodeId to) {
+  world::LinkParts parts = parts_of_link(from, to);
+  if (parts.law.transport == world::Transport::tcp)
+    parts.conditions.return_path = std::make_shared<world::ReturnPath>(return_path(from, to));
+  return {std::move(parts.law),        streams,       parts.name,
+          std::move(parts.conditions), truth.begin(), std::move(parts.shared_queue)};
 }
 
 }  // namespace flatline::sim

@@ -17,6 +17,7 @@
 #include "sim/panel.hpp"
 #include "sim/run_buffer.hpp"
 #include "sim/sample.hpp"
+#include "world/wire.hpp"
 
 namespace flatline::sim {
 
@@ -42,6 +43,11 @@ constexpr protocol::CatchUp catch_up_of(world::OnWake on_wake) {
   return protocol::CatchUp::last;
 }
 
+/// Whether monitors ping over connections (ping_pair.hpp).
+inline bool pings_over_connections(const protocol::PushSettings& push) {
+  return push.asks && push.asks->connected;
+}
+
 struct Stage {
   Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& settings,
         std::uint32_t replication, world::Steering* steering = nullptr);
@@ -64,6 +70,10 @@ struct Stage {
                                                           NodeView* view, Listener* listener);
   /// One direction of a pair.
   [[nodiscard]] world::Link open_link(NodeId from, NodeId to);
+  /// What that link is made from, without the way back that tcp needs.
+  [[nodiscard]] world::LinkParts parts_of_link(NodeId from, NodeId to);
+  /// The name below which the streams of a link hang.
+  [[nodiscard]] std::string link_name(NodeId from, NodeId to) const;
   /// What tells calm time on that link; null if all its heartbeats must be simulated.
   [[nodiscard]] CalmFinder* calm_finder(NodeId from, NodeId to);
 
@@ -90,7 +100,8 @@ struct Stage {
   [[nodiscard]] std::optional<detect::Range> usual_delays(NodeId from, NodeId to) const;
   [[nodiscard]] std::unique_ptr<DetectionSample> open_sample(NodeId monitored,
                                                              NodeId monitor) const;
-  [[nodiscard]] std::string link_name(NodeId from, NodeId to) const;
+  [[nodiscard]] world::Conditions conditions_of(NodeId from, NodeId to) const;
+  [[nodiscard]] world::ReturnPath return_path(NodeId from, NodeId to) const;
 
   std::vector<qos::Notice> notices_;                                  // by row of a tally
   std::map<NodeId, Monitor> monitors_;                                // those asked for

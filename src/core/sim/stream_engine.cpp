@@ -136,7 +136,7 @@ void StreamPair::beat(SimInstant now, std::int64_t index) {
     return;
   }
   if (passage.held_up_by != world::Fate::delivered) account_->not_in_time(now, passage.held_up_by);
-  fly({now, sender_clock(now), passage.arrival, seq, incarnation});
+  fly({now + passage.waited, sender_clock(now), passage.arrival, seq, incarnation});
   if (passage.duplicate) fly({now, sender_clock(now), *passage.duplicate, seq, incarnation, true});
   account_->sent(now, true);
 }

@@ -97,9 +97,10 @@ class StreamPair {
                          std::size_t most) const;
   void tell_losses(RunBuffer& buffer, std::size_t losses);
   [[nodiscard]] bool catch_up() { return arrivals_.empty() && account_->catch_up(); }
-  // The first in the buffer that the account has not heard of, and the first such that comes twice.
+  // The first in the buffer that the account has not heard of, and the first such that comes twice,
+  // or that was sent again.
   struct Cursor {
-    std::size_t next = 0, twice = 0;
+    std::size_t next = 0, twice = 0, resent = 0;
   };
   std::size_t take_arrivals(RunBuffer& buffer, SimInstant before);
   void take_run(RunBuffer& buffer, Cursor& cursor, std::size_t end);

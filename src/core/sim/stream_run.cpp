@@ -23,6 +23,12 @@ const RunBuffer::Twice* take_twice(const RunBuffer& buffer, std::size_t& next, s
   return &buffer.twice[next++];
 }
 
+// A run ends with a heartbeat that comes twice, and before one that was sent again.
+SeqNo last_of_run(const RunBuffer& buffer, std::size_t twice, std::size_t resent) {
+  if (twice < buffer.twice.size()) return buffer.twice[twice].seq;
+  return {resent < buffer.resent.size() ? buffer.resent[resent].seq.value - 1 : INT64_MAX};
+}
+
 }  // namespace
 
 // Nothing sent later arrives before this.
@@ -33,7 +39,7 @@ SimInstant StreamPair::arrivals_before(SimInstant before) const {
 bool StreamPair::may_run() const {
   const bool calm = sender_.up && !sender_.stalled && !overdue_ && monitor_.up &&
                     !monitor_.stalled && inbox_.empty();
-  return calm && newest_ == sender_.incarnation && link_.runs() && account_->can_run();
+  return calm && newest_ == sender_.incarnation && account_->can_run();
 }
 
 // Goes on up to the next fault, cut, hold-up or `last`. False if `*stop` was set.
@@ -58,6 +64,7 @@ bool StreamPair::run_many(SimInstant last, const std::atomic<bool>* stop) {
     }
     for (Cursor cursor; cursor.next < buffer.count;) fly_next(buffer, cursor);
     buffer.twice.clear();
+    buffer.resent.clear();
   }
   next_pause_ = taken >= kWorthIt ? 0 : std::min(2 * next_pause_ + 1, kLongestPause);
   pause_ = next_pause_;
@@ -138,10 +145,9 @@ std::size_t StreamPair::take_arrivals(RunBuffer& buffer, SimInstant before) {
       clock_ = older;
       arrive(next_arrival());
       ++taken;
-    } else if (buffer.at[next] == newer && catch_up()) {
-      const SeqNo twice =
-          cursor.twice < buffer.twice.size() ? buffer.twice[cursor.twice].seq : SeqNo{INT64_MAX};
-      take_run(buffer, cursor, buffer.in_order(first_arrivals, next, limit, twice));
+    } else if (const SeqNo last = last_of_run(buffer, cursor.twice, cursor.resent);
+               buffer.at[next] == newer && buffer.seq[next] <= last && catch_up()) {
+      take_run(buffer, cursor, buffer.in_order(first_arrivals, next, limit, last));
       taken += cursor.next - next;
     } else {
       fly_next(buffer, cursor);
@@ -150,6 +156,8 @@ std::size_t StreamPair::take_arrivals(RunBuffer& buffer, SimInstant before) {
   buffer.drop(cursor.next);
   buffer.twice.erase(buffer.twice.begin(),
                      buffer.twice.begin() + static_cast<std::ptrdiff_t>(cursor.twice));
+  buffer.resent.erase(buffer.resent.begin(),
+                      buffer.resent.begin() + static_cast<std::ptrdiff_t>(cursor.resent));
   return taken;
 }
 
@@ -174,7 +182,10 @@ void StreamPair::fly_next(const RunBuffer& buffer, Cursor& cursor) {
   const LocalInstant stamp = sender_clock(sent);
   if (!sender_clock_.perfect()) sender_clock_.forget_before(sent);
   const RunBuffer::Twice* const twice = take_twice(buffer, cursor.twice, i);
-  fly({sent, stamp, twice != nullptr ? twice->original : buffer.at[i], buffer.seq[i],
+  const bool is_resent =
+      cursor.resent < buffer.resent.size() && buffer.resent[cursor.resent].seq == buffer.seq[i];
+  const Duration waited = is_resent ? buffer.resent[cursor.resent++].waited : Duration{};
+  fly({sent + waited, stamp, twice != nullptr ? twice->original : buffer.at[i], buffer.seq[i],
        sender_.incarnation});
   if (twice != nullptr) fly({sent, stamp, twice->copy, twice->seq, sender_.incarnation, true});
 }

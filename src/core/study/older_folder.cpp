@@ -66,6 +66,26 @@ void require_nobody(const std::string& folder) {
   }
 }
 
+// Up to edition 3, each wait of pings had a world of its own. The result only outlines the worlds.
+sweep::Plan outlined_as_in(std::uint64_t edition, const sweep::Plan& plan) {
+  constexpr std::uint64_t kFirstThatSharesWaits = 4;
+  sweep::Plan out = plan;
+  if (edition >= kFirstThatSharesWaits) return out;
+  out.worlds.clear();
+  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
+    const std::vector<sweep::Cell> cells = plan.world(w).cells;
+    for (std::size_t c = 0; c < cells.size(); ++c) {
+      if (c == 0 || cells[c].values != cells[c - 1].values) {
+        out.worlds.push_back(plan.worlds[w]);
+        out.worlds.back().first_cell += c;
+        out.worlds.back().cells = 0;
+      }
+      ++out.worlds.back().cells;
+    }
+  }
+  return out;
+}
+
 // Writes the tables of the finished worlds. If their columns differ from the current ones, the
 // files stay as they are.
 void write_tables(const std::string& path, const sweep::Plan& plan, const KnownPlan& known) {
@@ -125,7 +145,7 @@ void hand_over(const std::string& folder, const sweep::Plan& plan, const KnownPl
   }
   const std::string inside = results::folder_of_edition(from.edition);
   value_or_fail(old.hand_over(inside, to), kInputOutput);
-  write_tables(folder + "/" + inside, plan, from);
+  write_tables(folder + "/" + inside, outlined_as_in(from.edition, plan), from);
 }
 
 }  // namespace flatline::study

@@ -153,7 +153,8 @@ std::vector<std::vector<results::Cell>> parameter_rows(const Plan& plan, const W
     std::vector<results::Cell> row{static_cast<std::int64_t>(world.first_cell + judged.setting),
                                    entry.info->name, entry.label,
                                    std::string(name_of(judged.state))};
-    for (const std::string& value : world.values) row.push_back(axis_cell(value));
+    for (const std::string& value : cell.values.empty() ? world.values : cell.values)
+      row.push_back(axis_cell(value));
     for (const DetectorEntry& judge : plan.judges) {
       if (judge.label != entry.label) {
         row.resize(row.size() + columns_of(plan, judge).size());

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,21 @@
 #include "flatline/sweep/plan.hpp"
 
 namespace flatline::sweep {
+
+/// "/detectors/3/..." -> 3.
+std::optional<std::size_t> detector_of(const std::string& place);
+
+/// Calls use(choice) for every combination; choice[i] < sizes[i], the last index fastest.
+template <typename Use>
+void for_each_combination(const std::vector<std::size_t>& sizes, Use&& use) {
+  std::vector<std::size_t> choice(sizes.size(), 0);
+  for (;;) {
+    use(choice);
+    std::size_t i = sizes.size();
+    while (i > 0 && ++choice[i - 1] == sizes[i - 1]) choice[--i] = 0;
+    if (i == 0) return;
+  }
+}
 
 /// Makes the worlds of one plan. Immutable once plan() is done.
 class Planner : public std::enable_shared_from_this<Planner> {
@@ -46,6 +62,12 @@ class Planner : public std::enable_shared_from_this<Planner> {
   /// `where` holds.
   void for_each_cell(const World& world, const Choice& world_choice, std::size_t first,
                      std::size_t last, Problems& problems, const UseCell& use) const;
+  /// The same for the cells of one combination of the world axes; `number` counts them.
+  void for_each_own_cell(const World& world, const Choice& world_choice, std::size_t& number,
+                         std::size_t first, std::size_t last, Problems& problems,
+                         const UseCell& use) const;
+  /// Whether the world can serve all values of the axis of waits.
+  [[nodiscard]] static bool shares_waits(const World& world);
   [[nodiscard]] bool holds(const Choice& world_choice, const Choice& choice,
                            const std::vector<bool>& affects) const;
   /// Fails if a world is too long with its automatic warm-up.
@@ -57,6 +79,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   std::string base_folder_;
   scenario::ReadOptions options_;
   std::vector<PlacedAxis> axes_;
+  std::optional<std::size_t> wait_axis_;  // the axis of the timeout of `pull`
   scenario::Condition where_;
   bool has_where_ = false;
 

@@ -6,6 +6,34 @@
 #include "world/link_extras.hpp"
 
 namespace flatline::world {
+namespace {
+
+bool may_lose_packets(const LinkLaw& law, const Conditions& conditions) {
+  return law.bursts || law.loss > 0 || law.queue.buffer_bytes > 0 || !conditions.partitions.empty();
+}
+
+// Over tcp, a link on which no packet is ever lost only keeps the order.
+bool needs_connection(const LinkLaw& law, const Conditions& conditions) {
+  const ReturnPath* const back = conditions.return_path.get();
+  return law.transport == Transport::tcp &&
+         (may_lose_packets(law, conditions) ||
+          (back != nullptr && may_lose_packets(back->link.law, back->link.conditions)));
+}
+
+std::unique_ptr<OneWayConnection> connect(LinkParts out, const random::StreamFactory& streams,
+                                          SimInstant begin) {
+  ReturnPath back;
+  if (const std::shared_ptr<ReturnPath> given = std::move(out.conditions.return_path)) {
+    back = std::move(*given);
+  } else {
+    back.link.law.delay = out.law.delay;
+    back.link.law.shift = out.law.shift;
+    back.link.name = out.name + "/acknowledgements";
+  }
+  return std::make_unique<OneWayConnection>(std::move(out), std::move(back), streams, begin);
+}
+
+}  // namespace
 
 Link::Chance Link::chance(double probability) {
   if (probability >= 1) return {0, true};
@@ -14,13 +42,19 @@ Link::Chance Link::chance(double probability) {
 
 Link::Link(LinkLaw law, const random::StreamFactory& streams, const std::string& name,
            Conditions conditions, SimInstant begin, std::shared_ptr<Bottleneck> queue)
-    : delay_(std::move(law.delay)),
-      shift_(law.shift),
-      fifo_(law.order == Order::fifo),
+    : shift_(law.shift),
+      fifo_(law.order == Order::fifo || law.transport == Transport::tcp),
       loss_draws_(streams.stream(name + "/loss")),
-      delay_draws_(streams.stream(name + "/delay")),
-      partitions_(TimelineView(std::move(conditions.partitions))) {
-  if (law.duplicate > 0) {
+      delay_draws_(streams.stream(name + "/delay")) {
+  if (needs_connection(law, conditions)) {
+    extras_ = std::make_unique<Extras>();
+    extras_->connection =
+        connect({std::move(law), name, std::move(conditions), std::move(queue)}, streams, begin);
+    return;
+  }
+  delay_ = std::move(law.delay);
+  partitions_ = TimelineView(std::move(conditions.partitions));
+  if (law.duplicate > 0 && law.transport != Transport::tcp) {
     copies_ =
         std::make_unique<Copies>(Copies{chance(law.duplicate), streams.stream(name + "/duplicate"),
                                         streams.stream(name + "/duplicate/delay")});
@@ -39,7 +73,7 @@ Link::Link(LinkLaw law, const random::StreamFactory& streams, const std::string&
     loss_good_ = chance(law.loss);
   }
   const bool queued = queue != nullptr || law.queue.bytes_per_second > 0;
-  retransmits_ = law.transport == Transport::tcp;
+  law.transport = Transport::udp;
   const bool plain =
       law.draws_each_delay() && !queued && conditions.shifts.empty() && conditions.backlogs.empty();
   if (plain && conditions.hold_ups.empty() && conditions.steering == nullptr) return;
@@ -61,21 +95,11 @@ Link::Link(LinkLaw law, const random::StreamFactory& streams, const std::string&
     extras_->detours = std::make_unique<Extras::Detours>(
         Extras::Detours{std::move(conditions.shifts), std::move(conditions.backlogs)});
   }
-  if (retransmits_) connect(law.tcp, streams.stream(name + "/retry"));
 }
 
 Link::~Link() = default;
 Link::Link(Link&& other) noexcept = default;
 Link& Link::operator=(Link&& other) noexcept = default;
-
-void Link::connect(const Tcp& law, const random::Stream& retries) {
-  // It brings everything in once and in order.
-  copies_.reset();
-  Connection& connection = *(extras_->connection = std::make_unique<Connection>());
-  connection.law = law;
-  connection.retries = retries;
-  if (bursts_) connection.states.emplace(std::move(bursts_->state));
-}
 
 std::shared_ptr<Bottleneck> shared_queue(const LinkLaw& law, const random::StreamFactory& streams,
                                          SimInstant begin) {

@@ -11,6 +11,22 @@
 #include "world/part.hpp"
 
 namespace flatline::world {
+namespace {
+
+// On a connection, what becomes of a message depends on those before it.
+void send_one_by_one(OneWayConnection& connection, std::span<const SimInstant> sent,
+                     std::uint64_t first, std::int64_t bytes, std::span<SimInstant> arrival,
+                     Incidents& incidents) {
+  for (std::size_t i = 0; i < sent.size(); ++i) {
+    const Passage passage = connection.transmit(sent[i], first + i, bytes);
+    arrival[i] = passage.fate == Fate::delivered ? passage.arrival : SimInstant::never();
+    if (passage.held_up_by == Fate::delivered) continue;
+    incidents.late.push_back(i);
+    incidents.waited.push_back(passage.waited);
+  }
+}
+
+}  // namespace
 
 class Link::Part {
  public:
@@ -47,7 +63,6 @@ class Link::Part {
   void arrive(SimInstant* arrival) const;
   void keep_order(SimInstant* arrival, std::size_t from, std::size_t end);
   void copy_and_keep_order(SimInstant* arrival, Incidents& incidents);
-  void send_reliably(std::int64_t bytes, SimInstant* arrival, Incidents& incidents);
 
   Link& link_;
   std::span<const SimInstant> sent_;
@@ -197,44 +212,6 @@ void Link::Part::copy_and_keep_order(SimInstant* arrival, Incidents& incidents) 
   keep_order(arrival, ordered, n);
 }
 
-// When TCP gives up on a message, it also drops the messages behind it, and they never reach the
-// queue. So this loop handles one message at a time.
-void Link::Part::send_reliably(std::int64_t bytes, SimInstant* arrival, Incidents& incidents) {
-  Connection& connection = *link_.extras_->connection;
-  Bottleneck* const queue = link_.extras_->queue.get();
-  ForPart<std::uint64_t> loss_bits;
-  link_.loss_draws_.fill(first_, used(loss_bits));
-  Chance now = link_.loss_good_;
-  SimInstant now_until = connection.states ? SimInstant::before_all() : SimInstant::never();
-  for (std::size_t i = 0; i < sent_.size(); ++i) {
-    const SimInstant t = sent_[i];
-    arrival[i] = SimInstant::never();
-    if (t < connection.reset) continue;
-    if (t >= now_until) {
-      connection.states->forget_before(t);
-      const StatesAhead::Sojourn state = connection.states->at(t);
-      now = state.bad ? link_.bursts_->loss : link_.loss_good_;
-      now_until = state.until;
-    }
-    bool is_lost = now.hits(loss_bits[i]);
-    Duration extra{extra_ns_[i]};
-    if (queue != nullptr && !is_lost) {
-      const Duration passing = queue->offer(t, bytes);
-      is_lost = passing == Bottleneck::kNoRoom;
-      if (!is_lost) extra += passing;
-    }
-    const Duration way = on_way({delay_ns_[i]}, extra);
-    if (is_lost) [[unlikely]] {
-      const Passage passage = link_.transmit_reliably(t, first_ + i, Fate::lost, way);
-      if (passage.fate != Fate::delivered) continue;
-      arrival[i] = passage.arrival;
-    } else {
-      arrival[i] = connection.line_up(t + way, Fate::delivered);
-    }
-    if (connection.held_up_by != Fate::delivered) incidents.late.push_back(begin_ + i);
-  }
-}
-
 void Link::Part::preview(SimInstant* arrival) {
   draw_plain_delays();
   lose();
@@ -245,7 +222,6 @@ void Link::Part::transmit(std::int64_t bytes, SimInstant* arrival, Incidents& in
   Bottleneck* const queue = link_.extras_ ? link_.extras_->queue.get() : nullptr;
   if (queue != nullptr) queue->draw_ahead();
   draw_delays();
-  if (link_.retransmits_) return send_reliably(bytes, arrival, incidents);
   lose();
   if (queue != nullptr) pass_queue(*queue, bytes);
   arrive(arrival);
@@ -253,14 +229,15 @@ void Link::Part::transmit(std::int64_t bytes, SimInstant* arrival, Incidents& in
   keep_order(arrival, 0, sent_.size());
 }
 
+// NOLINTNEXTLINE(readability-convert-member-functions-to-static): it is released as a member.
 bool Link::runs() const {
-  return !retransmits_ || extras_->steering == nullptr;
+  return true;
 }
 
 SimInstant Link::next_interruption(SimInstant t) {
+  if (extras_ && extras_->connection) return extras_->connection->next_interruption(t);
   const SimInstant cut = partitions_.next_start(t);
   if (!extras_) return cut;
-  if (extras_->connection && extras_->connection->is_interrupted(t)) return t;
   const SimInstant held = std::min(cut, extras_->hold_ups.next_start(t));
   return extras_->steering != nullptr ? std::min(held, extras_->steering->next_window(t)) : held;
 }
@@ -275,6 +252,9 @@ void Link::transmit_run(std::span<const SimInstant> sent, std::uint64_t first, s
                         std::span<SimInstant> arrival, Incidents& incidents) {
   incidents.copies.clear();
   incidents.late.clear();
+  incidents.waited.clear();
+  if (extras_ && extras_->connection)
+    return send_one_by_one(*extras_->connection, sent, first, bytes, arrival, incidents);
   for (std::size_t begin = 0; begin < sent.size(); begin += kPart)
     Part(*this, sent, first, begin).transmit(bytes, &arrival[begin], incidents);
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Folders that flatline 0.1.0 has left: they open, are compared and reported, and what was begun is finished."""
+"""Folders that earlier releases have left: they open, are compared and reported, and what was begun is finished."""
 
 import io
 import json
@@ -10,7 +10,7 @@ from program import DATA, ProgramTest, digest, main
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 3  # of today's numbers
+EDITION = 4  # of today's numbers
 
 
 class Older(ProgramTest):
@@ -103,6 +103,34 @@ class Older(ProgramTest):
                              shard)
             self.succeed("merge", name)
             self.assertEqual((self.edition(name), self.edition(f"{name}/earlier-1")), (EDITION, 1))
+
+
+class Third(ProgramTest):
+    """Folders of edition 3, in which each wait of pings over tcp had a world of its own."""
+
+    def setUp(self):
+        super().setUp()
+        with tarfile.open(DATA / "folders-edition-3.tar.gz") as left:
+            left.extractall(self.folder)
+
+    def test_a_finished_sweep_opens_as_it_is(self):
+        shown = self.succeed("sweep", "pings.json", "--out", "finished", "--format", "csv")
+        self.assertEqual(shown.out, (self.folder / "finished/cells.csv").read_text())
+        self.assertIn(OUT_NEW, shown.err)
+        self.assertIn(EARLIER, self.succeed("report", "finished").err)
+
+    def test_a_half_done_sweep_is_simulated_again_and_keeps_all_its_rows(self):
+        self.succeed("sweep", "pings.json", "--out", "new")
+        for shard in ("1/2", "2/2"):
+            self.succeed("sweep", "pings.json", "--out", "half-done", "--shard", shard)
+        self.succeed("merge", "half-done")
+        self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
+        before, kept, now = ((self.folder / folder / "cells.csv").read_text().splitlines()
+                             for folder in ("finished", "half-done/earlier-3", "new"))
+        self.assertEqual(kept, before[:len(kept)])
+        self.assertGreater(len(kept), 3)
+        self.assertEqual((now[0], len(now)), (before[0], len(before)))
+        self.succeed("report", "half-done/earlier-3")
 
 
 if __name__ == "__main__":

@@ -17,6 +17,11 @@ def push(to="monitor", **more):
     return {"push": {"from": "worker", "to": to, "interval": "1s", **more}}
 
 
+def ping(interval, wait, **more):
+    return {"pull": {"from": "monitor", "to": "worker", "interval": interval, "timeout": wait, "fall": 1, "rise": 1,
+                     **more}}
+
+
 def stall(nodes="worker", between="20m", length=None, **more):
     return {"stall": {"nodes": nodes, "mean_time_between": between, "length": length or exponential("1s"), **more}}
 
@@ -47,6 +52,12 @@ WORLDS = {
                           "links": [{"from": "worker/0", "to": "monitor", "loss": 0.1}]},
     "tcp": {"link": {**LOSSY, "loss": 0.1, "transport": "tcp"}, "faults": [cut()]},
     "tcp in bursts": {"link": {"loss": {"gilbert_elliott": BURSTS}, "transport": "tcp"}},
+    "lost acknowledgements": {"link": {"delay": "20ms", "transport": "tcp"}, "detectors": timeouts("2.5s", "6s"),
+                              "links": [{"from": "monitor", "to": "worker", "loss": 0.2}]},
+    "pings over tcp": {"link": {**LOSSY, "loss": 0.1, "transport": "tcp"}, "faults": [stall(), cut()],
+                       "watch": ping("2s", "3s"), "detectors": None},
+    "pings after each pong": {"link": {**LOSSY, "loss": {"gilbert_elliott": BURSTS}, "transport": "tcp"},
+                              "watch": ping("5s", "3s", next="after_reply"), "detectors": None},
     "in order": {"link": {"delay": {"pareto": {"scale": "20ms", "shape": 2}}, "order": "fifo"}},
     "correlated delays": {"link": {"delay": lognormal("50ms", 1), "correlation_time": "10s"},
                           "detectors": timeouts("1.5s", "2.4s")},

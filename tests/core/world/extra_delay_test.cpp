@@ -94,14 +94,14 @@ TEST_CASE("a connection sends again during a hold-up and is held up then") {
   conditions.partitions = kit::fixed({{{0}, {milliseconds(100).ns}}});
   conditions.hold_ups = kit::fixed({{{milliseconds(150).ns}, {milliseconds(500).ns}}});
   Link link = kit::link_of(rule, kExtraStreams, conditions);
-  // Cut at 50, sent again at 250, on its way from 500 on.
+  // Cut at 50, sent again at 272, on its way from 500 on.
   const Passage cut = link.transmit({milliseconds(50).ns}, 0, 1);
   CHECK(cut.arrival.ns == milliseconds(510).ns);
   CHECK(cut.held_up_by == Fate::cut);
   const Passage held = link.transmit({milliseconds(400).ns}, 1, 1);
   CHECK(held.arrival.ns == milliseconds(510).ns);
   CHECK(held.held_up_by == Fate::held);
-  CHECK(link.transmit({milliseconds(505).ns}, 2, 1).held_up_by == Fate::delivered);
+  CHECK(link.transmit({milliseconds(525).ns}, 2, 1).held_up_by == Fate::delivered);
 }
 
 TEST_CASE("a backlog is a triangle: it grows, is worked off, and grows again from what is left") {

@@ -1,9 +1,11 @@
 // A reliable transport: what is lost comes late, in order, or with the connection is lost.
 
 #include <map>
+#include <memory>
 
 #include "core/world/kit.hpp"
 #include "support/catch.hpp"
+#include "world/wire.hpp"
 
 namespace flatline::world {
 namespace {
@@ -18,100 +20,163 @@ LinkRule tcp(Duration delay, double loss = 0) {
   return rule;
 }
 
+SimInstant at_ms(std::int64_t ms) {
+  return {milliseconds(ms).ns};
+}
+
 Conditions cut(std::int64_t from_ms, std::int64_t to_ms) {
   Conditions out;
-  out.partitions = kit::fixed({{{milliseconds(from_ms).ns}, {milliseconds(to_ms).ns}}});
+  out.partitions = kit::fixed({{at_ms(from_ms), at_ms(to_ms)}});
   return out;
+}
+
+// Conditions whose acknowledgements take a link of this rule.
+Conditions with_way_back(const LinkRule& rule, Conditions back, Timeline crashes = {},
+                         Conditions out = {}) {
+  out.return_path = std::make_shared<ReturnPath>(
+      ReturnPath{{kit::law_of(rule), "link/b/0/a/0", std::move(back)}, std::move(crashes)});
+  return out;
+}
+
+// Linux's timers fire late by up to an eighth, and by a tick of 4 ms at least.
+bool is_on_timer(Duration waited, double exact_s) {
+  return waited.seconds() > exact_s && waited.seconds() <= exact_s * 1.13 + 0.004;
 }
 
 }  // namespace
 
-// k retransmissions with probability p^k (1 - p), after RTO (2^k - 1): 5 standard errors of a
+// k retransmissions with probability p^k (1 - p), after 2^(k - 1) timeouts: 5 standard errors of a
 // count.
-TEST_CASE("a lost message comes after timeouts that double, as often as the loss says") {
-  constexpr double kLoss = .3;
+TEST_CASE("a lost message comes after 1, 2, 4 ... timeouts, as often as the loss says") {
+  constexpr double kLoss = .3, kTimeout = .22;
   constexpr int kN = 100'000;
-  // So far apart that none waits for another: 15 retransmissions take 805 s.
+  // So far apart that none waits for another: a connection gives up after 16 minutes.
   Link link = kit::link_of(tcp(milliseconds(10), kLoss), kTcpStreams);
-  std::map<std::int64_t, int> counts;
+  std::map<int, int> counts;
   for (std::int64_t i = 0; i < kN; ++i) {
-    const SimInstant at{i * seconds(1000).ns};
+    const SimInstant at{i * seconds(2000).ns};
     const Passage passage = link.transmit(at, static_cast<std::uint64_t>(i), 100);
     REQUIRE(passage.fate == Fate::delivered);
-    const bool late = passage.arrival != at + milliseconds(10);
-    REQUIRE(passage.held_up_by == (late ? Fate::lost : Fate::delivered));
-    ++counts[(passage.arrival - at).ns - milliseconds(10).ns];
+    REQUIRE(passage.arrival == at + passage.waited + milliseconds(10));
+    REQUIRE(passage.held_up_by == (passage.waited.ns > 0 ? Fate::lost : Fate::delivered));
+    int k = passage.waited.ns > 0 ? 1 : 0;
+    while (k > 0 && k < 9 && !is_on_timer(passage.waited, kTimeout * (1 << (k - 1)))) ++k;
+    ++counts[k];
   }
-  int seen = 0;
-  for (int k = 0; k < 6; ++k) {
+  for (int k = 0; k < 9; ++k) {
     const double p = std::pow(kLoss, k) * (1 - kLoss);
-    const int count = counts[milliseconds(200).ns * ((1 << k) - 1)];
     INFO(k << " retransmissions");
-    CHECK(std::abs(count - kN * p) < 5 * std::sqrt(kN * p));
-    seen += count;
+    CHECK(std::abs(counts[k] - kN * p) < 5 * std::sqrt(kN * p));
   }
-  // Beyond: .3^6, 73 of them.
-  CHECK(kN - seen < 73 + 5 * 9);
-  CHECK(counts.size() < 16);
+  // Beyond: .3^9, 2 of them.
+  CHECK(counts[9] < 10);
+}
+
+TEST_CASE("the first timeout lies a margin above the round trip") {
+  for (const std::int64_t delay_ms : {1, 150, 400}) {
+    Link link = kit::link_of(tcp(milliseconds(delay_ms)), kTcpStreams, cut(0, 1));
+    CHECK(is_on_timer(link.transmit({0}, 0, 1).waited, .2 + .002 * static_cast<double>(delay_ms)));
+  }
+}
+
+TEST_CASE("the timeout follows a round trip that changes") {
+  Conditions conditions = cut(100'000, 100'001);
+  conditions.shifts.emplace_back(IntervalSource({{at_ms(10'000), at_ms(200'000)}}),
+                                 kit::sampler(kit::constant(milliseconds(500))),
+                                 kTcpStreams.stream("extra"));
+  Link link = kit::link_of(tcp(milliseconds(10)), kTcpStreams, std::move(conditions));
+  for (std::int64_t s = 0; s < 100; ++s) link.transmit(at_ms(1000 * s), std::uint64_t(s), 1);
+  CHECK(is_on_timer(link.transmit(at_ms(100'000), 100, 1).waited, .719));
 }
 
 TEST_CASE("timeouts double up to the longest") {
   LinkRule rule = tcp(milliseconds(10));
-  rule.tcp = Tcp{seconds(1), seconds(3), 15};
+  rule.tcp = Tcp{milliseconds(980), seconds(3), 15};
   Link link = kit::link_of(rule, kTcpStreams, cut(0, 9500));
-  // Transmissions at 0, 1, 3, 6, 9, 12 s.
-  CHECK(link.transmit({0}, 0, 1).arrival.ns == milliseconds(12'010).ns);
+  // Transmissions at 0, 1, 2, 4, 7, 10 s.
+  CHECK(is_on_timer(link.transmit({0}, 0, 1).waited, 10));
 }
 
 TEST_CASE("a message cut off comes with the first transmission after the partition") {
-  // From 1000 ms on: transmissions at 1000, 1200, 1600, 2400, 4000 ...
-  for (const auto& [end, arrival] : std::vector<std::pair<std::int64_t, std::int64_t>>{
-           {1001, 1210}, {1200, 1210}, {1201, 1610}, {2400, 2410}, {2401, 4010}}) {
+  // From 1000 ms on: transmissions after 0.22, 0.44, 0.88, 1.76, 3.52 s.
+  for (const auto& [end, waited] : std::vector<std::pair<std::int64_t, double>>{
+           {1001, .22}, {1220, .22}, {1230, .44}, {2700, 1.76}, {3000, 3.52}}) {
     Link link = kit::link_of(tcp(milliseconds(10)), kTcpStreams, cut(900, end));
-    const Passage passage = link.transmit({milliseconds(1000).ns}, 0, 1);
+    const Passage passage = link.transmit(at_ms(1000), 0, 1);
     CHECK(passage.fate == Fate::delivered);
     CHECK(passage.held_up_by == Fate::cut);
-    CHECK(passage.arrival.ns == milliseconds(arrival).ns);
-    // Looking ahead has not moved the link on: the next is cut until the partition ends, and waits.
-    const Passage next = link.transmit({milliseconds(1000).ns + 1}, 1, 1);
+    CHECK(is_on_timer(passage.waited, waited));
+    const Passage next = link.transmit(at_ms(1000) + nanoseconds(1), 1, 1);
     CHECK(next.arrival.ns >= passage.arrival.ns);
     CHECK(next.held_up_by == Fate::cut);
   }
 }
 
-TEST_CASE("what was sent behind a lost message waits for it and says why") {
-  Link link = kit::link_of(tcp(milliseconds(10)), kTcpStreams, cut(1000, 1001));
-  CHECK(link.transmit({milliseconds(900).ns}, 0, 1).held_up_by == Fate::delivered);
-  CHECK(link.transmit({milliseconds(1000).ns}, 1, 1).arrival.ns == milliseconds(1210).ns);
-  const Passage behind = link.transmit({milliseconds(1100).ns}, 2, 1);
-  CHECK(behind.arrival.ns == milliseconds(1210).ns);
-  CHECK(behind.held_up_by == Fate::cut);
-  const Passage after = link.transmit({milliseconds(1201).ns}, 3, 1);
-  CHECK(after.arrival.ns == milliseconds(1211).ns);
+TEST_CASE("messages wait for the acknowledgement from the second retry on, and go together") {
+  Link link = kit::link_of(tcp(milliseconds(10)), kTcpStreams, cut(1000, 3500));
+  CHECK(link.transmit(at_ms(0), 0, 1).held_up_by == Fate::delivered);
+  const Passage first = link.transmit(at_ms(1000), 1, 1);
+  CHECK(is_on_timer(first.waited, 3.52));
+  for (std::int64_t s = 2; s <= 4; ++s) {
+    const Passage behind = link.transmit(at_ms(1000 * s), static_cast<std::uint64_t>(s), 1);
+    CHECK(behind.arrival == first.arrival + milliseconds(20));
+    CHECK(behind.held_up_by == Fate::cut);
+  }
+  const Passage after = link.transmit(at_ms(5000), 5, 1);
+  CHECK(after.arrival == at_ms(5010));
   CHECK(after.held_up_by == Fate::delivered);
+}
+
+TEST_CASE("a later message shows a loss sooner than the timer") {
+  Link link = kit::link_of(tcp(milliseconds(10)), kTcpStreams, cut(1000, 1001));
+  for (std::int64_t i = 0; i < 20; ++i) link.transmit(at_ms(50 * i), std::uint64_t(i), 1);
+  // The next message leaves after 50 ms, and its acknowledgement is back after 70 ms.
+  CHECK(link.transmit(at_ms(1000), 20, 1).arrival == at_ms(1080));
+  CHECK(link.transmit(at_ms(1050), 21, 1).arrival == at_ms(1080));
+  CHECK(link.transmit(at_ms(1100), 22, 1).arrival == at_ms(1110));
+}
+
+TEST_CASE("lost acknowledgements silence a sender whose messages would arrive") {
+  const LinkRule rule = tcp(milliseconds(10));
+  Link link = kit::link_of(rule, kTcpStreams, with_way_back(rule, cut(1000, 11'000)));
+  link.transmit(at_ms(0), 0, 1);
+  CHECK(link.transmit(at_ms(1000), 1, 1).arrival == at_ms(1010));
+  // The first retry after the cut comes 64 timeouts after that message.
+  const Passage blocked = link.transmit(at_ms(2000), 2, 1);
+  CHECK(is_on_timer(blocked.arrival - at_ms(1000), 64 * .22));
+  CHECK(blocked.held_up_by == Fate::cut);
+}
+
+TEST_CASE("a host that crashes sends nothing again") {
+  const LinkRule rule = tcp(milliseconds(10));
+  Link link = kit::link_of(
+      rule, kTcpStreams,
+      with_way_back(rule, {}, kit::fixed({{at_ms(1100), at_ms(1150)}}), cut(1000, 1001)));
+  CHECK(link.transmit(at_ms(1000), 0, 1).fate == Fate::cut);
+  const Passage anew = link.transmit(at_ms(1150), 1, 1);
+  CHECK(anew.arrival == at_ms(1160));
+  CHECK(anew.held_up_by == Fate::delivered);
 }
 
 TEST_CASE("a connection that is reset loses what was sent before, and nothing sent after") {
   LinkRule rule = tcp(milliseconds(10));
-  rule.tcp = Tcp{milliseconds(200), seconds(120), 2};
-  // Transmissions at 1000, 1200, 1600; reset at 2400, when the last has timed out.
-  Link link = kit::link_of(rule, kTcpStreams, cut(1000, 1700));
-  CHECK(link.transmit({milliseconds(999).ns}, 0, 1).fate == Fate::delivered);
-  CHECK(link.transmit({milliseconds(1000).ns}, 1, 1).fate == Fate::cut);
-  CHECK(link.transmit({milliseconds(1650).ns}, 2, 1).fate == Fate::cut);
-  CHECK(link.transmit({milliseconds(1800).ns}, 3, 1).fate == Fate::cut);
-  CHECK(link.transmit({milliseconds(2400).ns - 1}, 4, 1).fate == Fate::cut);
-  const Passage anew = link.transmit({milliseconds(2400).ns}, 5, 1);
-  CHECK(anew.fate == Fate::delivered);
+  rule.tcp = Tcp{milliseconds(200), seconds(120), 1};
+  // Transmissions at 1000, 1224, 1448; reset at 1920, when the last has timed out.
+  Link link = kit::link_of(rule, kTcpStreams, cut(1000, 1500));
+  CHECK(link.transmit(at_ms(0), 0, 1).fate == Fate::delivered);
+  CHECK(link.transmit(at_ms(1000), 1, 1).fate == Fate::cut);
+  CHECK(link.transmit(at_ms(1450), 2, 1).fate == Fate::cut);
+  CHECK(link.transmit(at_ms(1850), 3, 1).fate == Fate::cut);
+  const Passage anew = link.transmit(at_ms(1950), 4, 1);
   CHECK(anew.held_up_by == Fate::delivered);
-  CHECK(anew.arrival.ns == milliseconds(2410).ns);
+  CHECK(anew.arrival == at_ms(1960));
 }
 
-// With r retries a message is lost for good with probability p^(r + 1): here .125, every 1000 s, so
-// that connections are apart. 5 standard errors of 20000.
+// With a probe and r retries a message is lost for good with probability p^(r + 2): here .125,
+// every 1000 s, so that connections are apart. 5 standard errors of 20000.
 TEST_CASE("a message is given up as often as all its transmissions are lost") {
   LinkRule rule = tcp(milliseconds(10), .5);
-  rule.tcp = Tcp{milliseconds(200), seconds(120), 2};
+  rule.tcp = Tcp{milliseconds(200), seconds(120), 1};
   Link link = kit::link_of(rule, kTcpStreams);
   double lost = 0;
   for (std::int64_t i = 0; i < 20'000; ++i) {
@@ -128,20 +193,16 @@ TEST_CASE("retransmissions meet the burst state of their own time") {
   bursts.laws = GilbertElliott::Laws{kit::constant(seconds(60)), kit::constant(seconds(30))};
   rule.loss = Loss{0, bursts};
   Link link = kit::link_of(rule, kTcpStreams);
+  const auto is_bad = [](SimInstant t) { return t.ns % seconds(90).ns >= seconds(60).ns; };
   SimInstant last{0};
   for (std::int64_t ms = 0; ms < 900'000; ms += 700) {
-    SimInstant at{milliseconds(ms).ns};
-    Duration timeout = milliseconds(200);
-    const bool bad = at.ns % seconds(90).ns >= seconds(60).ns;
-    while (at.ns % seconds(90).ns >= seconds(60).ns) {
-      at += timeout;
-      timeout = 2 * timeout;
-    }
-    const SimInstant arrival = std::max(last, at + milliseconds(10));
-    const Passage passage = link.transmit({milliseconds(ms).ns}, static_cast<std::uint64_t>(ms), 1);
-    REQUIRE(passage.arrival == arrival);
-    if (bad) REQUIRE(passage.held_up_by == Fate::lost);
-    last = arrival;
+    const Passage passage = link.transmit(at_ms(ms), static_cast<std::uint64_t>(ms), 1);
+    REQUIRE(passage.arrival >= last);
+    REQUIRE(!is_bad(at_ms(ms) + passage.waited));
+    if (is_bad(at_ms(ms))) REQUIRE(passage.held_up_by == Fate::lost);
+    // Before a burst, the connection has recovered from the last one.
+    if (ms % 90'000 / 1000 == 59) REQUIRE(passage.waited.ns == 0);
+    last = passage.arrival;
   }
 }
 
@@ -149,10 +210,12 @@ TEST_CASE("what does not fit a queue is sent again") {
   LinkRule rule = tcp(milliseconds(10));
   rule.queue = Queue{1000, 100, 0, 1500, ""};
   Link link = kit::link_of(rule, kTcpStreams);
-  CHECK(link.transmit({0}, 0, 100).arrival.ns == milliseconds(110).ns);
-  const Passage again = link.transmit({1}, 1, 100);
+  CHECK(link.transmit({0}, 0, 100).arrival == at_ms(110));
+  const Passage again = link.transmit(at_ms(60), 1, 100);
   CHECK(again.held_up_by == Fate::lost);
-  CHECK(again.arrival.ns == milliseconds(210).ns + 1);
+  // The next message, which is expected after 60 ms, shows the loss a round trip later.
+  CHECK(again.waited == milliseconds(180));
+  CHECK(again.arrival == at_ms(350));
 }
 
 }  // namespace flatline::world

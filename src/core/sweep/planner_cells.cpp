@@ -1,0 +1,153 @@
+// The cells of a world: its detectors, with the values of the axes written into them.
+
+#include <algorithm>
+#include <utility>
+
+#include "flatline/base/text.hpp"
+#include "sweep/planner.hpp"
+
+namespace flatline::sweep {
+
+std::optional<std::size_t> detector_of(const std::string& place) {
+  constexpr std::string_view kPrefix = "/detectors/";
+  if (!place.starts_with(kPrefix)) return std::nullopt;
+  const std::size_t end = place.find('/', kPrefix.size());
+  const auto index =
+      parse_count(std::string_view(place).substr(kPrefix.size(), end - kPrefix.size()));
+  if (!index.ok()) return std::nullopt;
+  return static_cast<std::size_t>(index.value());
+}
+
+namespace {
+
+using scenario::DetectorEntry;
+
+std::string leaf_of(const std::string& place) {
+  return place.substr(place.find_last_of('/') + 1);
+}
+
+// "/detectors/3/guard/pause" -> "guard/pause".
+std::string below_detector(const std::string& place) {
+  const std::size_t index = place.find('/', 1);
+  const std::size_t slash = index == std::string::npos ? index : place.find('/', index + 1);
+  return slash == std::string::npos ? std::string() : place.substr(slash + 1);
+}
+
+// Writes one value of an axis into what an entry has besides its detector; gives back whether the
+// place is there.
+bool write_beside(DetectorEntry& entry, const std::string& place, const std::string& text,
+                  Problems& problems) {
+  const std::string key = below_detector(place);
+  if (key == "clock") {
+    entry.wall_clock = text == "wall";
+    return true;
+  }
+  if (key == "trust_after") {
+    const auto count = parse_count(text);
+    if (!count.ok()) problems.push_back(count.problems().front());
+    entry.trust_after = count.ok() ? count.value() : 1;
+    return true;
+  }
+  const bool is_guard = key == "guard/pause" || key == "guard/hold";
+  if (!is_guard && key != "dead_after" && key != "check_every") return false;
+  const auto duration = parse_duration(text);
+  if (!duration.ok()) {
+    problems.push_back(duration.problems().front());
+  } else if (key == "dead_after") {
+    entry.dead_after = duration.value();
+  } else if (key == "check_every") {
+    entry.check_every = duration.value();
+  } else {
+    // The reader sees to it that a guard has a pause: in the file or by an axis.
+    entry.holds_as_paused = key == "guard/pause" && (!entry.guard || entry.holds_as_paused);
+    if (!entry.guard) entry.guard = detect::PauseGuard{};
+    if (key == "guard/pause") entry.guard->pause = duration.value();
+    if (key == "guard/hold" || entry.holds_as_paused) entry.guard->hold = duration.value();
+  }
+  return true;
+}
+
+// Writes one value of an axis into a detector.
+void write(DetectorEntry& entry, std::size_t detector, const std::vector<std::string>& places,
+           const std::string& text, Problems& problems) {
+  for (const std::string& place : places) {
+    if (detector_of(place) != detector) continue;
+    if (write_beside(entry, place, text, problems)) continue;
+    const std::string key = leaf_of(place);
+    for (std::size_t i = 0; i < entry.info->parameters.size(); ++i) {
+      if (entry.info->parameters[i].name != key) continue;
+      auto value = detect::parse_value(entry.info->parameters[i], text);
+      if (value.ok()) {
+        entry.setting[i] = std::move(value).value();
+      } else {
+        problems.push_back(value.problems().front());
+      }
+    }
+  }
+}
+
+}  // namespace
+
+bool Planner::holds(const Choice& world_choice, const Choice& choice,
+                    const std::vector<bool>& affects) const {
+  if (!has_where_) return true;
+  std::vector<std::optional<std::size_t>> values(axes_.size());
+  for (std::size_t i = 0; i < axes_.size(); ++i) {
+    if (!axes_[i].of_detectors) values[i] = world_choice[i];
+    if (affects[i]) values[i] = choice[i];
+  }
+  return where_.holds(values);
+}
+
+// Over connections, the pings do not depend on how long the monitor waits for the answers.
+bool Planner::shares_waits(const World& world) {
+  const std::optional<protocol::Asking>& asks = world.scenario.push.asks;
+  return asks && asks->connected;
+}
+
+void Planner::for_each_cell(const World& world, const Choice& world_choice, std::size_t first,
+                            std::size_t last, Problems& problems, const UseCell& use) const {
+  std::size_t number = 0;
+  if (!wait_axis_ || !shares_waits(world))
+    return for_each_own_cell(world, world_choice, number, first, last, problems, use);
+  Choice choice = world_choice;
+  std::size_t& wait = choice[*wait_axis_];
+  for (wait = 0; wait < axes_[*wait_axis_].axis.values.size() && number < last; ++wait) {
+    const Result<World> with_wait = read(choice);
+    if (!with_wait.ok()) {
+      problems.insert(problems.end(), with_wait.problems().begin(), with_wait.problems().end());
+      return;
+    }
+    for_each_own_cell(with_wait.value(), choice, number, first, last, problems, [&](Cell cell) {
+      cell.values = with_wait.value().values;
+      use(std::move(cell));
+    });
+  }
+}
+
+void Planner::for_each_own_cell(const World& world, const Choice& world_choice, std::size_t& number,
+                                std::size_t first, std::size_t last, Problems& problems,
+                                const UseCell& use) const {
+  for (std::size_t d = 0; d < world.scenario.detectors.size(); ++d) {
+    std::vector<std::size_t> sizes;
+    std::vector<bool> affects;
+    for (const PlacedAxis& axis : axes_) {
+      const bool writes_here = axis.of_detectors && !world.scenario.detectors[d].by_protocol &&
+                               std::any_of(axis.places.begin(), axis.places.end(),
+                                           [&](const auto& p) { return detector_of(p) == d; });
+      affects.push_back(writes_here);
+      sizes.push_back(writes_here ? axis.axis.values.size() : 1);
+    }
+    for_each_combination(sizes, [&](const Choice& choice) {
+      if (number >= last || !holds(world_choice, choice, affects)) return;
+      if (number++ < first) return;
+      DetectorEntry entry = world.scenario.detectors[d];
+      for (std::size_t i = 0; i < axes_.size(); ++i) {
+        if (affects[i]) write(entry, d, axes_[i].places, axes_[i].axis.values[choice[i]], problems);
+      }
+      use({d, entry});
+    });
+  }
+}
+
+}  // namespace flatline::sweep

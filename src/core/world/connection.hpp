@@ -1,0 +1,133 @@
+#pragma once
+// A TCP connection of Linux that carries small messages, packet by packet. It has only the rules
+// that decide how long a reader hears nothing (docs/reference/MODEL.md lists them). Messages are
+// counted, so a segment is a range of message numbers.
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "base/fifo.hpp"
+#include "world/retransmission_timer.hpp"
+#include "world/wire.hpp"
+
+namespace flatline::world {
+
+class Connection {
+ public:
+  /// Ends are 0 and 1. `out` carries the packets of end 0, and `back` those of end 1. The settings
+  /// of tcp are those of each end's own link.
+  Connection(LinkParts out, LinkParts back, const random::StreamFactory& streams, SimInstant begin);
+
+  /// The program at `end` writes a message. `number` addresses the draws of its packet if that
+  /// leaves at once; without it, packets are numbered as they leave. REQUIRES: next() >= now.
+  void write(std::size_t end, SimInstant now, std::int64_t bytes,
+             std::optional<std::uint64_t> number = std::nullopt);
+  /// Whether a message that is written now leaves at once.
+  [[nodiscard]] bool may_send(std::size_t end) const {
+    const Sending& it = ends_[end].sending;
+    return !is_recovering_ || (it.retransmissions < 2 && it.sent - it.acknowledged < 2);
+  }
+
+  /// When the next packet arrives or the next timer fires; never() if the connection is idle.
+  [[nodiscard]] SimInstant next() const {
+    return std::min(std::min(ends_[0].next_arrival, ends_[1].next_arrival),
+                    std::min(ends_[0].timer, ends_[1].timer));
+  }
+  struct Step {
+    std::size_t end = 0;        ///< Where it happened.
+    std::int64_t messages = 0;  ///< So many can now be read there.
+    SimInstant left{};          ///< When the packet left that brought them.
+    bool gave_up = false;       ///< The retransmissions are used up. Call restart().
+  };
+  /// Does what happens at next(). The reader may then write an answer, which carries the
+  /// acknowledgement. After that, call acknowledge().
+  Step step();
+  /// Sends the acknowledgement that `end` still owes, if any.
+  void acknowledge(std::size_t end, SimInstant now) {
+    if (ends_[end].receiving.owes_acknowledgement) send(end, now, 0, 0);
+  }
+
+  /// The hosts send nothing more. What is under way still arrives.
+  void silence();
+  /// Replaces the connection by a new one. All that was not read is lost.
+  void restart();
+
+  /// Whether a packet was lost, and the ends have not yet recovered.
+  [[nodiscard]] bool is_recovering() const { return is_recovering_; }
+  /// When the last recovery first met a partition; never() if it met none.
+  [[nodiscard]] SimInstant first_cut() const { return first_cut_; }
+  /// What a packet met that kept a message waiting, since the last call. `delivered`: nothing.
+  [[nodiscard]] Fate take_setback() { return std::exchange(setback_, Fate::delivered); }
+
+  /// What an end knows of its own messages, and what only the simulation knows.
+  struct Sending {
+    std::int64_t written = 0, sent = 0, acknowledged = 0;
+    std::int64_t through = 0;  ///< So many are on their way for sure, or have arrived.
+    SimInstant through_left{}, through_arrival{};  ///< Of the packet that brings the last of them.
+    SimInstant formed{};                           ///< When `sent` last grew.
+    std::int64_t retransmissions = 0;              ///< Since the last acknowledgement.
+    std::int64_t recovered_at = 0;                 ///< The acknowledgement that ends a recovery.
+    SimInstant armed{};                            ///< When the timer was last set.
+    /// When the oldest open segment left; never() if it was sent again.
+    SimInstant timed = SimInstant::never();
+    bool has_filled_hole = false;
+  };
+  [[nodiscard]] const Sending& sending(std::size_t end) const { return ends_[end].sending; }
+  /// When either link is next cut, held up or steered. REQUIRES: next() > t.
+  [[nodiscard]] SimInstant next_interruption(SimInstant t) {
+    return std::min(ends_[0].wire.next_interruption(t), ends_[1].wire.next_interruption(t));
+  }
+  /// For a connection that is simulated ahead of its writer: a queue that links share must see only
+  /// the present. So only the packets that write() sends with a `number` enter it.
+  void keep_out_of_shared_queue() { skips_queue_ = true; }
+
+ private:
+  struct Packet {
+    SimInstant arrival{}, left{};
+    std::int64_t first = 0, end = 0;  // its messages
+    std::int64_t acknowledged = 0;
+    SimInstant echo{};  // the time stamp that it returns
+    bool tells_of_hole = false;
+  };
+  struct Receiving {
+    std::int64_t read = 0;
+    SimInstant echo{};
+    bool has_hole = false, owes_acknowledgement = false;
+  };
+  struct End {
+    End(LinkParts parts, const random::StreamFactory& streams, SimInstant begin);
+
+    SimInstant next_arrival = SimInstant::never();  // of its own packets, at the other end
+    SimInstant timer = SimInstant::never();
+    Sending sending;
+    Receiving receiving;
+    Fifo<Packet> under_way;
+    std::uint64_t packets = 0;
+    std::int64_t bytes = 0;  // of a message
+    Tcp law;
+    RetransmissionTimer timeout;
+    Wire wire;
+  };
+
+  void send(std::size_t end, SimInstant now, std::int64_t first, std::int64_t last,
+            std::optional<std::uint64_t> number = std::nullopt);
+  void lose(SimInstant now, Fate fate);
+  void arm(End& end, SimInstant now) const;
+  Step arrive(std::size_t from);
+  void take_acknowledgement(std::size_t end, const Packet& packet);
+  Step time_out(std::size_t end);
+
+  std::array<End, 2> ends_;
+  // Timers run only during a recovery. So a packet that is merely late is not sent again.
+  bool is_recovering_ = false;
+  bool is_silent_ = false, skips_queue_ = false;
+  bool numbers_messages_ = false;  // the writer does, so the other packets are out of sequence
+  Fate setback_ = Fate::delivered;
+  SimInstant first_cut_ = SimInstant::never();
+};
+
+}  // namespace flatline::world

@@ -1,0 +1,106 @@
+#include "world/one_way_connection.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace flatline::world {
+
+OneWayConnection::OneWayConnection(LinkParts out, ReturnPath back,
+                                   const random::StreamFactory& streams, SimInstant begin)
+    : connection_(LinkParts{std::move(out.law), std::move(out.name), std::move(out.conditions),
+                            out.shared_queue},
+                  std::move(back.link), streams, begin),
+      crashes_(std::move(back.sender_crashes)) {
+  if (out.shared_queue) connection_.keep_out_of_shared_queue();
+}
+
+// Returns false if the connection gave up, and is now a new one.
+bool OneWayConnection::take_step() {
+  const SimInstant now = connection_.next();
+  const Connection::Step step = connection_.step();
+  if (step.gave_up) connection_.restart();
+  connection_.acknowledge(step.end, now);
+  return !step.gave_up;
+}
+
+// Does all that happens up to `t`. A host that crashes forgets its connection.
+void OneWayConnection::catch_up(SimInstant t) {
+  while (connection_.next() <= t && connection_.next() < next_crash_) take_step();
+  if (t < next_crash_) [[likely]]
+    return;
+  connection_.restart();
+  next_crash_ = crashes_.next_start(t);
+}
+
+Passage OneWayConnection::transmit(SimInstant t, std::uint64_t index, std::int64_t bytes) {
+  if (messages_++ == 0) first_message_ = t;
+  const Connection::Sending& it = connection_.sending(0);
+  const bool is_behind = t < ahead_ || (t == ahead_ && !has_failed_);
+  // A message that waits when a segment is formed goes in that segment.
+  if (is_behind && (has_failed_ || t <= it.formed)) return late(t);
+  if (is_behind) {
+    connection_.write(0, ahead_, bytes);
+  } else {
+    catch_up(t);
+    connection_.write(0, t, bytes, index);
+  }
+  const bool is_held = connection_.take_setback() == Fate::held;
+  if (is_behind || it.through < it.written) [[unlikely]] {
+    ahead_ = std::max(ahead_, t);
+    has_failed_ = !run_ahead(t, bytes);
+    static_cast<void>(connection_.take_setback());
+    return late(t);
+  }
+  Passage passage;
+  passage.arrival = it.through_arrival;
+  if (is_held) passage.held_up_by = Fate::held;
+  // Without a loss, nothing that is written later can change the acknowledgement.
+  while (!connection_.is_recovering() && connection_.next() != SimInstant::never()) take_step();
+  return passage;
+}
+
+// Simulates until the message that was sent at `t` is through; false if it never is. Later messages
+// can show the loss sooner than the timer. They are not known yet, so they are assumed to come at
+// the mean pace so far.
+bool OneWayConnection::run_ahead(SimInstant t, std::int64_t bytes) {
+  const Connection::Sending& it = connection_.sending(0);
+  const std::int64_t message = it.written;
+  const Duration pace = messages_ > 1 ? (t - first_message_) / (messages_ - 1) : Duration{};
+  const SimInstant last = std::min(next_crash_, SimInstant{kLongestTime.ns});
+  while (it.through < message) {
+    SimInstant later = SimInstant::never();
+    if (pace.ns > 0 && connection_.may_send(0)) later = t + pace * ((ahead_ - t).ns / pace.ns + 1);
+    ahead_ = std::min({connection_.next(), later, last});
+    if (ahead_ == last) return false;
+    if (ahead_ < connection_.next()) {
+      connection_.write(0, ahead_, bytes);
+    } else if (!take_step()) {
+      return false;
+    }
+  }
+  return true;
+}
+
+// What becomes of a message sent at `t` that shares the fate of the last late one.
+Passage OneWayConnection::late(SimInstant t) const {
+  const Connection::Sending& it = connection_.sending(0);
+  const Fate cause = connection_.first_cut() <= t ? Fate::cut : Fate::lost;
+  Passage passage;
+  if (has_failed_) {
+    passage.fate = cause;
+  } else {
+    passage.arrival = it.through_arrival;
+    passage.held_up_by = cause;
+    passage.waited = it.through_left - t;
+  }
+  return passage;
+}
+
+SimInstant OneWayConnection::next_interruption(SimInstant t) {
+  if (t > ahead_) catch_up(t);
+  const bool suffers = t <= ahead_ || connection_.is_recovering();
+  if (suffers && connection_.first_cut() != SimInstant::never()) return t;
+  return connection_.next_interruption(t);
+}
+
+}  // namespace flatline::world

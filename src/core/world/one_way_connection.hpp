@@ -1,0 +1,36 @@
+#pragma once
+// A connection that carries the messages of one link. A link must say at once what becomes of a
+// message, so after a loss the connection is simulated ahead until the message is through.
+
+#include <cstdint>
+
+#include "world/connection.hpp"
+
+namespace flatline::world {
+
+class OneWayConnection {
+ public:
+  OneWayConnection(LinkParts out, ReturnPath back, const random::StreamFactory& streams,
+                   SimInstant begin);
+
+  /// As Link::transmit().
+  Passage transmit(SimInstant t, std::uint64_t index, std::int64_t bytes);
+  /// As Link::next_interruption().
+  [[nodiscard]] SimInstant next_interruption(SimInstant t);
+
+ private:
+  void catch_up(SimInstant t);
+  bool take_step();
+  bool run_ahead(SimInstant t, std::int64_t bytes);
+  [[nodiscard]] Passage late(SimInstant t) const;
+
+  Connection connection_;
+  TimelineView crashes_;
+  SimInstant next_crash_ = SimInstant::before_all();
+  SimInstant ahead_ = SimInstant::before_all();  // how far it was simulated for a late message
+  bool has_failed_ = false;  // that message never arrives, nor does any that is sent before ahead_
+  SimInstant first_message_{};
+  std::int64_t messages_ = 0;
+};
+
+}  // namespace flatline::world

@@ -1,0 +1,78 @@
+#pragma once
+// One direction of a connection: a link that carries single packets, and keeps their order.
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include "flatline/world/link.hpp"
+
+namespace flatline::world {
+
+/// What a link is made from.
+struct LinkParts {
+  LinkLaw law;
+  std::string name;
+  Conditions conditions;
+  std::shared_ptr<Bottleneck> shared_queue = nullptr;
+};
+
+/// What a connection needs besides the link of its messages.
+struct ReturnPath {
+  LinkParts link;
+  Timeline sender_crashes;
+};
+
+/// A packet of this size goes past the queue of its link.
+inline constexpr std::int64_t kPastQueue = -1;
+
+class Wire {
+ public:
+  Wire(LinkParts parts, const random::StreamFactory& streams, SimInstant begin);
+
+  struct Outcome {
+    SimInstant arrival;  ///< never() if the packet is lost.
+    Fate fate;           ///< `held`: it arrives, but a hold-up made it late.
+  };
+  /// Sends packet `index`. Consecutive numbers are fastest. REQUIRES: `t` never goes back.
+  Outcome carry(SimInstant t, std::uint64_t index, std::int64_t bytes) {
+    const std::uint64_t place = index - first_drawn_;
+    if (place >= kBlock || t >= drawn_until_) [[unlikely]]
+      return carry_undrawn(t, index, bytes);
+    now_ = t;
+    const Duration delay = (*delays_)[place];
+    if (delay == kLost) [[unlikely]]
+      return {SimInstant::never(), Fate::lost};
+    return {last_arrival_ = std::max(last_arrival_, t + delay), Fate::delivered};
+  }
+  /// The same for a packet whose number is out of sequence.
+  Outcome carry_alone(SimInstant t, std::uint64_t index, std::int64_t bytes);
+
+  /// As Link::next_interruption(). `t` may lie before the last packet.
+  [[nodiscard]] SimInstant next_interruption(SimInstant t) {
+    return link_.next_interruption(now_ = std::max(now_, t));
+  }
+  [[nodiscard]] Duration median_delay() const { return median_delay_; }
+
+ private:
+  static constexpr std::size_t kBlock = 128;
+  static constexpr Duration kLost = Duration::max();
+
+  Outcome carry_undrawn(SimInstant t, std::uint64_t index, std::int64_t bytes);
+  void draw_block(SimInstant t, std::uint64_t index);
+
+  // The delays of a block of packets, drawn together. They hold up to `drawn_until_`.
+  std::unique_ptr<std::array<Duration, kBlock>> delays_;
+  std::uint64_t first_drawn_ = 0;
+  SimInstant drawn_until_ = SimInstant::before_all();
+  SimInstant now_ = SimInstant::before_all(), last_arrival_ = SimInstant::before_all();
+  std::uint64_t next_index_ = 0, in_sequence_ = 0;  // of the packets that were drawn one by one
+  bool may_draw_ahead_;
+  Duration median_delay_;
+  Link link_;
+};
+
+}  // namespace flatline::world
