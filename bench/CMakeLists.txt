@@ -5,6 +5,11 @@ target_link_libraries(bench_h1 PRIVATE flatline_sim flatline_build_flags)
 target_compile_definitions(bench_h1 PRIVATE FLATLINE_PROGRAM="$<TARGET_FILE:flatline>"
                                             FLATLINE_GRID="${CMAKE_CURRENT_SOURCE_DIR}/grid.json")
 add_dependencies(bench_h1 flatline)
+add_executable(bench_pings pings.cpp baseline.cpp grid_sweep.cpp process.cpp)
+target_link_libraries(bench_pings PRIVATE flatline_build_flags)
+target_compile_definitions(bench_pings PRIVATE FLATLINE_PROGRAM="$<TARGET_FILE:flatline>"
+                                               FLATLINE_PINGS="${CMAKE_CURRENT_SOURCE_DIR}/pings.json")
+add_dependencies(bench_pings flatline)
 add_executable(bench_hold hold.cpp)
 target_link_libraries(bench_hold PRIVATE flatline_engine flatline_random flatline_build_flags)
 add_executable(bench_draws draws.cpp)

@@ -42,6 +42,13 @@ GridResult sums_of(const std::string& cells) {
 
 }  // namespace
 
+GridSweep sweep_file(const std::string& program, const std::string& scenario) {
+  const TemporaryFolder folder;
+  const ProcessCost cost =
+      cost_of({program, "sweep", scenario, "-j1", "-q", "--out", folder / "out"});
+  return {sums_of(folder / "out/cells.csv"), cost};
+}
+
 GridSweep sweep_grid(const std::string& program, const std::string& scenario, Phi phi) {
   std::ifstream file(scenario);
   if (!file) throw std::runtime_error("cannot read " + scenario);
@@ -50,9 +57,7 @@ GridSweep sweep_grid(const std::string& program, const std::string& scenario, Ph
   if (phi == Phi::normal) text.replace(text.find(detector), detector.size(), "phi_normal");
   const TemporaryFolder folder;
   std::ofstream(folder / "grid.json") << text;
-  const ProcessCost cost =
-      cost_of({program, "sweep", folder / "grid.json", "-j1", "-q", "--out", folder / "out"});
-  return {sums_of(folder / "out/cells.csv"), cost};
+  return sweep_file(program, folder / "grid.json");
 }
 
 }  // namespace flatline::bench

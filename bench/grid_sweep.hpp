@@ -13,6 +13,9 @@ struct GridSweep {
   ProcessCost cost;
 };
 
+/// Sweeps a scenario with an axis `interval`. `program` is the path of flatline.
+GridSweep sweep_file(const std::string& program, const std::string& scenario);
+
 /// `program` is the path of flatline, and `scenario` that of grid.json.
 GridSweep sweep_grid(const std::string& program, const std::string& scenario, Phi phi);
 
