@@ -30,9 +30,10 @@ class RetransmissionTimer {
   }
 
   /// When the timer fires that is set at `now`, after so many retransmissions. The first of them is
-  /// the tail loss probe, which does not double the timeout.
+  /// the tail loss probe, which does not double the timeout, and ignores a large deviation.
   [[nodiscard]] SimInstant expiry(SimInstant now, std::int64_t retransmissions) const {
     std::int64_t timeout = std::min(smoothed_ + margin_, longest_);
+    if (retransmissions == 0) timeout = std::min(timeout, 2 * smoothed_ + least_margin_);
     for (; retransmissions > 1 && timeout < longest_; --retransmissions)
       timeout = std::min(2 * timeout, longest_);
     // The wheel rounds up to a step that grows with the timeout: by an eighth at most.
