@@ -92,6 +92,18 @@ class PairAccount {
   /// The monitor's program hands over an observation at `now`.
   void observe(SimInstant now, const detect::Observation& observation);
 
+  /// Whether gather_at_once() may be used, until something else is told.
+  [[nodiscard]] bool may_gather_at_once() const {
+    return books_->gathers() && can_run() && log_.flights.empty();
+  }
+  /// in_flight(), sent() and observe() for a heartbeat that is newer, and was sent later, than all
+  /// before it.
+  void gather_at_once(SimInstant sent, SimInstant at, SeqNo seq, LocalInstant stamp) {
+    log_.passed(sent);
+    sent_run(sent, 1, 1);
+    add_to_gathered(sent, at, seq, stamp);
+  }
+
   // Many heartbeats of the newest incarnation at once.
 
   /// Whether observe_run() may be used from here on: the newest incarnation has been seen.
@@ -160,6 +172,18 @@ class PairAccount {
 
   // In pair_run.cpp.
   bool gather(SimInstant now, const detect::Observation& observation);
+  void add_to_gathered(SimInstant sent, SimInstant at, SeqNo seq, LocalInstant stamp) {
+    if (!gathered_ || gathered_->count == 0) [[unlikely]]
+      begin_gathering(sent);
+    Gathered& gathered = *gathered_;
+    const std::size_t i = gathered.count++;
+    gathered.sent[i] = sent;
+    gathered.at[i] = at;
+    gathered.seq[i] = seq;
+    if (needs_stamps_) gathered.stamps[i] = stamp;
+    if (gathered.count == Gathered::kMost || sent >= gathered.batch_end) judge_gathered();
+  }
+  void begin_gathering(SimInstant sent);
   void judge_gathered();
   void run_curve(const Run& run, std::size_t curve);
   // What was newest when heartbeat t of the run came.

@@ -103,6 +103,8 @@ class PairLog {
     flights.add(flight);
     last_on_way_ = flight.sent;
   }
+  /// One got onto the link, and has been taken in.
+  void passed(SimInstant sent) { last_on_way_ = sent; }
   /// One that was sent now is lost.
   void lose(SimInstant sent);
   /// Many are, in the order of sending. `others`: some that were sent among them or before are

@@ -24,27 +24,23 @@ bool PairAccount::gather(SimInstant now, const detect::Observation& observation)
   // One that tcp sent again bears the time stamp of its first try.
   if (!needs_stamps_ && flight->stamp.ns != sent.ns) return false;
   log_.flights.land(flight);
-  if (!gathered_) gathered_ = std::make_unique<Gathered>();
-  Gathered& gathered = *gathered_;
-  const std::size_t i = gathered.count++;
-  if (i == 0) {
-    gathered.batch_end =
-        books_->measured(sent) ? SimInstant{books_->batches().end_of(sent.ns)} : SimInstant{};
-  }
-  gathered.sent[i] = sent;
-  gathered.at[i] = now;
-  gathered.seq[i] = observation.seq;
-  if (needs_stamps_) gathered.stamps.push_back(observation.sent_at);
-  if (gathered.count == Gathered::kMost || sent >= gathered.batch_end) judge_gathered();
+  add_to_gathered(sent, now, observation.seq, observation.sent_at);
   return true;
+}
+
+void PairAccount::begin_gathering(SimInstant sent) {
+  if (!gathered_) gathered_ = std::make_unique<Gathered>();
+  gathered_->stamps.resize(needs_stamps_ ? Gathered::kMost : 0);
+  gathered_->batch_end =
+      books_->measured(sent) ? SimInstant{books_->batches().end_of(sent.ns)} : SimInstant{};
 }
 
 void PairAccount::judge_gathered() {
   if (!gathered_ || gathered_->count == 0) return;
   const std::size_t n = std::exchange(gathered_->count, 0);
   observe_run({std::span(gathered_->sent).first(n), std::span(gathered_->at).first(n),
-               std::span(gathered_->seq).first(n), gathered_->stamps});
-  gathered_->stamps.clear();
+               std::span(gathered_->seq).first(n),
+               std::span(gathered_->stamps).first(needs_stamps_ ? n : 0)});
 }
 
 void PairAccount::observe_run(const Run& run) {

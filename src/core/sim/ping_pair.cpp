@@ -12,6 +12,8 @@ constexpr std::size_t kMonitorEnd = 0, kNodeEnd = 1;
 // On a grid, the monitor goes on pinging while so many pings are unanswered. Further pings would
 // only wait behind them.
 constexpr std::size_t kMostUnanswered = 16;
+// Stands for a ping that is never sent, so that a wait can still be added.
+constexpr SimInstant kEndOfTime{4 * kLongestTime.ns};
 
 }  // namespace
 
@@ -48,17 +50,56 @@ PingPair::PingPair(Stage& stage, NodeId node, NodeId monitor, PairAccount& accou
 }
 
 void PingPair::run_until(SimInstant until) {
-  for (;;) {
-    const SimInstant of_connection = connection_.next();
-    if (std::min(of_connection, next_of_programs_) >= until) return;
-    // At one instant crashes come first, then packets, and then the programs.
-    if (of_connection < next_of_programs_ ||
-        (of_connection == next_of_programs_ &&
-         of_connection < std::min(node_.turns_at, monitor_.turns_at))) {
-      step_connection(of_connection);
-    } else {
-      step_programs(next_of_programs_);
-    }
+  while (next() < until) step();
+}
+
+void PingPair::hurry_until(SimInstant until) {
+  while (next() < until) {
+    if (pings_.empty() && connection_.is_idle()) exchange_calmly(until);
+    if (next() < until) step();
+  }
+}
+
+// Goes on while both nodes are awake, no packet is lost, and each exchange ends before the next.
+void PingPair::exchange_calmly(SimInstant until) {
+  const bool after_reply = push_->asks->after_reply;
+  const bool is_on_time = ping_at_ == (after_reply ? ping_due_ : SimInstant{grid_.due().ns});
+  if (!clock_.perfect() || !is_on_time || !account_->may_gather_at_once()) return;
+  const bool is_measured = ping_at_.ns >= 0;
+  const SimInstant limit =
+      std::min({until, node_.turns_at, monitor_.turns_at, node_.awake_until, monitor_.awake_until,
+                gray_failures_.start_after(std::min(ping_at_, until)),
+                is_measured ? SimInstant::never() : SimInstant{}});
+  const Duration interval = push_->interval, shortest_gap = grid_.shortest_gap();
+  std::int64_t exchanges = 0;
+  for (world::Connection::Exchange exchange;
+       ping_at_ < limit &&
+       connection_.exchange_calmly(ping_at_, std::min(limit, ping_at_ + shortest_gap), exchange);
+       ++exchanges) {
+    const SeqNo number{number_.value++};
+    if (!after_reply) grid_.advance(jitter_bits());
+    ping_due_ =
+        after_reply ? exchange.answer_arrived + wait_after_reply() : SimInstant{grid_.due().ns};
+    ping_at_ = awake_from(monitor_, ping_due_);
+    account_->gather_at_once(exchange.answered, exchange.answer_arrived, number,
+                             LocalInstant{std::min(ping_at_, kEndOfTime).ns} - interval);
+  }
+  const std::int64_t messages = is_measured ? 2 * exchanges : 0;
+  sent_ += messages;
+  node_.messages += messages;
+  monitor_.messages += messages;
+  find_next();
+}
+
+// At one instant crashes come first, then packets, and then the programs.
+void PingPair::step() {
+  const SimInstant of_connection = connection_.next();
+  if (of_connection < next_of_programs_ ||
+      (of_connection == next_of_programs_ &&
+       of_connection < std::min(node_.turns_at, monitor_.turns_at))) {
+    step_connection(of_connection);
+  } else {
+    step_programs(next_of_programs_);
   }
 }
 
@@ -136,6 +177,14 @@ std::uint64_t PingPair::jitter_bits() const {
   return jitter_.bits(static_cast<std::uint64_t>(number_.value));
 }
 
+Duration PingPair::wait_after_reply() const {
+  const auto reach =
+      static_cast<std::int64_t>(push_->jitter_ratio * static_cast<double>(push_->interval.ns));
+  const std::uint64_t drawn =
+      uniform_below(jitter_bits(), 2 * static_cast<std::uint64_t>(reach) + 1);
+  return push_->interval + Duration{static_cast<std::int64_t>(drawn) - reach};
+}
+
 SimInstant PingPair::awake_from(Host& host, SimInstant t) {
   return t < host.awake_until ? t : host.stalls.defer(t);
 }
@@ -155,7 +204,7 @@ void PingPair::ping(SimInstant now) {
     account_->arrival_held(ping_due_, !monitor_.host_stalls.free_of(ping_due_, ping_due_));
   const LocalInstant reading = clock_.at(now, world::Face::monotonic);
   pings_.push({number_, reading});
-  send(kMonitorEnd, now);
+  send(kMonitorEnd, 1, now);
   if (push_->asks->after_reply) {
     ++number_.value;
     return;
@@ -167,14 +216,14 @@ void PingPair::ping(SimInstant now) {
   if (pings_.size() < kMostUnanswered) plan_ping(grid_.due(), now);
 }
 
-void PingPair::send(std::size_t end, SimInstant now) {
+void PingPair::send(std::size_t end, std::int64_t messages, SimInstant now) {
   Host& from = end == kMonitorEnd ? monitor_ : node_;
-  const std::int64_t measured = now.ns >= 0 ? 1 : 0;
+  const std::int64_t measured = now.ns >= 0 ? messages : 0;
   from.messages += measured;
   sent_ += measured;
-  if (listener_ != nullptr) [[unlikely]]
+  for (std::int64_t i = 0; listener_ != nullptr && i < messages; ++i)
     listener_->message("send", from.id, end == kMonitorEnd ? node_.id : monitor_.id, now);
-  connection_.write(end, now, push_->bytes + kHeaderBytes);
+  connection_.write(end, now, messages, push_->bytes + kHeaderBytes);
 }
 
 void PingPair::arrive(const world::Connection::Step& step, SimInstant now) {
@@ -214,33 +263,28 @@ SimInstant PingPair::served_from(SimInstant t) {
 void PingPair::answer(SimInstant now) {
   node_.reads_at = SimInstant::never();
   gray_failures_.forget_before(now);
-  for (; node_.unread > 0; --node_.unread) {
+  for (std::int64_t i = 0; i < node_.unread; ++i) {
     Ping& asked = pings_.begin()[answered_++];
     asked.answered = now;
     if (listener_ != nullptr) [[unlikely]]
       listener_->beat(node_.id, monitor_.id, asked.number);
-    send(kNodeEnd, now);
   }
+  send(kNodeEnd, std::exchange(node_.unread, 0), now);
 }
 
 void PingPair::read_answers(SimInstant now) {
   monitor_.reads_at = SimInstant::never();
   if (push_->asks->after_reply) {
-    const auto reach =
-        static_cast<std::int64_t>(push_->jitter_ratio * static_cast<double>(push_->interval.ns));
-    const auto stray = static_cast<std::int64_t>(
-        uniform_below(jitter_bits(), 2 * static_cast<std::uint64_t>(reach) + 1));
-    plan_ping(clock_.at(now, world::Face::monotonic) + push_->interval + Duration{stray - reach},
-              now);
+    plan_ping(clock_.at(now, world::Face::monotonic) + wait_after_reply(), now);
   } else if (ping_at_ == SimInstant::never()) {
     plan_ping(grid_.due(), now);
   }
   for (; monitor_.unread > 0; --monitor_.unread, --answered_, --arrived_) {
     const Ping* const oldest = pings_.begin();
-    const bool pings_again = ping_at_ != SimInstant::never();
+    const bool pings_again = ping_at_ < kEndOfTime;
     const LocalInstant next_ping = pings_.size() > 1 ? oldest[1].sent
                                    : pings_again     ? clock_.at(ping_at_, world::Face::monotonic)
-                                                     : LocalInstant{2 * kLongestTime.ns};
+                                                     : LocalInstant{kEndOfTime.ns};
     take_in(*oldest, next_ping, now);
     pings_.drop_before(oldest + 1);
   }

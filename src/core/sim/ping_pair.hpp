@@ -24,6 +24,9 @@ class PingPair {
   /// Does all that happens before `until`. REQUIRES: the account knows all faults before `until`,
   /// and none of them lies after next().
   void run_until(SimInstant until);
+  /// The same with the same result, but exchanges that meet no trouble take one step each. REQUIRES
+  /// also: there is no listener.
+  void hurry_until(SimInstant until);
   /// Adds the measured messages.
   void count_into(qos::Tally& tally) const;
 
@@ -51,6 +54,8 @@ class PingPair {
     SimInstant answered{}, answer_left{}, answer_arrived{};
   };
 
+  void exchange_calmly(SimInstant until);
+  void step();
   void step_connection(SimInstant now);
   void step_programs(SimInstant now);
   void turn(Host& host, SimInstant now);
@@ -61,11 +66,12 @@ class PingPair {
   void answer(SimInstant now);
   void read_answers(SimInstant now);
   void take_in(const Ping& answered, LocalInstant next_ping, SimInstant now);
-  void send(std::size_t end, SimInstant now);
+  void send(std::size_t end, std::int64_t messages, SimInstant now);
   void note_setback(SimInstant now);
   void find_next();
   [[nodiscard]] static SimInstant awake_from(Host& host, SimInstant t);
   [[nodiscard]] SimInstant served_from(SimInstant t);
+  [[nodiscard]] Duration wait_after_reply() const;
   [[nodiscard]] std::uint64_t jitter_bits() const;
 
   const protocol::PushSettings* push_;

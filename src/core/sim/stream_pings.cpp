@@ -34,7 +34,7 @@ bool StreamPings::run_until(SimInstant until, const std::atomic<bool>* stop) {
     const SimInstant of_node = node_faults_.at(), of_monitor = monitor_faults_.at();
     const SimInstant before = std::min({last, of_node, of_monitor});
     if (pings_.next() < before) {
-      pings_.run_until(std::min(before, pings_.next() + slice_));
+      pings_.hurry_until(std::min(before, pings_.next() + slice_));
     } else if (before == last) {
       return true;
     } else if (of_node != of_monitor ? of_node < of_monitor : node_goes_first_) {

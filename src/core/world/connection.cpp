@@ -38,13 +38,13 @@ void Connection::silence() {
   for (End& end : ends_) end.timer = SimInstant::never();
 }
 
-void Connection::write(std::size_t end, SimInstant now, std::int64_t bytes,
+void Connection::write(std::size_t end, SimInstant now, std::int64_t messages, std::int64_t bytes,
                        std::optional<std::uint64_t> number) {
   End& self = ends_[end];
   Sending& it = self.sending;
   self.bytes = bytes;
   numbers_messages_ = numbers_messages_ || number.has_value();
-  ++it.written;
+  it.written += messages;
   if (!may_send(end)) return;
   const std::int64_t first = std::exchange(it.sent, it.written);
   it.formed = now;

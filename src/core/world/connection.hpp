@@ -22,9 +22,10 @@ class Connection {
   /// of tcp are those of each end's own link.
   Connection(LinkParts out, LinkParts back, const random::StreamFactory& streams, SimInstant begin);
 
-  /// The program at `end` writes a message. `number` addresses the draws of its packet if that
-  /// leaves at once; without it, packets are numbered as they leave. REQUIRES: next() >= now.
-  void write(std::size_t end, SimInstant now, std::int64_t bytes,
+  /// The program at `end` writes messages of `bytes`. `number` addresses the draws of their packet
+  /// if that leaves at once; without it, packets are numbered as they leave. REQUIRES: next() >=
+  /// now.
+  void write(std::size_t end, SimInstant now, std::int64_t messages, std::int64_t bytes,
              std::optional<std::uint64_t> number = std::nullopt);
   /// Whether a message that is written now leaves at once.
   [[nodiscard]] bool may_send(std::size_t end) const {
@@ -50,6 +51,21 @@ class Connection {
   void acknowledge(std::size_t end, SimInstant now) {
     if (ends_[end].receiving.owes_acknowledgement) send(end, now, 0, 0);
   }
+
+  // Most messages meet an idle connection, and no packet of theirs is lost. These two do at once
+  // what write() and step() would do then. They return false, and change nothing, if a packet would
+  // be lost or is not drawn yet. REQUIRES: is_idle().
+
+  [[nodiscard]] bool is_idle() const {
+    return !is_recovering_ && !is_silent_ && next() == SimInstant::never();
+  }
+  /// End 0 sends message `number`, and end 1 acknowledges it.
+  bool send_calmly(SimInstant now, std::uint64_t number, SimInstant& arrival);
+  struct Exchange {
+    SimInstant answered{}, answer_arrived{};
+  };
+  /// End 0 asks, end 1 answers at once, and end 0 acknowledges. All that must end before `limit`.
+  bool exchange_calmly(SimInstant now, SimInstant limit, Exchange& out);
 
   /// The hosts send nothing more. What is under way still arrives.
   void silence();
@@ -129,5 +145,35 @@ class Connection {
   Fate setback_ = Fate::delivered;
   SimInstant first_cut_ = SimInstant::never();
 };
+
+// Message numbers only count relative to each other, so these leave them as they are.
+
+inline bool Connection::send_calmly(SimInstant now, std::uint64_t number, SimInstant& arrival) {
+  auto& [sender, receiver] = ends_;
+  arrival = sender.wire.peek(now, number);
+  const SimInstant acknowledged = receiver.wire.peek(arrival, receiver.packets);
+  if (acknowledged == SimInstant::never()) return false;
+  sender.wire.commit(now, arrival);
+  receiver.wire.commit(arrival, acknowledged);
+  ++receiver.packets;
+  sender.timeout.learn(acknowledged - now);
+  return true;
+}
+
+inline bool Connection::exchange_calmly(SimInstant now, SimInstant limit, Exchange& out) {
+  auto& [asker, answerer] = ends_;
+  const SimInstant answered = asker.wire.peek(now, asker.packets);
+  const SimInstant arrived = answerer.wire.peek(answered, answerer.packets);
+  const SimInstant acknowledged = asker.wire.peek(arrived, asker.packets + 1);
+  if (acknowledged >= limit) return false;
+  asker.wire.commit(arrived, acknowledged);
+  answerer.wire.commit(answered, arrived);
+  asker.packets += 2;
+  ++answerer.packets;
+  asker.timeout.learn(arrived - now);
+  answerer.timeout.learn(acknowledged - answered);
+  out = {answered, arrived};
+  return true;
+}
 
 }  // namespace flatline::world

@@ -32,17 +32,16 @@ void OneWayConnection::catch_up(SimInstant t) {
   next_crash_ = crashes_.next_start(t);
 }
 
-Passage OneWayConnection::transmit(SimInstant t, std::uint64_t index, std::int64_t bytes) {
-  if (messages_++ == 0) first_message_ = t;
+Passage OneWayConnection::transmit_by_steps(SimInstant t, std::uint64_t index, std::int64_t bytes) {
   const Connection::Sending& it = connection_.sending(0);
   const bool is_behind = t < ahead_ || (t == ahead_ && !has_failed_);
   // A message that waits when a segment is formed goes in that segment.
   if (is_behind && (has_failed_ || t <= it.formed)) return late(t);
   if (is_behind) {
-    connection_.write(0, ahead_, bytes);
+    connection_.write(0, ahead_, 1, bytes);
   } else {
     catch_up(t);
-    connection_.write(0, t, bytes, index);
+    connection_.write(0, t, 1, bytes, index);
   }
   const bool is_held = connection_.take_setback() == Fate::held;
   if (is_behind || it.through < it.written) [[unlikely]] {
@@ -73,7 +72,7 @@ bool OneWayConnection::run_ahead(SimInstant t, std::int64_t bytes) {
     ahead_ = std::min({connection_.next(), later, last});
     if (ahead_ == last) return false;
     if (ahead_ < connection_.next()) {
-      connection_.write(0, ahead_, bytes);
+      connection_.write(0, ahead_, 1, bytes);
     } else if (!take_step()) {
       return false;
     }

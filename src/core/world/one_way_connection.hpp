@@ -14,11 +14,19 @@ class OneWayConnection {
                    SimInstant begin);
 
   /// As Link::transmit().
-  Passage transmit(SimInstant t, std::uint64_t index, std::int64_t bytes);
+  Passage transmit(SimInstant t, std::uint64_t index, std::int64_t bytes) {
+    if (messages_++ == 0) first_message_ = t;
+    Passage passage;
+    if (t <= ahead_ || t >= next_crash_ || !connection_.is_idle() ||
+        !connection_.send_calmly(t, index, passage.arrival)) [[unlikely]]
+      passage = transmit_by_steps(t, index, bytes);
+    return passage;
+  }
   /// As Link::next_interruption().
   [[nodiscard]] SimInstant next_interruption(SimInstant t);
 
  private:
+  Passage transmit_by_steps(SimInstant t, std::uint64_t index, std::int64_t bytes);
   void catch_up(SimInstant t);
   bool take_step();
   bool run_ahead(SimInstant t, std::int64_t bytes);

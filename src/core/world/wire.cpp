@@ -28,7 +28,12 @@ Wire::Outcome Wire::carry_alone(SimInstant t, std::uint64_t index, std::int64_t 
   return {last_arrival_ = std::max(last_arrival_, passage.arrival), passage.held_up_by};
 }
 
+// The packet is lost, or not in the block.
 Wire::Outcome Wire::carry_undrawn(SimInstant t, std::uint64_t index, std::int64_t bytes) {
+  if (index - first_drawn_ < kBlock && t < drawn_until_) {
+    now_ = t;
+    return {SimInstant::never(), Fate::lost};
+  }
   // A block pays only if its packets come in sequence, and the link stays as it is.
   constexpr std::uint64_t kEnoughInSequence = 8;
   const bool has_used_block = index == first_drawn_ + kBlock && t < drawn_until_;
@@ -45,12 +50,11 @@ void Wire::draw_block(SimInstant t, std::uint64_t index) {
   drawn_until_ = std::min(drawn_until_, link_.losing(t).until);
   in_sequence_ = 0;
   first_drawn_ = index;
-  if (!delays_) delays_ = std::make_unique<std::array<Duration, kBlock>>();
-  std::array<SimInstant, kBlock> sent, arrival;
+  drawn_at_ = t;
+  if (!arrivals_) arrivals_ = std::make_unique<std::array<SimInstant, kBlock>>();
+  std::array<SimInstant, kBlock> sent;
   sent.fill(t);
-  link_.preview_run(sent, index, arrival);
-  for (std::size_t i = 0; i < kBlock; ++i)
-    (*delays_)[i] = arrival[i] == SimInstant::never() ? kLost : arrival[i] - t;
+  link_.preview_run(sent, index, *arrivals_);
 }
 
 }  // namespace flatline::world

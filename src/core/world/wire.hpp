@@ -39,16 +39,25 @@ class Wire {
   };
   /// Sends packet `index`. Consecutive numbers are fastest. REQUIRES: `t` never goes back.
   Outcome carry(SimInstant t, std::uint64_t index, std::int64_t bytes) {
-    const std::uint64_t place = index - first_drawn_;
-    if (place >= kBlock || t >= drawn_until_) [[unlikely]]
+    const SimInstant arrival = peek(t, index);
+    if (arrival == SimInstant::never()) [[unlikely]]
       return carry_undrawn(t, index, bytes);
-    now_ = t;
-    const Duration delay = (*delays_)[place];
-    if (delay == kLost) [[unlikely]]
-      return {SimInstant::never(), Fate::lost};
-    return {last_arrival_ = std::max(last_arrival_, t + delay), Fate::delivered};
+    commit(t, arrival);
+    return {arrival, Fate::delivered};
   }
-  /// The same for a packet whose number is out of sequence.
+  /// When that packet would arrive; never() if it would be lost, or is not drawn yet.
+  [[nodiscard]] SimInstant peek(SimInstant t, std::uint64_t index) const {
+    const std::uint64_t place = index - first_drawn_;
+    if (place >= kBlock || t >= drawn_until_) return SimInstant::never();
+    const SimInstant drawn = (*arrivals_)[place];
+    return drawn == SimInstant::never() ? drawn : std::max(last_arrival_, t + (drawn - drawn_at_));
+  }
+  /// Sends the packet for which peek() gave this arrival.
+  void commit(SimInstant t, SimInstant arrival) {
+    now_ = t;
+    last_arrival_ = arrival;
+  }
+  /// carry() for a packet whose number is out of sequence.
   Outcome carry_alone(SimInstant t, std::uint64_t index, std::int64_t bytes);
 
   /// As Link::next_interruption(). `t` may lie before the last packet.
@@ -58,14 +67,15 @@ class Wire {
   [[nodiscard]] Duration median_delay() const { return median_delay_; }
 
  private:
-  static constexpr std::size_t kBlock = 128;
-  static constexpr Duration kLost = Duration::max();
+  static constexpr std::size_t kBlock = 256;
 
   Outcome carry_undrawn(SimInstant t, std::uint64_t index, std::int64_t bytes);
   void draw_block(SimInstant t, std::uint64_t index);
 
-  // The delays of a block of packets, drawn together. They hold up to `drawn_until_`.
-  std::unique_ptr<std::array<Duration, kBlock>> delays_;
+  // When the packets of a block would arrive if all were sent at `drawn_at_`. Their delays and
+  // losses hold up to `drawn_until_`.
+  std::unique_ptr<std::array<SimInstant, kBlock>> arrivals_;
+  SimInstant drawn_at_{};
   std::uint64_t first_drawn_ = 0;
   SimInstant drawn_until_ = SimInstant::before_all();
   SimInstant now_ = SimInstant::before_all(), last_arrival_ = SimInstant::before_all();

@@ -17,6 +17,7 @@ scenario::Scenario connected_world(std::uint64_t seed) {
   link.tcp = world::Tcp{dice.tenths(scenario.push.interval, 1, 20), scenario.push.interval * 30,
                         static_cast<std::int64_t>(dice.below(8))};
   if (dice.one_in(2)) {
+    link.stretches.reset();
     link.delay = exponential(dice.tenths(scenario.push.interval, 1, 3));
     link.loss->probability = 0.01 * static_cast<double>(dice.below(6));
     scenario.duration = scenario.push.interval * 400;

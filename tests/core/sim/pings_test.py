@@ -48,7 +48,9 @@ class Connections(ProgramTest):
 
     def test_checks_fail_only_in_a_row(self):
         late = [stall("worker", f"{at}s", "6s") for at in (99, 109, 129, 139, 149)]
-        self.assertEqual(self.mistakes(pings(faults=late, rise=2), "--axis", "fall=1,2,3,4"), [1, 2, 1, 0])
+        self.assertEqual(self.mistakes(pings(faults=late), "--axis", "fall=1,2,3,4"), [5, 2, 1, 0])
+        # The one timely answer among them does not bring trust back.
+        self.assertEqual(self.mistakes(pings(faults=late, rise=2), "--axis", "fall=1,2,3,4"), [1, 1, 1, 0])
 
     def test_a_dead_service_fails_only_the_checks_that_ask_it(self):
         gray = [{"gray_failure": {"nodes": "worker", "at": "95s", "length": "1m"}}]

@@ -126,7 +126,7 @@ std::vector<SimInstant> some_sends(Choices& choose, SimInstant begin) {
 std::vector<Passage> passages_of_run(Link& link, std::span<const SimInstant> sent,
                                      std::uint64_t first) {
   std::vector<SimInstant> arrival(sent.size());
-  Incidents incidents{{{}}, {0}};
+  Incidents incidents{{{}}, {0}, {{}}};
   link.transmit_run(sent, first, kit::kBytes, arrival, incidents);
   std::vector<Passage> passages(sent.size());
   for (std::size_t i = 0; i < sent.size(); ++i) {
