@@ -46,7 +46,9 @@ struct FaultVictims {
 std::vector<FaultVictims> victims_of(const RandomFault& trouble,
                                      const scenario::Scenario& scenario) {
   if (trouble.is_of_each()) return {{{}, 1, scenario::watched_at_once(scenario), false, {}}};
-  const world::FaultTarget* target = trouble.target();
+  const bool cuts = trouble.cut_off() != nullptr;
+  const world::FaultTarget cut_off{cuts ? *trouble.cut_off() : std::vector<NodeId>(), {}};
+  const world::FaultTarget* target = cuts ? &cut_off : trouble.target();
   if (target == nullptr) return {{}};
   const std::vector<NodeId>& monitors = scenario.push.to;
   const auto watches = [&](NodeId node) {
@@ -63,7 +65,7 @@ std::vector<FaultVictims> victims_of(const RandomFault& trouble,
   // the same worlds.
   if (!apart.nodes.empty()) out.push_back({apart, 1, apart.nodes.size(), false, {}});
   // A node that also watches is simulated as the only sender, if its pause makes it suspect nobody.
-  if (!scenario.team && !scenario.push.timers_first) {
+  if (!scenario.team && !scenario.push.timers_first && !cuts) {
     const std::vector<NodeId>& from = scenario.push.from;
     for (std::size_t s = 0; s < from.size(); ++s) {
       if (std::find(watching.nodes.begin(), watching.nodes.end(), from[s]) == watching.nodes.end())
@@ -202,7 +204,11 @@ class ScenarioSplitter {
     out.warm_up = std::max(out.warm_up, scope_.phases + spread + scope_.patience);
     const RandomFault trouble = random_faults_of(out.scenario.world)[number];
     trouble.set(any_time_between(out.warm_up, out.warm_up + scope_.phases), lengths);
-    if (struck.target) *trouble.target() = *struck.target;
+    if (trouble.cut_off() != nullptr) {
+      *trouble.cut_off() = struck.target->nodes;
+    } else if (struck.target) {
+      *trouble.target() = *struck.target;
+    }
     if (struck.sender) {
       protocol::PushSettings& push = out.scenario.push;
       push.from = {push.from[*struck.sender]};

@@ -5,6 +5,7 @@
 #include "flatline/random/exponential_times.hpp"
 #include "flatline/random/part.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "world/own_cuts.hpp"
 
 namespace flatline::study {
 namespace {
@@ -84,6 +85,7 @@ std::vector<RandomFault> random_faults_of(world::Model& model) {
   for (const auto& fault : list_of(model.faults)) {
     if (fault.silences() && !fault.at)
       out.emplace_back(*fault.mean_time_between, *fault.variation, *fault.length, fault.target,
+                       cuts_each(model.faults, fault.sides) ? &fault.sides->a : nullptr,
                        fault.remove);
   }
   const auto add_bursts = [&](world::LinkRule& rule) {

@@ -14,14 +14,15 @@ namespace flatline::study {
 /// A handle to one random fault of a model: how often it occurs, for how long, and whom it hits.
 class RandomFault {
  public:
-  /// `remove` takes it out of the model.
+  /// `remove` takes it out of the model. `cut_off`: see cut_off().
   RandomFault(Duration& mean_time_between, world::Variation& variation,
               random::Distribution& length, world::FaultTarget* target,
-              std::function<void()> remove)
+              std::vector<NodeId>* cut_off, std::function<void()> remove)
       : mean_(&mean_time_between),
         variation_(&variation),
         length_(&length),
         target_(target),
+        cut_off_(cut_off),
         remove_(std::move(remove)) {}
   explicit RandomFault(world::Loss& loss);
 
@@ -29,6 +30,8 @@ class RandomFault {
   [[nodiscard]] double cycle_s() const;
   [[nodiscard]] random::Distribution length() const;
   [[nodiscard]] world::FaultTarget* target() const { return target_; }
+  /// The nodes that a partition with `each` cuts off one by one; null for any other fault.
+  [[nodiscard]] std::vector<NodeId>* cut_off() const { return cut_off_; }
   /// Whether each watched pair has its own occurrences.
   [[nodiscard]] bool is_of_each() const {
     return loss_ != nullptr && loss_->bursts->shared.empty();
@@ -47,6 +50,7 @@ class RandomFault {
   world::Variation* variation_ = nullptr;
   random::Distribution* length_ = nullptr;
   world::FaultTarget* target_ = nullptr;
+  std::vector<NodeId>* cut_off_ = nullptr;
   world::Loss* loss_ = nullptr;
   std::function<void()> remove_;
 };

@@ -88,8 +88,13 @@ const FaultSources& FaultSourceIndex::of(std::size_t sender) {
   truth.steer(&own);
   static_cast<void>(truth.stalls(probe_.push.from[sender]));
   static_cast<void>(truth.overloads(probe_.push.from[sender]));
-  for (const auto& [stream, trouble] : recorder.troubles)
-    add_trouble(sources, stream, trouble, Placement::window, own.troubles.contains(stream));
+  // The stream of a partition with `each` ends with the node that it cuts off.
+  const std::string name = "/" + probe_.world.cluster.name(probe_.push.from[sender]);
+  for (const auto& [stream, trouble] : recorder.troubles) {
+    const bool is_own_cut = stream.starts_with("partition/") && stream.ends_with(name);
+    add_trouble(sources, stream, trouble, Placement::window,
+                is_own_cut || own.troubles.contains(stream));
+  }
   for (const auto& [from, to] : recorder.links) add_link(sources, from, to, recorder.links.size());
   share_out(sources.troubles);
   return sources;

@@ -8,6 +8,7 @@
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
+#include "world/own_cuts.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -79,7 +80,9 @@ std::string of_periodic_faults(const scenario::Scenario& steady) {
     // Each node of a target has its own periodic schedule, so one fault can count twice.
     const bool strikes_both = fault.target != nullptr && strikes_any(*fault.target, push.to) &&
                               (push.to.size() > 1 || strikes_any(*fault.target, push.from));
-    clocks += strikes_both ? 2 : 1;
+    const bool cuts_monitors = cuts_each(steady.world.faults, fault.sides) && push.to.size() > 1 &&
+                               strikes_any({fault.sides->a, {}}, push.to);
+    clocks += strikes_both || cuts_monitors ? 2 : 1;
   }
   if (clocks < 2) return {};
   return "a fault that repeats at set times keeps its place beside another one or beside "

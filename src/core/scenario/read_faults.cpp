@@ -284,13 +284,20 @@ class FaultReader {
                       "sides without a common node");
     }
     const When when = this->when(fields, Length::plain);
+    const bool each = fields.value<bool>("each").value_or(false);
+    if (each && when.timing == Timing::scheduled) {
+      context_.refuse(
+          fields.get("each"),
+          "\"each\" gives every node times of its own, but \"at\" sets one time for all",
+          "\"mean_time_between\" or \"time_between\" in place of \"at\", or no \"each\"");
+    }
     if (when.timing == Timing::scheduled && when.at) {
       faults_.scheduled_partitions.push_back({sides, *when.at, when.length.value, when.repeat});
     }
     if (when.timing != Timing::random || !a || !b) return;
     const std::string name = "partition/" + Nodes::written(a) + "|" + Nodes::written(b);
     faults_.random_partitions.push_back(
-        {sides, stream(name), when.mean_time_between, when.length, when.variation});
+        {sides, stream(name), when.mean_time_between, when.length, when.variation, each});
   }
 
   Way way(Fields& fields) {

@@ -104,6 +104,7 @@ class FaultWriter {
     for (const auto& cuts : faults.random_partitions) {
       Node node = sides_node(cuts.stream, '|', "a", "b");
       add_strikes(node, {{}, {}, cuts.mean_time_between, cuts.variation, cuts.length});
+      if (cuts.each) add(node, "each", boolean_node(true));
       put("partition", add(node, "direction", node_of({}, kDirection, cuts.sides.direction)));
     }
   }

@@ -54,7 +54,7 @@ inline constexpr std::tuple kTimingRows{
         "The total number of times that it happens; absent: until the end of the run.",
         key::from(1)),
     row("mean_time_between", Takes::duration,
-        "Mean time from the end of one to the next (exponential); each node or place has its own.",
+        "Mean time from the end of one to the beginning of the next (exponential).",
         key::one_of(kTimes), key::above(0)),
     row("time_between", Takes::law, "Distribution of the time from one end to the next beginning.",
         key::one_of(kTimes), key::above(0)),
@@ -121,14 +121,20 @@ inline constexpr auto kStall = shape<ByHand>(
      R"("stall": {"nodes": "worker", "mean_time_between": "1h", "length": "200ms"})"},
     kStruckRows, kTimingRows, kPlainLength, kOnWake);
 
-inline constexpr auto kPartition =
-    shape<ByHand>({"partition", "A partition: `partition`",
-                   "Messages between two sides are lost. Messages already on their way when the "
-                   "partition starts still arrive. A flapping link is a partition that repeats.",
-                   R"("partition": {"a": "worker", "b": "monitor", "at": "1d", "length": "30s"})"},
-                  row("a", Takes::nodes, "One side.", key::required),
-                  row("b", Takes::nodes, "The other side; no node is on both.", key::required),
-                  kTimingRows, kPlainLength, kDirection);
+inline constexpr auto kPartition = shape<ByHand>(
+    {"partition", "A partition: `partition`",
+     "Messages between two sides are lost. All nodes of `a` are cut off together, at the same "
+     "moments. With `\"each\": true` every node of `a` loses its link by itself, like a phone in a "
+     "tunnel. Messages already on their way when the partition starts still arrive. A flapping "
+     "link is a partition that repeats.",
+     R"("partition": {"a": "worker", "b": "monitor", "at": "1d", "length": "30s"})"},
+    row("a", Takes::nodes, "One side.", key::required),
+    row("b", Takes::nodes, "The other side; no node is on both.", key::required),
+    row("each", Takes::boolean,
+        "Whether every node of a is cut off from b by itself, at random times of its own; not with "
+        "at.",
+        key::if_absent("false")),
+    kTimingRows, kPlainLength, kDirection);
 
 inline constexpr auto kHoldUp = shape<world::HoldUp>(
     {"hold_up", "A hold-up: `hold_up`",
@@ -194,7 +200,8 @@ inline constexpr auto kFault = shape<ByHand>(
      "whose rate may depend on the hour (`diurnal`) or on calm and busy times (`bursty`), or after "
      "times of any distribution (`time_between`). These times run from the end of one fault to the "
      "beginning of the next. Nodes are affected each by itself, at its own random times. `places` "
-     "are affected as a whole: all nodes of a place at the same moments. Adding another fault to "
+     "are affected as a whole: all nodes of a place at the same moments. So are the two sides of a "
+     "hold-up, of a change of route, and of a partition without `each`. Adding another fault to "
      "the list does not change the times of the random ones."},
     std::apply([](const auto&... each) { return std::tuple{kind(each, "")...}; }, kFaults));
 

@@ -39,6 +39,23 @@ class AffectedPairs {
     const double back = sides.direction == world::Direction::a_to_b ? 0 : between(sides.b, sides.a);
     return there + back;
   }
+  // The same for each node of side a, if it alone is cut off from side b.
+  [[nodiscard]] std::vector<double> between_each(const world::PartitionSides& sides) const {
+    const double senders = number(senders_, sides.b), monitors = number(monitors_, sides.b);
+    const auto none = [] { return 0.0; };
+    std::vector<double> out;
+    out.reserve(sides.a.size());
+    for (const NodeId node : sides.a) {
+      if (!push_->hearers.empty()) {
+        out.push_back(between({{node}, sides.b, sides.direction}));
+        continue;
+      }
+      const bool sends = senders_.has[node.value] && sides.direction != world::Direction::b_to_a;
+      const bool hears = monitors_.has[node.value] && sides.direction != world::Direction::a_to_b;
+      out.push_back((sends ? count(1, monitors, none) : 0) + (hears ? count(senders, 1, none) : 0));
+    }
+    return out;
+  }
   // The pairs whose sender is one of `nodes`.
   [[nodiscard]] double watched(const Nodes& nodes) const {
     if (!nodes_ && !push_->hearers.empty()) return count_one_by_one(marked(nodes), monitors_.has);

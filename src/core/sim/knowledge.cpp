@@ -12,6 +12,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "sim/affected_pairs.hpp"
 #include "sim/troubles.hpp"
+#include "world/own_cuts.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -32,7 +33,11 @@ class Together {
     for (const auto& fault : list_of(scenario_.world.faults)) {
       if (fault.node != nullptr) crashed_at[*fault.at].push_back(*fault.node);
       if (fault.together != nullptr) strike(fault.kind, *fault.together);
-      if (fault.sides != nullptr) add(watched_.between(*fault.sides));
+      if (cuts_each(scenario_.world.faults, fault.sides)) {
+        for (const double pairs : watched_.between_each(*fault.sides)) add(pairs);
+      } else if (fault.sides != nullptr) {
+        add(watched_.between(*fault.sides));
+      }
       if (fault.target == nullptr) continue;
       for (const NodeId each : fault.target->nodes) strike(fault.kind, {each});
       for (const auto& place : fault.target->places) strike(fault.kind, place.nodes);

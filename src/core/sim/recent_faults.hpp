@@ -39,8 +39,16 @@ class RecentFaults {
   };
   using OfNodes = std::map<NodeId, world::TimelineView>;
 
+  // A node that is cut off at times of its own is a kind by itself.
+  void sort_nodes() {
+    kind_of_ = world::kinds_of_nodes(*model_);
+    for (const world::RandomPartitions& fault : model_->faults.random_partitions) {
+      if (!fault.each) continue;
+      for (const NodeId node : fault.sides.a) kind_of_[node.value] = kind_of_.size() + node.value;
+    }
+  }
   Way& way(NodeId from, NodeId to) {
-    if (kind_of_.empty()) kind_of_ = world::kinds_of_nodes(*model_);
+    if (kind_of_.empty()) sort_nodes();
     const auto [at, is_new] = ways_.try_emplace({kind_of_[from.value], kind_of_[to.value]});
     if (is_new) {
       at->second = {world::TimelineView(truth_->partitions(from, to)),

@@ -88,7 +88,7 @@ class TroubleCollector {
                   affected(each.target, monitors_err));
     for (const auto& each : faults.random_partitions)
       add_silence("partitions", {each.mean_time_between, each.variation}, each.length,
-                  affected(each.sides));
+                  each.each ? affected_one_by_one(each.sides) : affected(each.sides));
     for (const auto& each : faults.hold_ups) {
       if (!each.strikes.at)
         add_silence("hold-ups of links", recurrence(each.strikes), each.strikes.length,
@@ -248,6 +248,13 @@ class TroubleCollector {
   [[nodiscard]] AffectedCounts affected(const world::PartitionSides& sides) const {
     AffectedCounts out;
     out.add(pairs_.between(sides), nodes_.between(sides));
+    return out;
+  }
+  [[nodiscard]] AffectedCounts affected_one_by_one(const world::PartitionSides& sides) const {
+    const std::vector<double> pairs = pairs_.between_each(sides),
+                              nodes = nodes_.between_each(sides);
+    AffectedCounts out;
+    for (std::size_t i = 0; i < pairs.size(); ++i) out.add(pairs[i], nodes[i]);
     return out;
   }
 

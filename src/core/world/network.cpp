@@ -1,6 +1,7 @@
 #include "flatline/world/network.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "flatline/world/extra_delay.hpp"
 
@@ -10,6 +11,24 @@ Network::Network(const Model& model, const LinkTable& links, const Truth& truth,
     : links_(&links), truth_(&truth), open_(std::move(open)), kind_of_(kinds_of_nodes(model)) {
   for (const std::size_t kind : kind_of_) kinds_ = std::max(kinds_, kind + 1);
   paths_.resize(kinds_ * kinds_);
+  // Nodes that are cut off by themselves cannot share a path, so each pair gets a link.
+  const auto kinds_in = [&](const std::vector<NodeId>& side) {
+    std::set<std::size_t> kinds;
+    for (const NodeId node : side) kinds.insert(kind_of_[node.value]);
+    return kinds;
+  };
+  for (const RandomPartitions& fault : model.faults.random_partitions) {
+    if (!fault.each) continue;
+    const std::set<std::size_t> others = kinds_in(fault.sides.b);
+    for (const std::size_t a : kinds_in(fault.sides.a)) {
+      for (const std::size_t b : others) {
+        for (const std::size_t way : {a * kinds_ + b, b * kinds_ + a}) {
+          paths_[way] = std::make_unique<Path>();
+          paths_[way]->remembers = true;
+        }
+      }
+    }
+  }
 }
 
 // A node's kind is the list of all sides that it is on.

@@ -59,6 +59,8 @@ class Cut {
     return (has(a_, from) && has(b_, to) && direction_ != Direction::b_to_a) ||
            (has(b_, from) && has(a_, to) && direction_ != Direction::a_to_b);
   }
+  /// The end of such a pair that is on side a.
+  [[nodiscard]] NodeId end_in_a(NodeId from, NodeId to) const { return has(a_, from) ? from : to; }
 
  private:
   using Members = std::vector<NodeId>;  // ascending: thousands of cuts may name few nodes each

@@ -257,8 +257,11 @@ Timeline Truth::partitions(NodeId from, NodeId to) const {
   for (std::size_t i = 0; i < laws_->partitions.size(); ++i) {
     const auto& [cut, process] = laws_->partitions[i];
     if (!cut.lies_between(from, to)) continue;
-    // The cut is one process: every pair across it sees the same intervals.
-    sources.push_back(source_of(process, model_->faults.random_partitions[i].stream));
+    // Pairs that use the same stream see the same intervals: all pairs across the cut, or with
+    // `each` all pairs of one node.
+    const RandomPartitions& fault = model_->faults.random_partitions[i];
+    const std::string own = fault.each ? "/" + model_->cluster.name(cut.end_in_a(from, to)) : "";
+    sources.push_back(source_of(process, fault.stream + own));
   }
   return Timeline(std::move(sources));
 }
