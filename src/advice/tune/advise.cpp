@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/tune/judging.hpp"
+#include "scenario/node_sample.hpp"
 #include "tune/chen.hpp"
 #include "tune/details.hpp"
 #include "tune/ladders.hpp"
@@ -38,7 +39,7 @@ TuneRequest prepared(TuneRequest request) {
   if (request.system && !request.evidence() && !plan.world_axes.empty()) {
     for (std::size_t w = 0; w < plan.worlds.size(); ++w)
       request.cluster =
-          std::max(request.cluster.value_or(0), watched_at_once(plan.world(w).scenario));
+          std::max(request.cluster.value_or(0), watched_in_all(plan.world(w).scenario));
   }
   return request;
 }

@@ -6,6 +6,7 @@
 #include "flatline/qos/scaled.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
+#include "scenario/node_sample.hpp"
 #include "tune/trial_worlds.hpp"
 
 namespace flatline::study {
@@ -184,8 +185,8 @@ const SettingEvaluator::ByMachines& SettingEvaluator::assumed_on_machines(
   for (const systems::Machines kind : systems::kAllMachines) {
     const auto document =
         value_or_fail(scenario::Document::parse(system.on(kind).scenario(), ""), kInvalid);
-    const auto stops =
-        value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+    auto stops = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+    sample_in_proportion(stops);
     out.at(static_cast<std::size_t>(kind)) = assumed(id, "", stops).mean.value_or(0);
   }
   return known.emplace(out);

@@ -8,6 +8,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
+#include "scenario/node_sample.hpp"
 #include "tune/random_faults.hpp"
 
 namespace flatline::study {
@@ -187,6 +188,7 @@ std::vector<Site> sites_of(const TuneRequest& request) {
         auto& cells = worlds.back().world.cells;
         cells.insert(cells.end(), world.cells.begin(), world.cells.end());
       } else {
+        sample_in_proportion(world.scenario);
         world.scenario.evidence = evidence;
         come_more_often(world.scenario.world, request.times, request.more_often);
         worlds.push_back({std::move(world), conditions[at->second]++, share});

@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "scenario/node_sample.hpp"
 #include "tune/space.hpp"
 
 namespace flatline::study {
@@ -33,6 +34,7 @@ void watch_as(const systems::System& system, const scenario::Scenario& own,
     }
   }
   scenario = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+  sample_in_proportion(scenario);
 }
 
 // As a scenario writes it: a duration has its unit, and a number is a number.
@@ -128,7 +130,8 @@ std::pair<Site, Line> Step::placed() const {
   const systems::System& system = *candidate.system;
   const auto document =
       value_or_fail(scenario::Document::parse(system.scenario(), system.name()), kInvalid);
-  const auto own = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+  auto own = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+  sample_in_proportion(own);
   std::pair<Site, Line> out{*site, {}};
   for (Met& met : out.first.worlds) watch_as(system, own, met.world.scenario);
   out.second.judged = own.detectors.front();

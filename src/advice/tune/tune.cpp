@@ -4,6 +4,7 @@
 
 #include "flatline/study/dial.hpp"
 #include "flatline/tune/advice.hpp"
+#include "scenario/node_sample.hpp"
 
 namespace flatline::study {
 
@@ -20,7 +21,7 @@ std::optional<scenario::Evidence> TuneRequest::evidence() const {
 }
 
 std::size_t TuneRequest::nodes() const {
-  return cluster.value_or(plans.size() * watched_at_once(base()));
+  return cluster.value_or(plans.size() * watched_in_all(base()));
 }
 
 bool is_dial(const Loaded& loaded, const std::string& key) {

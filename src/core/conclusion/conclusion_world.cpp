@@ -10,6 +10,7 @@
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "scenario/node_sample.hpp"
 
 namespace flatline::study {
 namespace {
@@ -100,6 +101,7 @@ report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario) {
   report::UnlikeNodes out;
   if (kinds.size() < 2) return out;
   for (const std::vector<NodeId>& kind : kinds) out.count += kind.size();
+  if (scenario.node_sample) out.count = scenario.node_sample->watched;
   const auto is_rarer = [](const auto& a, const auto& b) { return a.size() < b.size(); };
   if (std::holds_alternative<protocol::PushSettings>(scenario.watch))
     out.option = "--set /watch/push/from=" +
@@ -111,7 +113,7 @@ report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario) {
 std::function<double(const report::Row&)> bound_without_one_offs(
     const scenario::Scenario& scenario) {
   const std::vector<scenario::Axis>& axes = scenario.sweep.axes;
-  if (scenario.team || scenario.evidence ||
+  if (scenario.team || scenario.evidence || has_strata(scenario) ||
       std::any_of(axes.begin(), axes.end(), may_change_cluster))
     return {};
   scenario::Scenario rest = scenario;

@@ -1,11 +1,13 @@
 #include "rare/senders.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdint>
 #include <map>
 
 #include "flatline/rare/node_kinds.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "scenario/node_sample.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -70,6 +72,20 @@ std::vector<std::vector<std::size_t>> sorted_out(const scenario::Scenario& scena
   return out;
 }
 
+// Lists each sender in proportion to the nodes that it stands for, because the estimate draws
+// evenly from the list.
+std::vector<std::size_t> by_weight(const scenario::Scenario& scenario,
+                                   const std::vector<std::size_t>& senders) {
+  constexpr double kCopiesOfNode = 4;
+  std::vector<std::size_t> out;
+  double due = 0;
+  for (const std::size_t sender : senders) {
+    due += kCopiesOfNode * weight_of(scenario, scenario.push.from[sender]);
+    out.resize(static_cast<std::size_t>(std::llround(due)), sender);
+  }
+  return out;
+}
+
 }  // namespace
 
 std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scenario) {
@@ -95,20 +111,24 @@ std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scen
 
 std::vector<SenderClass> classes_of(const scenario::Scenario& scenario) {
   auto sorted = sorted_out(scenario, true, true);
-  if (sorted.size() > kMostClasses) sorted = sorted_out(scenario, false, true);
+  const bool has_mixed_kinds = sorted.size() > kMostClasses;
+  if (has_mixed_kinds) sorted = sorted_out(scenario, false, true);
   if (sorted.size() > kMostClasses) sorted = sorted_out(scenario, false, false);
   std::vector<SenderClass> classes(std::min(sorted.size(), kMostClasses));
   double nodes = 0, pairs = 0;
   for (std::size_t i = 0; i < sorted.size(); ++i) {
     for (const std::size_t sender : sorted[i]) {
+      const double weight = weight_of(scenario, scenario.push.from[sender]);
       classes[i % classes.size()].senders.push_back(sender);
-      nodes += 1;
-      pairs += static_cast<double>(scenario.push.monitors_of(sender).size());
+      classes[i % classes.size()].share_of_nodes += weight;
+      nodes += weight;
+      pairs += weight * static_cast<double>(scenario.push.monitors_of(sender).size());
     }
   }
   for (SenderClass& one : classes) {
-    one.share_of_nodes = static_cast<double>(one.senders.size()) / nodes;
+    one.share_of_nodes /= nodes;
     one.pairs_of_each = pairs / nodes;
+    if (has_mixed_kinds && has_strata(scenario)) one.senders = by_weight(scenario, one.senders);
   }
   return classes;
 }

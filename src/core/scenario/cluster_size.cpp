@@ -40,12 +40,6 @@ bool add_groups(const Node& names, const Node& groups, const Node* places,
   return place != nullptr && add_groups(*place, groups, nullptr, out);
 }
 
-std::int64_t size_of_group(const Member& group) {
-  const Node* count = group.value.kind == Kind::object ? group.value.find("count") : &group.value;
-  const auto size = parse_count(count != nullptr ? count->text : "");
-  return size.ok() ? std::clamp<std::int64_t>(size.value(), 1, kMostNodes) : 1;
-}
-
 // Splits `total` in proportion to `sizes`. Each part is at least 1.
 std::vector<std::int64_t> shared_out(std::int64_t total, const std::vector<std::int64_t>& sizes) {
   std::int64_t weight = std::accumulate(sizes.begin(), sizes.end(), std::int64_t{0});
@@ -69,6 +63,12 @@ std::vector<const Member*> watched_groups(const Node& root) {
   if (names == nullptr || groups == nullptr || groups->kind != Kind::object) return out;
   if (!add_groups(*names, *groups, root.find("places"), out)) out.clear();
   return out;
+}
+
+std::int64_t size_of_group(const Member& group) {
+  const Node* count = group.value.kind == Kind::object ? group.value.find("count") : &group.value;
+  const auto size = parse_count(count != nullptr ? count->text : "");
+  return size.ok() ? std::clamp<std::int64_t>(size.value(), 1, kMostNodes) : 1;
 }
 
 std::string size_pointer(const Member& group) {

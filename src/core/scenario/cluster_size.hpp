@@ -1,6 +1,7 @@
 #pragma once
 // Finds the group of nodes whose size a number for "nodes" sets.
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,9 @@ namespace flatline::scenario {
 /// The groups of "nodes" whose members are watched as a whole, in the order in which "watch" names
 /// them. Empty if it names single nodes.
 std::vector<const Member*> watched_groups(const Node& root);
+
+/// The size of such a group; 1 if it cannot be read.
+std::int64_t size_of_group(const Member& group);
 
 /// The JSON pointer to the size of such a group.
 std::string size_pointer(const Member& group);

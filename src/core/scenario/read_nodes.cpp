@@ -266,6 +266,9 @@ Nodes read_nodes(Context& context, Fields& scenario) {
     nodes.complete = false;
     for (auto& group : groups) group.count = 1;
   }
+  for (auto& group : groups) {
+    if (nodes.complete) group.count = context.thinning().size_of(group.name, group.count);
+  }
   nodes.cluster = world::Cluster(std::move(groups));
   read_places(context, scenario, nodes);
   return nodes;

@@ -131,8 +131,8 @@ Scenario read_body(Context& context, Fields& fields) {
 
 }  // namespace
 
-Result<Scenario> read_in_session(const Document& document, Session& session) {
-  Context context(document, session);
+Result<Scenario> read_thinned(const Document& document, Session& session, Thinning thinning) {
+  Context context(document, session, std::move(thinning));
   const Spot root{&document.root(), ""};
   if (root.node->kind != Kind::object) {
     context.refuse(root, describe(*root.node) + " is not a scenario", "an object in braces");
@@ -140,9 +140,20 @@ Result<Scenario> read_in_session(const Document& document, Session& session) {
   }
   Fields fields(context, root, kScenario);
   Scenario scenario = read_body(context, fields);
+  if (context.problems().empty()) read_sample(fields, scenario);
   if (session.options.sweep) read_sweep(fields, scenario.sweep);
   if (!context.problems().empty()) return std::move(context.problems());
   return scenario;
+}
+
+Result<Scenario> read_in_session(const Document& document, Session& session) {
+  Thinning thinning = thinning_of(document.root());
+  Result<Scenario> scenario = read_thinned(document, session, thinning);
+  if (scenario || !thinning.leaves_out_nodes()) return scenario;
+  // Problems must speak of the groups as the file has them.
+  thinning.applies = false;
+  Result<Scenario> whole = read_thinned(document, session, thinning);
+  return whole ? scenario : whole;
 }
 
 Result<Scenario> read_scenario(const Document& document, const std::string& base_folder,

@@ -14,6 +14,7 @@
 #include "flatline/scenario/node.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "scenario/keys.hpp"
+#include "scenario/thinning.hpp"
 
 namespace flatline::scenario {
 
@@ -69,7 +70,8 @@ struct Nodes {
 /// One reading.
 class Context {
  public:
-  Context(const Document& document, Session& session) : document_(document), session_(session) {}
+  Context(const Document& document, Session& session, Thinning thinning = {})
+      : document_(document), session_(session), thinning_(std::move(thinning)) {}
 
   /// Something is wrong with the value at `spot`. Gives false, as a reader does after a problem.
   bool refuse(const Spot& spot, std::string message, std::string expected = {},
@@ -89,11 +91,13 @@ class Context {
 
   [[nodiscard]] const Document& document() const { return document_; }
   [[nodiscard]] Session& session() { return session_; }
+  [[nodiscard]] const Thinning& thinning() const { return thinning_; }
   [[nodiscard]] Problems& problems() { return problems_; }
 
  private:
   const Document& document_;
   Session& session_;
+  Thinning thinning_;
   Nodes nodes_;
   Problems problems_;
 };
@@ -285,12 +289,16 @@ void read_links(Fields& scenario, world::Model& model);
 void read_faults(Fields& scenario, std::optional<Duration> duration, world::Faults& faults);
 /// `interval` is that of the heartbeats; 0 if it could not be read.
 void read_detectors(Fields& scenario, Scenario& out);
+/// Sets Scenario::node_sample, or refuses "sample_nodes". REQUIRES: all else was read well.
+void read_sample(Fields& scenario, Scenario& out);
 /// Reads the sweep block of a document whose other parts have been read, with the problems in
 /// `context`.
 void read_sweep(Fields& scenario, Sweep& sweep);
 
 /// read_scenario with a session of the caller's.
 Result<Scenario> read_in_session(const Document& document, Session& session);
+/// The same with a sample of the caller's.
+Result<Scenario> read_thinned(const Document& document, Session& session, Thinning thinning);
 
 /// The labels of "detectors" in file order, as DetectorEntry::label defines them; "" for entries
 /// without a detector.

@@ -214,6 +214,7 @@ std::string resolved_json(const Scenario& scenario) {
   if (Node detectors = detectors_node(scenario); !detectors.members.empty())
     add(root, "detectors", std::move(detectors));
   add(root, "sweep", sweep_node(scenario.sweep));
+  if (scenario.node_sample) restore_fleet(root, *scenario.node_sample, world.cluster);
   return pretty(root);
 }
 

@@ -26,6 +26,8 @@ Node bursts_node(const world::GilbertElliott& bursts);
 Node nodes_node(const world::Cluster& cluster, const std::vector<NodeId>& nodes);
 
 Node faults_node(const world::Model& world);
+/// Turns the JSON of a sample, whose nodes are `cluster`, into that of its fleet.
+void restore_fleet(Node& root, const NodeSample& sample, const world::Cluster& cluster);
 
 template <typename Object, typename... Rows, typename Struct>
 Node object_of(const Writer& writer, const Shape<Object, Rows...>& shape, const Struct& object);

@@ -226,6 +226,11 @@ inline constexpr auto kScenario = shape<Scenario>(
           "down to that rate, however short the duration is. Absent or \"none\": they only count "
           "the false alarms of the run."),
     Rule<Scenario>{bad_down_to},
+    field("sample_nodes", &Scenario::sample_nodes,
+          "For a fleet under push or pull: only so many of each group of watched nodes are "
+          "simulated. Counts are those of the sample; rates and the figures of the cluster hold "
+          "for all nodes. Absent: all nodes are simulated.",
+          key::from(1, kMostNodes)),
     field("evidence", &Scenario::evidence,
           "The record of a real network behind the scenario: anything that it cannot show is "
           "marked as assumed."),

@@ -39,14 +39,15 @@ std::optional<std::vector<Nodes*>> lists_of(world::Model& model) {
 bool kept_in(world::Model& model, const Nodes& all, std::size_t most) {
   const auto lists = lists_of(model);
   if (!lists) return false;
+  std::vector<bool> is_marked(model.cluster.size());
+  const auto marked = [&](NodeId node) -> bool { return is_marked[node.value]; };
+  for (const NodeId node : all) is_marked[node.value] = true;
   for (const Nodes* list : *lists) {
-    const auto named =
-        std::count_if(all.begin(), all.end(), [&](NodeId node) { return holds(*list, node); });
+    const auto named = std::count_if(list->begin(), list->end(), marked);
     if (named != 0 && named != static_cast<std::ptrdiff_t>(all.size())) return false;
   }
-  const Nodes few(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(most));
-  for (Nodes* list : *lists)
-    std::erase_if(*list, [&](NodeId node) { return holds(all, node) && !holds(few, node); });
+  for (std::size_t i = 0; i < most; ++i) is_marked[all[i].value] = false;
+  for (Nodes* list : *lists) std::erase_if(*list, marked);
   return true;
 }
 

@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "flatline/sweep/timeline.hpp"
-#include "sweep/engines.hpp"
+#include "sweep/strata.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -184,7 +184,7 @@ class Executor {
   qos::Tally simulate(const Running& running, const sim::Block& block) {
     const bool is_shown = running.portion.world == 0 && block.replication == 0;
     if (!store_.wants_timeline || !is_shown || !running.world.scenario.team)
-      return runner(options_.engine)(*running.prepared, running.settings, block, options_.stop);
+      return run_block(options_.engine, *running.prepared, running.settings, block, options_.stop);
     TalliedTimeline run =
         run_with_timeline(running.world, *running.prepared, running.settings, options_.stop);
     if (!stopped()) timeline_ = std::move(run.csv);

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "flatline/sweep/strands.hpp"
-#include "sweep/engines.hpp"
+#include "sweep/strata.hpp"
 
 namespace flatline::sweep {
 
@@ -31,7 +31,7 @@ Slice run_slice(const Plan& plan, std::size_t w, double share, Engine engine) {
   if (!sim::needs_events(world.scenario))
     block.last =
         std::min(push.from.size(), std::max<std::size_t>(1, kMostPairs / push.most_monitors()));
-  slice.tally.merge(runner(engine)(prepared, settings, block, nullptr));
+  slice.tally.merge(run_block(engine, prepared, settings, block, nullptr));
   slice.time = share;
   slice.pairs = static_cast<double>(block.last - block.first) /
                 static_cast<double>(push.from.size()) / world.scenario.replications;

@@ -10,11 +10,11 @@
 #include "flatline/base/text.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/results/sha256.hpp"
-#include "flatline/sim/knowledge.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/slice.hpp"
 #include "flatline/sweep/timeline.hpp"
 #include "sweep/estimated.hpp"
+#include "sweep/world_measurer.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -98,14 +98,12 @@ std::string evidence_of(const World& world, const qos::Estimate& rate) {
   return assumed ? "assumed" : "recorded";
 }
 
-// Adds the measures to the parameters of a row. Without an estimate the rates are those that were
-// counted.
-void add_measures(std::vector<results::Cell>& row, std::vector<qos::Estimate> estimates,
+// Adds the measures to the parameters of a row.
+void add_measures(std::vector<results::Cell>& row, const std::vector<qos::Estimate>& estimates,
                   const World& world, const qos::Tally& tally, std::size_t tallied,
                   const std::optional<Estimated>& estimated) {
   static const std::size_t kRate = qos::measure_index("mistake_rate_per_hour");
   const std::span<const qos::MeasureInfo> measures = qos::measures();
-  if (estimated) estimated->replace_rates(estimates, tallied, tally);
   row.reserve(row.size() + 3 * estimates.size());
   for (std::size_t m = 0; m < estimates.size(); ++m) {
     if (measures[m].count) {
@@ -118,12 +116,6 @@ void add_measures(std::vector<results::Cell>& row, std::vector<qos::Estimate> es
   row.emplace_back(evidence_of(world, estimates[kRate]));
   if (!estimated) return;
   for (results::Cell& cell : estimated->cells(tallied, tally)) row.push_back(std::move(cell));
-}
-
-qos::Knowledge knowledge_of(const World& world) {
-  std::vector<sim::JudgedSetting> settings;
-  for (const Cell& cell : world.cells) settings.push_back(cell.judged);
-  return sim::knowledge_of(world.scenario, settings);
 }
 
 // What names a row in the tables beside cells.csv.
@@ -203,7 +195,7 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
 // The rows of one world in the tables.
 results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Tally& tally,
                              const std::optional<Estimated>& estimated = std::nullopt) {
-  const qos::Measurer measurer(tally, knowledge_of(world));
+  const WorldMeasurer measurer(world, tally);
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
   const scenario::Scenario& scenario = world.scenario;
   const std::size_t columns = cell_columns(plan).size();
@@ -217,14 +209,9 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
   for (std::size_t r = 0; r < judged.size(); ++r) {
     std::vector<results::Cell> row = std::move(parameters[r]);
     const std::size_t tallied = judged[r].tallied;
-    qos::MeasuredRow measured;
-    if (plan.with_detection) {
-      measured = measurer.measure_with_distribution(tallied, scenario.duration,
-                                                    scenario.replications, kDetectionPoints);
-    } else {
-      measured.measures = measurer.measure(tallied, scenario.duration, scenario.replications);
-    }
-    add_measures(row, std::move(measured.measures), world, tally, tallied, estimated);
+    const qos::MeasuredRow measured =
+        measurer.measure(tallied, plan.with_detection ? kDetectionPoints : 0, estimated);
+    add_measures(row, measured.measures, world, tally, tallied, estimated);
     row.resize(columns);
     results::append_csv_row(cells, row);
     append_detection(detection, keys.emplace_back(row_key(row)), measured.distribution);
@@ -236,14 +223,13 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
 }  // namespace
 
 results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
-  const qos::Measurer measurer(tally, knowledge_of(world));
+  const WorldMeasurer measurer(world, tally);
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
   results::Table table{cell_columns(plan), parameter_rows(plan, world)};
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
     const std::size_t tallied = judged[r].tallied;
-    add_measures(table.rows[r],
-                 measurer.measure(tallied, world.scenario.duration, world.scenario.replications),
-                 world, tally, tallied, std::nullopt);
+    add_measures(table.rows[r], measurer.measure(tallied, 0, std::nullopt).measures, world, tally,
+                 tallied, std::nullopt);
     table.rows[r].resize(table.columns.size());
   }
   return table;

@@ -19,6 +19,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "scenario/node_sample.hpp"
 
 namespace flatline::study {
 namespace {
@@ -131,6 +132,12 @@ results::Manifest manifest_of(const std::string& folder) {
   return value_or_fail(results::read_manifest(folder), kInputOutput);
 }
 
+bool may_be_sampled(const std::string& folder) {
+  const auto text = results::read_file(folder + "/scenario.json");
+  const auto root = scenario::parse_node(text.ok() ? text.value() : "", folder);
+  return root.ok() && root.value().find("sample_nodes") != nullptr;
+}
+
 // The digest of the trace that a folder replays, with what was read of it; empty if it says none.
 std::string replayed_in(const std::string& folder) {
   const auto text = results::read_file(folder + "/scenario.json");
@@ -174,7 +181,8 @@ Side stored(const std::string& folder) {
              "/scenario.json, which compare simulates, or a folder made with --down-to none");
   }
   side.settings = settings_in(all);
-  if (side.duration.ns <= 0) return side;
+  // The listed false alarms of a sample may differ in weight, which only the intervals know.
+  if (side.duration.ns <= 0 || may_be_sampled(folder)) return side;
   const Listed listed = mistakes_listed(folder);
   std::size_t at = 0;
   for (SideSetting& setting : side.settings) {
@@ -200,6 +208,7 @@ Side simulated(const Compared& compared, const sweep::World& world, const qos::T
       {}};
   side.settings = settings_in(
       value_or_fail(report::read_rows(sweep::cells_table(*compared.plan, world, tally)), kFailed));
+  if (has_strata(scenario)) return side;  // only the intervals weigh its false alarms
   const qos::Measurer measurer(tally, sim::knowledge_of(scenario));
   const std::vector<sim::JudgedRow> judged = sweep::judged_rows(world);
   std::size_t at = 0;

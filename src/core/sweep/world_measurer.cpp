@@ -1,0 +1,221 @@
+#include "sweep/world_measurer.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <string_view>
+
+#include "base/time_units.hpp"
+#include "flatline/qos/scaled.hpp"
+#include "flatline/sim/knowledge.hpp"
+#include "scenario/node_sample.hpp"
+#include "sweep/strata.hpp"
+
+namespace flatline::sweep {
+namespace {
+
+using qos::Estimate;
+using scenario::NodeSample;
+
+qos::Knowledge knowledge_for(const scenario::Scenario& scenario, const std::vector<Cell>& cells) {
+  std::vector<sim::JudgedSetting> settings;
+  settings.reserve(cells.size());
+  for (const Cell& cell : cells) settings.push_back(cell.judged);
+  return sim::knowledge_of(scenario, settings);
+}
+
+// Small whole numbers in the proportion of the strata's weights, because a tally holds integers.
+std::vector<std::int64_t> whole_weights(const NodeSample& sample) {
+  constexpr double kTolerance = 0.002;
+  double least = sample.strata.front().weight();
+  for (const NodeSample::Stratum& stratum : sample.strata)
+    least = std::min(least, stratum.weight());
+  for (int of_least = 1;; ++of_least) {
+    std::vector<std::int64_t> weights;
+    for (const NodeSample::Stratum& stratum : sample.strata) {
+      const double exact = of_least * stratum.weight() / least;
+      if (std::abs(std::round(exact) - exact) <= kTolerance * exact)
+        weights.push_back(std::llround(exact));
+    }
+    if (weights.size() == sample.strata.size()) return weights;
+  }
+}
+
+void add_times(qos::Tally& sum, qos::Tally part, std::int64_t times) {
+  for (; times > 0; times /= 2) {
+    if (times % 2 == 1) sum.merge(part);
+    if (times > 1) part.merge(qos::Tally(part));
+  }
+}
+
+// What is known of a tally in which a node counts `mean` times on average, and `most` times at
+// most. The copies of a node err together, so they must not narrow an interval.
+qos::Knowledge for_copies(qos::Knowledge knowledge, double mean, double most) {
+  knowledge.together *= most;
+  knowledge.nodes_together *= most;
+  for (qos::Trouble& trouble : knowledge.troubles) {
+    trouble.pairs *= mean;
+    trouble.nodes *= mean;
+  }
+  if (knowledge.record) {
+    const double ns = std::min(static_cast<double>(knowledge.record->ns) * mean,
+                               static_cast<double>(kLongestTime.ns));
+    knowledge.record = Duration{std::llround(ns)};
+  }
+  return knowledge;
+}
+
+// The weighted mean of one measure of all strata. The ends of the intervals are averaged too. That
+// holds if one fault strikes all strata at once, and is a little too wide if none does.
+Estimate blend(const std::vector<std::vector<Estimate>>& strata, const std::vector<double>& weights,
+               std::string_view measure) {
+  const double all = std::accumulate(weights.begin(), weights.end(), 0.0);
+  double mean = 0, lo = 0, hi = 0;
+  bool is_seen = false, is_bounded = all > 0;
+  for (std::size_t s = 0; s < strata.size(); ++s) {
+    if (weights[s] <= 0) continue;
+    const Estimate& own = strata[s][qos::measure_index(measure)];
+    is_seen = is_seen || own.mean;
+    is_bounded = is_bounded && own.hi;
+    mean += weights[s] / all * own.mean.value_or(0);
+    lo += weights[s] / all * own.lo.value_or(0);
+    hi += weights[s] / all * own.hi.value_or(0);
+  }
+  Estimate out;
+  if (is_seen) out.mean = mean;
+  if (is_seen && is_bounded) out.lo = lo;
+  if (is_bounded) out.hi = hi;
+  return out;
+}
+
+// The time in which a row could err, in seconds.
+double seconds_watched(const qos::Tally& tally, std::size_t row) {
+  qos::Wide ns = 0;
+  for (const qos::CommonBatch& batch : row < tally.pair_rows ? tally.common : tally.of_nodes)
+    ns += batch.both_up_ns;
+  for (const qos::RowBatch& batch : tally.rows[row].batches) ns -= batch.unknown_ns;
+  return static_cast<double>(ns) * 1e-9;
+}
+
+}  // namespace
+
+WorldMeasurer::WorldMeasurer(const World& world, const qos::Tally& tally)
+    : scenario_(world.scenario), tally_(&tally) {
+  if (has_strata(scenario_)) {
+    weigh_strata(world);
+    return;
+  }
+  if (scenario_.node_sample) fleet_factor_ = scenario_.node_sample->strata.front().weight();
+  of_all_ = std::make_unique<qos::Measurer>(tally, knowledge_for(scenario_, world.cells));
+}
+
+void WorldMeasurer::weigh_strata(const World& world) {
+  const NodeSample& sample = *scenario_.node_sample;
+  const std::vector<std::int64_t> weights = whole_weights(sample);
+  strata_ = strata_of(*tally_, sample.strata.size());
+  scenario::Scenario alone = scenario_;
+  double copies = 0;
+  for (std::size_t s = 0; s < strata_.size(); ++s) {
+    alone.push.from = sample.strata[s].nodes;
+    of_strata_.push_back(
+        std::make_unique<qos::Measurer>(strata_[s], knowledge_for(alone, world.cells)));
+    add_times(weighted_, strata_[s], weights[s]);
+    copies += static_cast<double>(weights[s] * std::ssize(alone.push.from));
+  }
+  tally_ = &weighted_;
+  fleet_factor_ = static_cast<double>(sample.watched) / copies;
+  const auto most = static_cast<double>(*std::max_element(weights.begin(), weights.end()));
+  of_all_ = std::make_unique<qos::Measurer>(
+      weighted_, for_copies(knowledge_for(scenario_, world.cells),
+                            copies / static_cast<double>(sample.simulated), most));
+}
+
+qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
+                                        const std::optional<Estimated>& estimated) const {
+  static const std::size_t kOfCluster = qos::measure_index("false_alarms_per_cluster_week");
+  qos::MeasuredRow out;
+  if (points > 0) {
+    out =
+        of_all_->measure_with_distribution(row, scenario_.duration, scenario_.replications, points);
+  } else {
+    out.measures = of_all_->measure(row, scenario_.duration, scenario_.replications);
+  }
+  if (!strata_.empty()) blend_strata(out.measures, row);
+  if (estimated) estimated->replace_rates(out.measures, row, *tally_);
+  if (!scenario_.node_sample) return out;
+  // The interval keeps its relative width: the fleet tells no more than its sample.
+  out.measures[kOfCluster] = qos::times(out.measures[kOfCluster], fleet_factor_);
+  scale_load(out.measures);
+  return out;
+}
+
+// Replaces the counts, and the measures whose intervals rest on counts.
+void WorldMeasurer::blend_strata(std::vector<Estimate>& measures, std::size_t row) const {
+  const auto at = [&](std::string_view name) -> Estimate& {
+    return measures[qos::measure_index(name)];
+  };
+  std::vector<std::vector<Estimate>> own;
+  std::vector<double> watched_s, heartbeats, ended;  // of each stratum's part of the fleet
+  for (std::size_t s = 0; s < strata_.size(); ++s) {
+    const double weight = scenario_.node_sample->strata[s].weight();
+    own.push_back(of_strata_[s]->measure(row, scenario_.duration, scenario_.replications));
+    watched_s.push_back(weight * seconds_watched(strata_[s], row));
+    heartbeats.push_back(weight * own.back()[qos::measure_index("heartbeats")].mean.value_or(0));
+    ended.push_back(0);
+    for (const qos::RowBatch& batch : strata_[s].rows[row].batches)
+      ended.back() += weight * static_cast<double>(batch.ended);
+  }
+  for (std::size_t m = 0; m < measures.size(); ++m) {
+    if (!qos::measures()[m].count) continue;
+    double count = 0;
+    for (const std::vector<Estimate>& stratum : own) count += stratum[m].mean.value_or(0);
+    measures[m].mean = count;
+  }
+  const Estimate hourly = blend(own, watched_s, "mistake_rate_per_hour");
+  const double at_once =
+      seconds_watched(weighted_, row) / (scenario_.duration.seconds() * scenario_.replications);
+  const Estimate recurrence = qos::reciprocal(qos::times(hourly, 1 / units::kSecondsPerHour));
+  at("mistake_rate_per_hour") = hourly;
+  at("false_alarms_per_node_month") = qos::times(hourly, units::kHoursPerMonth);
+  at("false_alarms_per_cluster_week") = qos::times(hourly, units::kHoursPerWeek * at_once);
+  at("mistakes_per_heartbeat") = blend(own, heartbeats, "mistakes_per_heartbeat");
+  at("mistake_recurrence_mean_s") = recurrence;
+  at("mistake_duration_mean_s") = blend(own, ended, "mistake_duration_mean_s");
+  at("good_period_mean_s") = qos::times(recurrence, at("query_accuracy").mean.value_or(1));
+}
+
+// A watched node has only its own messages. A monitor has those of all nodes that they stand for.
+void WorldMeasurer::scale_load(std::vector<Estimate>& measures) const {
+  if (tally_->messages == 0) return;
+  const NodeSample& sample = *scenario_.node_sample;
+  const auto of_stratum = [&](std::size_t s) -> const qos::Tally& {
+    return strata_.empty() ? *tally_ : strata_[s];
+  };
+  const auto in_fleet = [&](const auto& count) {
+    double sum = 0;
+    for (std::size_t s = 0; s < sample.strata.size(); ++s)
+      sum += sample.strata[s].weight() * static_cast<double>(count(of_stratum(s)));
+    return sum;
+  };
+  double busiest = 0;
+  for (const NodeId node : scenario_.push.from) {
+    const qos::Tally& own = of_stratum(sample.stratum_of[node.value]);
+    busiest = std::max(busiest, static_cast<double>(own.node_messages[node.value]));
+  }
+  for (const NodeId node : scenario_.push.to) {
+    busiest = std::max(
+        busiest, in_fleet([&](const qos::Tally& part) { return part.node_messages[node.value]; }));
+  }
+  const auto scale = [&](std::string_view name, double fleet, std::int64_t counted) {
+    Estimate& measure = measures[qos::measure_index(name)];
+    measure = qos::times(measure, fleet / static_cast<double>(counted));
+  };
+  const double messages = in_fleet([](const qos::Tally& part) { return part.messages; });
+  const std::int64_t most =
+      *std::max_element(tally_->node_messages.begin(), tally_->node_messages.end());
+  for (const char* name : {"messages_per_s", "bytes_per_s"})
+    scale(name, messages, tally_->messages);
+  for (const char* name : {"messages_per_s_busiest", "link_share"}) scale(name, busiest, most);
+}
+
+}  // namespace flatline::sweep

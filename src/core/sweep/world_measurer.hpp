@@ -1,0 +1,43 @@
+#pragma once
+// The measures of a world's rows. If its nodes are a sample, they are those of the whole fleet, and
+// only the counts are those of the sample.
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "flatline/qos/measures.hpp"
+#include "flatline/sweep/plan.hpp"
+#include "sweep/estimated.hpp"
+
+namespace flatline::sweep {
+
+class WorldMeasurer {
+ public:
+  /// `tally` is the sum of run_block() over the world. REQUIRES: both outlive this.
+  WorldMeasurer(const World& world, const qos::Tally& tally);
+  WorldMeasurer(const WorldMeasurer&) = delete;
+  WorldMeasurer& operator=(const WorldMeasurer&) = delete;
+
+  /// With `points` above 0, also the distribution of detection times. Without an estimate the rates
+  /// are those that were counted.
+  [[nodiscard]] qos::MeasuredRow measure(std::size_t row, std::size_t points,
+                                         const std::optional<Estimated>& estimated) const;
+
+ private:
+  void weigh_strata(const World& world);
+  void blend_strata(std::vector<qos::Estimate>& measures, std::size_t row) const;
+  void scale_load(std::vector<qos::Estimate>& measures) const;
+
+  const scenario::Scenario& scenario_;
+  // With strata: the tally of each, and their sum with a whole number as the weight of each.
+  std::vector<qos::Tally> strata_;
+  qos::Tally weighted_;
+  const qos::Tally* tally_;  // weighted_, or the world's own
+  double fleet_factor_ = 1;  // the fleet's nodes over those that *tally_ counts
+  std::unique_ptr<qos::Measurer> of_all_;
+  std::vector<std::unique_ptr<qos::Measurer>> of_strata_;
+};
+
+}  // namespace flatline::sweep
