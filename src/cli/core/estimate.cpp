@@ -4,6 +4,8 @@
 #include <ctime>
 #include <vector>
 
+#include "flatline/base/text.hpp"
+#include "flatline/report/units.hpp"
 #include "flatline/sweep/slice.hpp"
 
 namespace flatline::cli {
@@ -91,8 +93,10 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine) {
   const double first = core_seconds() - begin;
   double once = 0;
   double running = 0;
-  for (const std::size_t w : samples) {
-    const Cost cost = cost_of(plan, w, engine);
+  Cost cost;
+  for (std::size_t i = 0; i < samples.size(); ++i) {
+    const std::size_t w = samples[i];
+    if (i == 0 || w != samples[i - 1]) cost = cost_of(plan, w, engine);
     const sweep::WorldOutline& world = plan.worlds[w];
     once += cost.once;
     running += cost.per_heartbeat * world.heartbeats / sweep::expected_ns(world);
@@ -102,6 +106,14 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine) {
   for (const sweep::WorldOutline& world : plan.worlds) estimates_ns += world.estimate_ns;
   return first + estimates_ns * 1e-9 +
          (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
+}
+
+std::string time_on_one_core(double seconds) {
+  constexpr double kLongestInSeconds = 99;
+  return "about " +
+         (seconds <= kLongestInSeconds ? format_number(seconds, 2) + " s"
+                                       : report::round_time(seconds)) +
+         " on one core";
 }
 
 }  // namespace flatline::cli

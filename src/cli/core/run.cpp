@@ -9,6 +9,7 @@
 #include "cli/core/down_to.hpp"
 #include "cli/core/estimate.hpp"
 #include "cli/core/file_options.hpp"
+#include "cli/core/fleet_hint.hpp"
 #include "cli/core/folder.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/plugins.hpp"
@@ -25,6 +26,7 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/timeline.hpp"
+#include "scenario/node_sample.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::cli {
@@ -114,7 +116,7 @@ study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
           digests_of(plan.base, request.simulation.plugins)};
 }
 
-void print_plan(const sweep::Plan& plan, sweep::Engine engine) {
+void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::Engine engine) {
   std::size_t index = 0;
   for (const sweep::WorldOutline& outline : plan.worlds) {
     const sweep::World world = plan.world(index);
@@ -127,11 +129,17 @@ void print_plan(const sweep::Plan& plan, sweep::Engine engine) {
               << report::readable_count(outline.heartbeats) << " heartbeats\n";
   }
   const double heartbeats = sweep::planned_heartbeats(plan);
+  const double seconds = estimated_seconds(plan, engine);
   std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " world, " : " worlds, ")
             << plan.cells << (plan.cells == 1 ? " cell, " : " cells, ")
-            << report::readable_count(heartbeats) << " heartbeats, about "
-            << format_number(estimated_seconds(plan, engine), 2)
-            << " s on one core\nengine: " << name_of(engine) << "\n";
+            << report::readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
+            << "\nengine: " << name_of(engine) << "\n";
+  if (const scenario::NodeSample* sample = plan.base.node_sample.get()) {
+    std::cout << "sample: " << report::readable_count(static_cast<double>(sample->simulated))
+              << " of " << report::readable_count(static_cast<double>(sample->watched))
+              << " watched nodes\n";
+  }
+  if (const std::string hint = fleet_hint(loaded, plan, seconds); !hint.empty()) print_text(hint);
 }
 
 void write_recording(const std::string& path, const sweep::World& world, bool quiet) {
@@ -259,10 +267,31 @@ void lengthen_runs(LoadedScenario& loaded) {
   loaded.scenario.duration = *longer;
 }
 
-int simulate(const RunRequest& request) {
+// What arrives does not depend on any detector, so a scenario without one can still be recorded.
+int record_only(const RunRequest& request) {
+  study::Overrides overrides = request.simulation.overrides;
+  overrides.set.insert(overrides.set.begin(), R"(/detectors=[{"fixed_timeout":{"timeout":"1d"}}])");
+  const LoadedScenario loaded = study::add_on::load(request.scenario, overrides, request.out);
+  write_recording(request.record, study::plan_of(loaded, false).world(0), request.view.quiet);
+  if (!request.view.quiet) print_remark("the scenario has no detectors, so there are no results");
+  return kOk;
+}
+
+// Nothing if the scenario has no detectors, and only a recording is asked for.
+std::optional<LoadedScenario> load_to_judge(const RunRequest& request) {
+  try {
+    return study::add_on::load(request.scenario, request.simulation.overrides, request.out);
+  } catch (const study::Failure& failure) {
+    const bool only_records = !request.record.empty() && request.levels.empty() &&
+                              request.targets.empty() && !request.until_decided;
+    if (!only_records || failure.message.find(R"(missing key "detectors")") == std::string::npos)
+      throw;
+    return std::nullopt;
+  }
+}
+
+int simulate(const RunRequest& request, LoadedScenario loaded) {
   using Taken = results::ResultsFolder::Taken;
-  LoadedScenario loaded =
-      study::add_on::load(request.scenario, request.simulation.overrides, request.out);
   if (request.until_decided && loaded.scenario.down_to) {
     if (request.simulation.overrides.down_to)
       fail(kUsage,
@@ -289,7 +318,7 @@ int simulate(const RunRequest& request) {
   sweep::Plan plan = plan_to_run(loaded, request.axes, request.view.quiet);
   plan.with_detection = request.with_detection;
   if (request.dry_run) {
-    print_plan(plan, engine_of(request.simulation, plan));
+    print_plan(loaded, plan, engine_of(request.simulation, plan));
     return kOk;
   }
   if (!request.record.empty()) write_recording(request.record, plan.world(0), request.view.quiet);
@@ -328,6 +357,7 @@ int simulate(const RunRequest& request) {
         "an earlier flatline began this, whose numbers differ: all is simulated again, "
         "and its rows stay in " +
         earlier);
+  if (!request.view.quiet && !request.shard) remark_on_fleet(loaded, plan, engine);
   ProgressMeter meter(request.view.quiet);
   auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
   meter.finish();
@@ -356,7 +386,9 @@ int run_or_sweep(const Command& command, const Arguments& arguments) {
   po::variables_map values;
   if (!parse(command, arguments, options, {"scenario"}, values)) return kOk;
   if (const auto replayed = add_on::repeat_replay(values)) return *replayed;
-  return simulate(request_of(command, arguments, values));
+  const RunRequest request = request_of(command, arguments, values);
+  std::optional<LoadedScenario> loaded = load_to_judge(request);
+  return loaded ? simulate(request, *std::move(loaded)) : record_only(request);
 }
 
 }  // namespace

@@ -6,6 +6,20 @@
 #include "sweep/strata.hpp"
 
 namespace flatline::sweep {
+namespace {
+
+// Whether some pairs can be simulated without the others. Checks and reports of health need the
+// event engine, but couple no pairs.
+bool has_independent_pairs(const scenario::Scenario& whole) {
+  scenario::Scenario rest;
+  rest.team = whole.team;
+  rest.push.gossips = whole.push.gossips;
+  rest.world.default_link = whole.world.default_link;
+  rest.world.links = whole.world.links;
+  return !sim::needs_events(rest);
+}
+
+}  // namespace
 
 Slice run_slice(const Plan& plan, std::size_t w, double share, Engine engine) {
   constexpr double kLeastIntervals = 8;
@@ -28,7 +42,7 @@ Slice run_slice(const Plan& plan, std::size_t w, double share, Engine engine) {
   for (const Cell& cell : world.cells) settings.push_back(cell.judged);
   sim::Block block = blocks_of(world.scenario, {0, 1}).front();
   // All senders of a small world: what it costs once must not be taken for a part of each.
-  if (!sim::needs_events(world.scenario))
+  if (has_independent_pairs(world.scenario))
     block.last =
         std::min(push.from.size(), std::max<std::size_t>(1, kMostPairs / push.most_monitors()));
   slice.tally.merge(run_block(engine, prepared, settings, block, nullptr));
