@@ -56,15 +56,16 @@ constexpr std::array kGuesses{Guess{"latency", "delay"},
                               Guess{"distribution", "law"},
                               Guess{"distributions", "law"}};
 
-std::string time_or(const Node* value, const char* otherwise) {
+Duration time_or(const Node* value, Duration otherwise) {
   const bool is_time = value != nullptr && value->kind == Kind::text && parse_duration(value->text);
-  return in_quotes(is_time ? value->text : otherwise);
+  return is_time ? parse_duration(value->text).value() : otherwise;
 }
 
-// The delay that netem means by "delay 20ms 5ms".
+// The delay that netem means by "delay 20ms 5ms": uniform, unless it is given a table.
 std::string varying_delay(const Node* delay, const Node* jitter) {
-  return R"("delay": {"normal": {"mean": )" + time_or(delay, "20ms") + R"(, "deviation": )" +
-         time_or(jitter, "5ms") + "}}";
+  const Duration mean = time_or(delay, milliseconds(20)), reach = time_or(jitter, milliseconds(5));
+  return R"("delay": {"uniform": [)" + in_quotes(format_duration(mean - std::min(mean, reach))) +
+         ", " + in_quotes(format_duration(mean + reach)) + "]}";
 }
 
 bool is_protocol(std::string_view shape) {

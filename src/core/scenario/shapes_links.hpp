@@ -78,16 +78,21 @@ inline constexpr auto kShape<world::Queue> = shape<world::Queue>(
 template <>
 inline constexpr auto kShape<world::Tcp> = shape<world::Tcp>(
     {"tcp", "Sending again: `tcp`",
-     "A lost message is sent again after a timeout, which doubles each time. Everything sent after "
-     "it arrives after it. When the connection is reset, all waiting messages are lost and a new "
-     "connection begins.",
+     "TCP as in Linux. A message that is not acknowledged is sent again, and everything sent after "
+     "it arrives after it. Acknowledgements take the link of the other direction, so loss and "
+     "partitions there count too. The timeout is the round trip plus a margin. A lone message is "
+     "sent again after 1, 2, 4, 8 ... timeouts. When the connection is reset, all waiting messages "
+     "are lost and a new connection begins. No key describes TCP_USER_TIMEOUT, which ends a "
+     "connection after a time.",
      R"("tcp": {"first_timeout": "200ms", "retries": 15})"},
     field("first_timeout", &world::Tcp::first_timeout,
-          "Wait before the first message is sent again.", key::above(0), key::setting),
+          "The least margin by which the timeout exceeds the round trip.", key::above(0),
+          key::setting),
     field("longest_timeout", &world::Tcp::longest_timeout,
           "The wait doubles each time, up to this.", key::above(0), key::setting),
     field("retries", &world::Tcp::retries,
-          "The number of retries after which the connection is reset: waiting messages are lost.",
+          "The number of retries, not counting the first probe, after which the connection is "
+          "reset: waiting messages are lost.",
           key::from(0, 63), key::setting),
     Rule<world::Tcp>{[](const world::Tcp& tcp) -> std::optional<Flaw> {
       if (tcp.longest_timeout >= tcp.first_timeout) return std::nullopt;
@@ -170,10 +175,11 @@ inline constexpr std::tuple kLinkRows{
     field("queue", &world::LinkRule::queue,
           "A bottleneck of finite rate on each link, where messages wait for each other and for "
           "other traffic."),
-    field(
-        "transport", &world::LinkRule::transport,
-        "udp: lost messages stay lost; tcp: they are sent again, and everything behind them waits.",
-        key::words({{"udp", world::Transport::udp}, {"tcp", world::Transport::tcp}}), key::setting),
+    field("transport", &world::LinkRule::transport,
+          "udp: lost messages stay lost; tcp: they are sent again as in Linux, and everything "
+          "behind them waits. Acknowledgements take the link of the other direction.",
+          key::words({{"udp", world::Transport::udp}, {"tcp", world::Transport::tcp}}),
+          key::setting),
     field("tcp", &world::LinkRule::tcp, "How tcp sends again.", key::setting),
     Rule<world::LinkRule>{[](const world::LinkRule& link) -> std::optional<Flaw> {
       if (link.transport != world::Transport::tcp || link.duplicate.value_or(0) == 0)
