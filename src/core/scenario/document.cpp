@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "flatline/scenario/node.hpp"
+#include "scenario/time_range.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -91,6 +92,7 @@ Result<Document> Document::parse(std::string_view text, std::string file) {
 
 Result<Document> Document::with(std::string_view pointer, std::string_view value,
                                 const std::string& source) const {
+  if (is_time_range(value) && !length_around(pointer).empty()) pointer = length_around(pointer);
   const auto segments = split_pointer(pointer);
   if (!segments) {
     return refusal(source, pointer, in_quotes(pointer) + " is not a JSON pointer",

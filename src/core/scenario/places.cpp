@@ -251,7 +251,7 @@ class PlaceFinder {
   void find_in_world() {
     walk(root_, "scenario", "");
     // These have no default in resolved scenarios, so that earlier ones stay the same.
-    for (const std::string key : {"detection_times", "down_to", "sample_nodes"}) {
+    for (const std::string key : {"detection_times", "down_to", "name", "sample_nodes"}) {
       if (root_.find(key) == nullptr) offer(key, "/" + key);
     }
     const Member* watch = protocol_of(root_);

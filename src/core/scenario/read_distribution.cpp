@@ -3,6 +3,7 @@
 
 #include "scenario/reader.hpp"
 #include "scenario/shapes_laws.hpp"
+#include "scenario/time_range.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -12,7 +13,9 @@ using random::Family;
 bool read_law(Context& context, const Spot& spot, Distribution& out);
 
 bool read_uniform(Context& context, const Spot& spot, Distribution& out) {
-  if (!is_list(context, spot, 0)) return false;
+  if (spot.node->kind != Kind::list)
+    return context.refuse(spot, describe(*spot.node) + " is not a list",
+                          R"(the two ends in brackets, such as ["10s", "60s"])");
   const std::size_t ends = spot.node->members.size();
   if (ends != 2)
     return context.refuse(spot, "a uniform distribution has " + std::to_string(ends) + " ends",
@@ -68,7 +71,17 @@ bool read_family(Context& context, const Spot& spot, std::string_view name, Dist
   return context.problems().size() == before;
 }
 
+bool read_evenly_spread(Context& context, const Spot& spot, Distribution& out) {
+  const Result<TimeRange> range = parse_time_range(spot.node->text);
+  if (!range) return context.refuse(spot, range.problems().front());
+  out.family = Family::uniform;
+  out.value = range.value().shortest;
+  out.second = range.value().longest;
+  return true;
+}
+
 bool read_law(Context& context, const Spot& spot, Distribution& out) {
+  if (is_time_range(spot.node->text)) return read_evenly_spread(context, spot, out);
   if (spot.node->kind != Kind::object) return read_into(context, spot, {}, out.value);
   Fields fields(context, spot, kLaw);
   const std::vector<std::string> named = fields.chosen(1);

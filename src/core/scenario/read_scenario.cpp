@@ -1,4 +1,5 @@
 #include <cmath>
+#include <filesystem>
 
 #include "flatline/base/text.hpp"
 #include "scenario/shapes_scenario.hpp"
@@ -107,9 +108,17 @@ void check_total(Fields& fields, const Scenario& scenario) {
                           "at most " + format_duration(kLongestTime) + " in all");
 }
 
+/// "lossy" for "tests/lossy.json". A pipe has no name that tells anything.
+std::string name_of_file(const std::string& path) {
+  const std::string stem = std::filesystem::path(path).stem().string();
+  const bool is_pipe = path == "-" || path.starts_with("/dev/") || path.starts_with("/proc/");
+  return is_pipe || stem.empty() ? "scenario" : stem;
+}
+
 /// Everything but the sweep.
 Scenario read_body(Context& context, Fields& fields) {
   Scenario out;
+  out.name = name_of_file(context.document().file());
   fields.get("$schema");
   fields.read(kScenario, out);
   if (out.down_to == kNoEstimate) out.down_to.reset();

@@ -6,6 +6,7 @@
 #include "flatline/detect/names.hpp"
 #include "flatline/random/distribution.hpp"
 #include "scenario/key_suggestions.hpp"
+#include "scenario/time_range.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -208,6 +209,9 @@ bool read_into(Context& context, const Spot& spot, const KeyInfo& key, Duration&
         spot, describe(node) + (node.is_number() ? " has no unit" : " is not a duration"),
         value_kind(takes).expected);
   }
+  if (is_time_range(node.text))
+    return context.refuse(spot, describe(node) + " is a range, but this is one fixed time",
+                          "one duration; a range can be the length of a fault at random times");
   const auto value = parse_duration(node.text);
   if (!value) return context.refuse(spot, value.problems().front());
   if (key.above_min && value.value().ns == 0)

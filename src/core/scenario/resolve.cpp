@@ -197,6 +197,8 @@ std::string resolved_json(const Scenario& scenario) {
   const world::Model& world = scenario.world;
   const Writer writer{&world.cluster};
   Node root = object_of(writer, kScenario, scenario);
+  // The digest of a plan covers this text with an empty name.
+  if (scenario.name.empty()) root.members.insert(root.members.begin(), {"name", 0, text_node("")});
   Node nodes = object_node();
   for (const auto& group : world.cluster.groups()) {
     add(nodes, group.name, one("count", count_node(group.count)));

@@ -76,8 +76,8 @@ inline constexpr std::tuple kLaws{
 
 inline constexpr auto kLaw = shape<ByHand>(
     {"law", "A distribution: an object behind `delay`, `down`, `length` or `of`",
-     "A duration alone is a constant. Otherwise use one of these distributions, with `plus` if you "
-     "want.",
+     "A duration alone is a constant, and a range such as `\"10s..60s\"` is evenly spread between "
+     "its ends. Otherwise use one of these distributions, with `plus` if you want.",
      R"("delay": {"lognormal": {"median": "20ms", "sigma": 0.6}, "plus": "5ms"})"},
     row("uniform", Takes::laws, "Lowest and highest duration.", key::one_of(1)),
     std::apply([](const auto&... each) { return std::tuple{kind(each.shape, kLawPrefix)...}; },

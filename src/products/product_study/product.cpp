@@ -15,6 +15,7 @@
 #include "flatline/study/load.hpp"
 #include "flatline/study/shipped.hpp"
 #include "flatline/study/starter.hpp"
+#include "scenario/time_range.hpp"
 #include "study/loading.hpp"
 
 namespace flatline::study {
@@ -283,8 +284,11 @@ systems::System prepared_for(const systems::System& system, const std::string& a
   const std::string name = axis.substr(0, axis.find('='));
   if (!system.machines() || (name != "pause_every" && name != "pause_length")) return system;
   const std::string source = "--axis " + axis;
-  const std::string first = value_or_blame(scenario::parse_axis(axis), source).values.front();
-  return value_or_blame(system.with(name, first), source);
+  const std::vector<std::string> values = value_or_blame(scenario::parse_axis(axis), source).values;
+  // A median needs the distribution that a range would replace.
+  const auto median = std::find_if_not(values.begin(), values.end(), scenario::is_time_range);
+  return value_or_blame(system.with(name, median == values.end() ? values.front() : *median),
+                        source);
 }
 
 std::string scenario_axis(const systems::System& system, const std::string& text) {

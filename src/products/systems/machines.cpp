@@ -8,6 +8,8 @@
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/words.hpp"
+#include "scenario/time_range.hpp"
+#include "systems/length_ranges.hpp"
 #include "systems/placeholders.hpp"
 
 namespace flatline::systems {
@@ -89,7 +91,9 @@ void add_pauses(Product& product, std::size_t index, const Node* every, const No
            every);
   add_time(product,
            trouble_fact("pause_length",
-                        "the median length of these pauses. A few last many times as long." + when,
+                        "the median length of these pauses. A few last many times as long. With a "
+                        "range such as 10s..60s they are evenly spread, and none is longer." +
+                            when,
                         at + "/length/lognormal/median"),
            median);
   add_count(product, trouble_fact("pause_nodes", "the number of nodes that pause.", at + "/nodes"),
@@ -120,6 +124,15 @@ std::string spoken_time(double ns) {
   return fmt::format("{:.0f} ms", ns / 1e6);
 }
 
+// "10 s to 60 s"
+std::string spoken_range(const Place& place) {
+  const scenario::TimeRange range = scenario::parse_time_range(place.value).value();
+  const auto spoken = [](Duration end) {
+    return end.ns == 0 ? "0 s" : spoken_time(static_cast<double>(end.ns));
+  };
+  return spoken(range.shortest) + " to " + spoken(range.longest);
+}
+
 std::string how_often(double every_ns) {
   constexpr std::array<std::pair<int, const char*>, 5> kWords{
       {{1, "an hour"}, {24, "a day"}, {168, "a week"}, {720, "a month"}, {8760, "a year"}}};
@@ -136,16 +149,18 @@ std::string spoken_stop(const Node& stop, double length_ns = 0) {
 
 // Describes the assumed stops of a product that has the key "machines".
 std::string assumed_stops(const Product& product, const Settings& settings,
-                          const std::optional<Silence>& own) {
+                          const std::optional<Silence>& own, const std::vector<Place>& world) {
   const std::string_view kind = name_of(settings.machines());
   std::string out;
   if (settings.has_own_pauses()) {
     const std::size_t every = *product.place_of("pause_every");
     const std::size_t length = *product.place_of("pause_length");
+    const Place* const range = range_of(product.facts[length], world);
     out = fmt::format(
-        "Assumed, not measured: {} a node stops for {} in the median, and a few stops last many "
-        "times as long.",
-        how_often(settings.granted(every)), spoken_time(settings.granted(length)));
+        "Assumed, not measured: {} a node stops for {}.", how_often(settings.granted(every)),
+        range != nullptr ? spoken_range(*range) + ", evenly spread, and never longer"
+                         : spoken_time(settings.granted(length)) +
+                               " in the median, and a few stops last many times as long");
     for (const std::size_t place : {every, length}) {
       if (!settings.is_given(place))
         out += fmt::format(" You did not set {}.", product.facts[place].name);
@@ -291,6 +306,7 @@ std::string System::assumed() const {
     const auto place = product_->place_of(told.emplace_back(is_frequency ? "pause_every" : word));
     if (!place) return {"{" + word + "}", false, false};
     const Fact& fact = product_->facts[*place];
+    if (const Place* range = range_of(fact, world_)) return {spoken_range(*range), true, true};
     const double amount = settings.granted(*place);
     return {is_frequency              ? how_often(amount)
             : fact.unit == Unit::time ? spoken_time(amount)
@@ -302,12 +318,14 @@ std::string System::assumed() const {
     // A file that is "like" a product may describe pauses that the machines have replaced.
     if (std::ranges::count(told, "pause_every") + std::ranges::count(told, "pause_length") > 0)
       out.clear();
-    out = assumed_stops(*product_, settings, own_silence()) + (out.empty() ? "" : " ") + out;
+    out =
+        assumed_stops(*product_, settings, own_silence(), world_) + (out.empty() ? "" : " ") + out;
     told = {"pause_every", "pause_length"};
   }
   for (const char* name : {"pause_every", "pause_length", "pause_nodes"}) {
     const auto place = product_->place_of(name);
-    if (place && !settings.is_usual(*place) && std::ranges::count(told, name) == 0)
+    if (!place || std::ranges::count(told, name) > 0) continue;
+    if (!settings.is_usual(*place) || range_of(product_->facts[*place], world_) != nullptr)
       out += fmt::format(" You set {} to {}.", name, said(name).text);
   }
   if (const auto few = product_->place_of("pause_nodes"); few && !settings.is_usual(*few)) {

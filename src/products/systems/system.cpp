@@ -10,6 +10,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/scenario/node.hpp"
 #include "systems/embedded.hpp"
+#include "systems/length_ranges.hpp"
 #include "systems/placeholders.hpp"
 #include "systems/product.hpp"
 
@@ -259,6 +260,8 @@ std::vector<Parameter> System::parameters() const {
     out.push_back({fact.name, format_amount(fact, settings.granted(i)),
                    format_amount(fact, settings.usual(i)), settings.range(i), fact.meaning,
                    has_line, format_amount(fact, settings.asked(i))});
+    if (const Place* range = range_of(fact, world_))
+      out.back().value = out.back().asked = range->value;
   }
   if (const std::size_t dial = product_->dial_place; product_->stand_in && values_[dial]) {
     Parameter& count = out[*product_->stand_in];
@@ -282,6 +285,7 @@ std::string System::release() const {
 std::vector<Place> System::places(std::string_view parameter) const {
   const auto place = product_->place_of(parameter);
   FLATLINE_CHECK(place.has_value(), "the parameter is the product's");
+  if (const Place* range = range_of(product_->facts[*place], world_)) return {*range};
   return Settings(*product_, release_, values_).places(*place);
 }
 
@@ -314,7 +318,7 @@ Result<System> System::with(
                                     nearest_name(name, product_->names())));
       continue;
     }
-    const auto amount = parse_amount(product_->facts[*place], value);
+    const auto amount = take_amount(product_->facts[*place], value, changed.world_);
     if (amount.ok()) {
       changed.values_[*place] = amount.value();
     } else {

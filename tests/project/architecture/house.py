@@ -70,7 +70,7 @@ OWNERS = {
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/time_units.hpp", "study/add_ons.hpp", "study/loading.hpp",
           "study/older_folder.hpp", "tune/advice_json.hpp", "tune/set_values.hpp", "tune/spare_sentences.hpp",
-          "scenario/node_sample.hpp", "world/own_cuts.hpp"}
+          "scenario/node_sample.hpp", "scenario/time_range.hpp", "world/own_cuts.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120
