@@ -95,6 +95,7 @@ CASES = {
     "detection_times": [scenario(duration="4d", link={"delay": {"exponential": {"mean": "5ms"}}}, detection_times=word,
                                  detectors=[{"fixed_timeout": {"timeout": "1s"}}]) for word in ("sample", "all")],
     "down_to": [one("fixed_timeout", {"timeout": "1.5s"}) | {"down_to": rate} for rate in ("1/day", "1/year")],
+    "sample_nodes": (scenario(sample_nodes=1), scenario(sample_nodes=2)),
     "nodes": (scenario(nodes={"w": 3, "m": 1}), scenario(nodes={"w": 4, "m": 1})),
     "link": (scenario(link={"loss": 0.05}), BASE),
     "links": (BASE, rule(loss=0.2)),
@@ -132,6 +133,8 @@ CASES = {
     "fault.crash": (BASE, fault("crash", CRASH)),
     "fault.stall": (BASE, fault("stall", STALL)),
     "fault.partition": (BASE, fault("partition", PARTITION)),
+    "partition.each": [fault("partition", {"a": "w", "b": "m", "mean_time_between": "2m", "length": "5s", "each": each})
+                       for each in (False, True)],
     "crash.node": (fault("crash", {"node": "w/0", "at": "5m"}), fault("crash", {"node": "w/1", "at": "5m"})),
     "crash.nodes": (fault("crash", CRASH), fault("crash", {**CRASH, "nodes": ["w/0"]})),
     "crash.at": (fault("crash", {"node": "w/0", "at": "5m"}), fault("crash", {"node": "w/0", "at": "6m"})),
