@@ -83,19 +83,24 @@ const FaultSources& FaultSourceIndex::of(std::size_t sender) {
   sources.monitors = probe_.push.monitors_of(sender).size();
   // A fault at the sender matters far more than the same fault at a monitor, so it gets its own
   // proposals.
+  const NodeId node = probe_.push.from[sender];
   SourceRecorder own;
   world::Truth truth = world_.truth({0, 0});
   truth.steer(&own);
-  static_cast<void>(truth.stalls(probe_.push.from[sender]));
-  static_cast<void>(truth.overloads(probe_.push.from[sender]));
+  static_cast<void>(truth.stalls(node));
+  static_cast<void>(truth.overloads(node));
   // The stream of a partition with `each` ends with the node that it cuts off.
-  const std::string name = "/" + probe_.world.cluster.name(probe_.push.from[sender]);
+  const std::string name = "/" + probe_.world.cluster.name(node);
   for (const auto& [stream, trouble] : recorder.troubles) {
     const bool is_own_cut = stream.starts_with("partition/") && stream.ends_with(name);
     add_trouble(sources, stream, trouble, Placement::window,
                 is_own_cut || own.troubles.contains(stream));
   }
-  for (const auto& [from, to] : recorder.links) add_link(sources, from, to, recorder.links.size());
+  const std::size_t links = probe_.push.asks ? recorder.links.size() : sources.monitors;
+  for (const auto& [from, to] : recorder.links) {
+    add_link(sources, from, to, links);
+    sources.links.back().acknowledges = !probe_.push.asks && from != node;
+  }
   share_out(sources.troubles);
   return sources;
 }

@@ -2,6 +2,7 @@
 #include <filesystem>
 
 #include "flatline/base/text.hpp"
+#include "scenario/connected.hpp"
 #include "scenario/shapes_scenario.hpp"
 #include "scenario/watch.hpp"
 
@@ -93,6 +94,8 @@ void read_watch(Fields& fields, Scenario& out) {
     return;
   }
   out.watch = std::move(found);
+  if (auto* const pull = std::get_if<protocol::PullSettings>(&out.watch))
+    pull->asks.connected = is_connected(*pull, out.world);
   std::visit([&](const auto& settings) { follow(settings, out); }, out.watch);
 }
 
