@@ -9,14 +9,14 @@
 namespace flatline::scenario {
 namespace {
 
-// The file can name an anonymous node only by its group, so the group takes its place.
-void name_groups(Node& node, const NodeSample& sample, const world::Cluster& cluster) {
+// Puts the name of its group in the place of each marked node.
+void name_groups(Node& node, const std::vector<bool>& is_marked, const world::Cluster& cluster) {
   if (const std::size_t slash = node.text.find('/'); slash != std::string::npos) {
     const std::vector<NodeId> named = cluster.find(node.text);
     const bool is_node = named.size() == 1 && cluster.name(named.front()) == node.text;
-    if (is_node && sample.is_anonymous[named.front().value]) node.text.resize(slash);
+    if (is_node && is_marked[named.front().value]) node.text.resize(slash);
   }
-  for (Member& member : node.members) name_groups(member.value, sample, cluster);
+  for (Member& member : node.members) name_groups(member.value, is_marked, cluster);
   if (node.kind != Kind::list) return;
   std::set<std::string> seen;
   std::erase_if(node.members, [&](const Member& item) {
@@ -35,8 +35,11 @@ void restore_fleet(Node& root, const NodeSample& sample, const world::Cluster& c
   });
   Node crashes = list_node(sample.set_crashes);
   faults.insert(faults.begin(), crashes.members.begin(), crashes.members.end());
-  for (const char* key : {"places", "clocks", "links", "watch", "faults"})
-    name_groups(*root.find(key), sample, cluster);
+  // The file can name an anonymous node only by its group, and it watches only whole groups.
+  for (const char* key : {"places", "clocks", "links", "faults"})
+    name_groups(*root.find(key), sample.is_anonymous, cluster);
+  if (Node* const push = root.find("watch")->find("push"))
+    name_groups(*push->find("from"), std::vector<bool>(cluster.size(), true), cluster);
   for (const world::NodeGroup& group : sample.groups)
     *root.find("nodes")->find(group.name) = one("count", count_node(group.count));
 }
