@@ -66,9 +66,21 @@ Cost cost_of(const sweep::Plan& plan, std::size_t world, sweep::Engine engine) {
   }
 }
 
+// Each trial of a fleet has to set up all its nodes, so one world stands for the others if they all
+// need the same engine.
+std::size_t most_samples(const sweep::Plan& plan) {
+  constexpr std::size_t kFleet = 5000;
+  const auto differs = [&](const sweep::WorldOutline& world) {
+    return world.coupled != plan.worlds.front().coupled;
+  };
+  const bool is_fleet = !plan.base.team && watched_at_once(plan.base) >= kFleet;
+  return is_fleet && std::none_of(plan.worlds.begin(), plan.worlds.end(), differs) ? 1
+                                                                                   : kMostSamples;
+}
+
 // Worlds that stand for equal parts of the work, so that a few long ones are not missed.
 std::vector<std::size_t> samples_of(const sweep::Plan& plan) {
-  const std::size_t count = std::min(kMostSamples, plan.worlds.size());
+  const std::size_t count = std::min(most_samples(plan), plan.worlds.size());
   const double all = sweep::expected_ns(plan);
   std::vector<std::size_t> samples;
   double before = 0;
