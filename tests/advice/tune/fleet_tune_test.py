@@ -5,7 +5,6 @@ import json
 
 from fleets import TUNNELS, FleetTest, fleet, hourly, two_groups
 from program import main
-from tiers import slow
 
 
 class FleetTune(FleetTest):
@@ -26,10 +25,11 @@ class FleetTune(FleetTest):
         found = self.found(fleet(50000, sample_nodes=200), "1000000/day per cluster")
         self.near(found, 168 * 50000 * hourly(7200), 0.05)
 
-    @slow
     def test_groups_weigh_as_in_the_fleet(self):
-        found = self.found(two_groups(49000, 1000, sample_nodes=50), "1000000/day per cluster")
-        self.near(found, 168 * (49000 * hourly(7200) + 1000 * hourly(900)), 0.05)
+        cuts = [{"partition": {**TUNNELS, "a": group, "mean_time_between": gap}}
+                for group, gap in (("phone", "100d"), ("robot", "5d"))]
+        found = self.found({**two_groups(49000, 1000, sample_nodes=50), "faults": cuts}, "1000/day per cluster")
+        self.near(found, 7 * (49000 / 100 + 1000 / 5), 0.05)
 
     def test_a_range_of_pauses_has_no_long_tail(self):
         pauses = ("--set", "pause_every=8h", "--set", "pause_length=10s..60s")

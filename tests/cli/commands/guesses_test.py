@@ -69,13 +69,13 @@ class Jitter(ScenarioTest):
         self.refuse(3, ["validate", self.write("s.json", small(watch={"pull": pull}))], "/watch/pull/jitter", "timeout")
 
     def test_a_link_and_a_product_show_the_line_to_write(self):
-        line = '"delay": {"normal": {"mean": "30ms", "deviation": "4ms"}}'
+        line = '"delay": {"uniform": ["26ms", "34ms"]}'
         self.write("s.json", small(link={"delay": "30ms", "jitter": "4ms"}))
         self.refuse(3, ["validate", "s.json"], line)
         self.resolved(small(link=json.loads("{" + line + "}")))
         for kind in ("raft", "memberlist", "vrrp", "totem"):
             self.write("s.json", small(watch={kind: {"members": "worker", "jitter": 0.1}}))
-            self.refuse(3, ["validate", "s.json"], "timers of its product", '"link": {"delay": {"normal"')
+            self.refuse(3, ["validate", "s.json"], "timers of its product", '"link": {"delay": {"uniform"')
 
 
 class Keys(ScenarioTest):

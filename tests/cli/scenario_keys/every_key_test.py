@@ -178,6 +178,7 @@ CASES = {
         delay({"mixture": [{"weight": 9, "of": "1ms"}, {"weight": 1, "of": of}]}) for of in ("300ms", "600ms")),
 }
 
+
 def set_of(changes):
     """With two places, so that a key may name one or the other."""
     return scenario(places={"p": "w/0", "q": ["w/1", "m"]}, **changes)
