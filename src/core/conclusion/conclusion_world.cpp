@@ -102,7 +102,12 @@ report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario) {
   if (kinds.size() < 2) return out;
   for (const std::vector<NodeId>& kind : kinds) out.count += kind.size();
   if (scenario.node_sample) out.count = scenario.node_sample->watched;
-  const auto is_rarer = [](const auto& a, const auto& b) { return a.size() < b.size(); };
+  const auto in_fleet = [&](const std::vector<NodeId>& kind) {
+    double nodes = 0;
+    for (const NodeId node : kind) nodes += weight_of(scenario, node);
+    return nodes;
+  };
+  const auto is_rarer = [&](const auto& a, const auto& b) { return in_fleet(a) < in_fleet(b); };
   if (std::holds_alternative<protocol::PushSettings>(scenario.watch))
     out.option = "--set /watch/push/from=" +
                  name_for_nodes(scenario.world.cluster,
