@@ -4,6 +4,8 @@
 #include <ctime>
 #include <vector>
 
+#include "flatline/base/text.hpp"
+#include "flatline/report/units.hpp"
 #include "flatline/sweep/slice.hpp"
 
 namespace flatline::cli {
@@ -64,9 +66,21 @@ Cost cost_of(const sweep::Plan& plan, std::size_t world, sweep::Engine engine) {
   }
 }
 
+// Each trial of a fleet has to set up all its nodes, so one world stands for the others if they all
+// need the same engine.
+std::size_t most_samples(const sweep::Plan& plan) {
+  constexpr std::size_t kFleet = 5000;
+  const auto differs = [&](const sweep::WorldOutline& world) {
+    return world.coupled != plan.worlds.front().coupled;
+  };
+  const bool is_fleet = !plan.base.team && watched_at_once(plan.base) >= kFleet;
+  return is_fleet && std::none_of(plan.worlds.begin(), plan.worlds.end(), differs) ? 1
+                                                                                   : kMostSamples;
+}
+
 // Worlds that stand for equal parts of the work, so that a few long ones are not missed.
 std::vector<std::size_t> samples_of(const sweep::Plan& plan) {
-  const std::size_t count = std::min(kMostSamples, plan.worlds.size());
+  const std::size_t count = std::min(most_samples(plan), plan.worlds.size());
   const double all = sweep::expected_ns(plan);
   std::vector<std::size_t> samples;
   double before = 0;
@@ -91,8 +105,10 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine) {
   const double first = core_seconds() - begin;
   double once = 0;
   double running = 0;
-  for (const std::size_t w : samples) {
-    const Cost cost = cost_of(plan, w, engine);
+  Cost cost;
+  for (std::size_t i = 0; i < samples.size(); ++i) {
+    const std::size_t w = samples[i];
+    if (i == 0 || w != samples[i - 1]) cost = cost_of(plan, w, engine);
     const sweep::WorldOutline& world = plan.worlds[w];
     once += cost.once;
     running += cost.per_heartbeat * world.heartbeats / sweep::expected_ns(world);
@@ -102,6 +118,14 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine) {
   for (const sweep::WorldOutline& world : plan.worlds) estimates_ns += world.estimate_ns;
   return first + estimates_ns * 1e-9 +
          (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
+}
+
+std::string time_on_one_core(double seconds) {
+  constexpr double kLongestInSeconds = 99;
+  return "about " +
+         (seconds <= kLongestInSeconds ? format_number(seconds, 2) + " s"
+                                       : report::round_time(seconds)) +
+         " on one core";
 }
 
 }  // namespace flatline::cli

@@ -198,8 +198,9 @@ inline constexpr auto kScenario = shape<Scenario>(
     {"scenario", "The whole file", "Every object of the file has a section below."},
     row("$schema", Takes::text,
         "Tells an editor where the schema of this file is; flatline does not read it."),
-    field("name", &Scenario::name, "The name of the scenario in results and reports.",
-          key::required),
+    field("name", &Scenario::name,
+          "The name of the scenario in results and reports; absent: the name of its file.",
+          key::optional),
     Rule<Scenario>{nameless},
     field("why", &Scenario::why, "The question that the scenario answers."),
     field("expect", &Scenario::expect, "The answer that its author expects."),
@@ -226,6 +227,11 @@ inline constexpr auto kScenario = shape<Scenario>(
           "down to that rate, however short the duration is. Absent or \"none\": they only count "
           "the false alarms of the run."),
     Rule<Scenario>{bad_down_to},
+    field("sample_nodes", &Scenario::sample_nodes,
+          "For a fleet under push or pull: only so many of each group of watched nodes are "
+          "simulated. Counts are those of the sample; rates and the figures of the cluster hold "
+          "for all nodes. Absent: all nodes are simulated.",
+          key::from(1, kMostNodes)),
     field("evidence", &Scenario::evidence,
           "The record of a real network behind the scenario: anything that it cannot show is "
           "marked as assumed."),
