@@ -13,11 +13,13 @@ namespace flatline::study {
 inline constexpr const char* kStarterFile = "scenario.json";
 
 /// The user's current settings. A missing time follows from the other one: the timeout is three
-/// intervals.
+/// intervals, and the wait of a ping is one.
 struct Starter {
-  std::optional<Duration> interval;  ///< Without either: 1 s.
+  std::optional<Duration> interval;  ///< Without either: 1 s; for pings 25 s, with a wait of 20 s.
   std::optional<Duration> timeout;
   std::int64_t nodes = 20;
+  bool ping = false;             ///< The monitor pings, and `timeout` is its wait for the answer.
+  std::optional<bool> tcp = {};  ///< Empty: TCP for pings, and UDP otherwise.
 };
 
 /// The text of a scenario with comments and a grid around these values. It has fewer than 60 lines

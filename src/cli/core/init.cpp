@@ -21,6 +21,8 @@ namespace po = boost::program_options;
 
 namespace {
 
+constexpr const char* kTransports = "tcp|udp";
+
 std::optional<Duration> given_time(const po::variables_map& values, const char* name) {
   if (!values.contains(name)) return std::nullopt;
   const std::string text = option_or(values, name);
@@ -63,18 +65,27 @@ void write_new_file(const std::string& path, std::string_view text) {
 
 int init_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
-  options.add_options()("interval", takes("TIME"),
-                        "time between two heartbeats (default: 1s, or a third of the timeout)")(
-      "timeout", takes("TIME"),
-      "silence after which a node counts as dead (default: three intervals)")(
-      "nodes", takes("N"), "number of nodes that are watched (default: 20)")("quiet,q",
-                                                                             "no messages");
+  auto add = options.add_options();
+  add("ping", "a server pings its clients and waits for each answer, as over WebSockets");
+  add("interval", takes("TIME"),
+      "time between two heartbeats (default: 1s, or a third of the timeout; with --ping: 25s, or "
+      "the timeout)");
+  add("timeout", takes("TIME"),
+      "silence after which a node counts as dead (default: three intervals); with --ping: the wait "
+      "for the answer (default: 20s, or the interval)");
+  add("nodes", takes("N"), "number of nodes that are watched (default: 20)");
+  add("transport", takes(kTransports),
+      "what carries the heartbeats (default: udp; with --ping: tcp)");
+  add("quiet,q", "no messages");
   po::variables_map values;
   if (!parse(command, arguments, options, {"file"}, values)) return kOk;
   study::Starter starter;
   starter.interval = given_time(values, "interval");
   starter.timeout = given_time(values, "timeout");
   if (values.contains("nodes")) starter.nodes = count_of(values, "nodes", 1);
+  starter.ping = values.contains("ping");
+  if (values.contains("transport"))
+    starter.tcp = word_of(values, "transport", kTransports) == "tcp";
   const std::string text = study::starter_scenario(starter);
   const std::string path = option_or(values, "file", study::kStarterFile);
   if (path.empty()) fail(kUsage, "the name of the file is empty; expected one such as mine.json");
@@ -90,8 +101,12 @@ int init_command(const Command& command, const Arguments& arguments) {
                      "  flatline tune " + path);
   write_new_file(path, text);
   const std::string remark = study::remark_on_starter(starter);
+  const std::string assumed =
+      starter.ping || starter.tcp
+          ? ""
+          : "It assumes UDP; for heartbeats over a connection, set \"transport\" to \"tcp\". ";
   if (!values.contains("quiet"))
-    print_text("Wrote " + path + ". " + (remark.empty() ? "" : remark + " ") +
+    print_text("Wrote " + path + ". " + assumed + (remark.empty() ? "" : remark + " ") +
                "Edit it to describe your cluster. Then draw its curves:\n" + "  flatline sweep " +
                as_argument(path));
   return kOk;
@@ -102,7 +117,8 @@ int init_command(const Command& command, const Arguments& arguments) {
 const Command commands::init{
     "init", "write a scenario to start from, with a grid of settings", "init [FILE] [options]",
     "  flatline init   writes scenario.json; it never replaces a file\n"
-    "  flatline init workers.json --interval 5s --timeout 15s --nodes 300\n"
+    "  flatline init jobs.json --interval 5s --timeout 15s --nodes 300 --transport tcp\n"
+    "  flatline init --ping --interval 25s --timeout 20s --nodes 50000\n"
     "  flatline init -   prints the scenario instead\n",
     init_command};
 

@@ -13,26 +13,20 @@
 namespace flatline::study {
 namespace {
 
-constexpr std::string_view kStarterText =
+constexpr std::string_view kStarterHead =
     R"(// Your cluster, what goes wrong in it, and the settings to compare.
 // The troubles are examples, not measurements: replace them with your own.
 <scaled>// To look up a key: flatline explain scenario KEY
 {
-  "name": "my cluster",
+)";
 
+constexpr std::string_view kPushText = R"(  "name": "my cluster",
   // Every worker sends heartbeats to the monitor, each up to 10 % off its time.
   "nodes": {"worker": <nodes>, "monitor": 1},
   "watch": {"push": {"from": "worker", "to": "monitor",
                      "interval": <interval>, "jitter": {"ratio": 0.1}}},
-
-  // Delays vary. A link loses 0.5 % of all messages, and 70 % in a burst that
-  // comes about once an hour.
-  "link": {
-    "delay": {"lognormal": {"median": <delay>, "sigma": 0.6}},
-    "loss": {"gilbert_elliott": {"good_mean": "1h", "loss_good": 0.005,
-                                 "bad_mean": <burst>, "loss_bad": 0.7}}
-  },
-
+<sample>
+<link>
   "faults": [
     // Pauses, such as garbage collections. Most are short, a few are long.
     {"stall": {"nodes": "worker", "mean_time_between": "2h",
@@ -63,7 +57,44 @@ constexpr std::string_view kStarterText =
   // healthy worker is taken for dead.
   "targets": ["detection_time p99 <= <within>",
               "false_alarms <= 1 per node-month"],
+)";
 
+constexpr std::string_view kPingText = R"(  "name": "my service",
+  // The server pings every client, and gives it up if no answer comes within
+  // "timeout". With "next": "after_reply", the interval counts from the answer.
+  "nodes": {"client": <nodes>, "server": 1},
+  "watch": {"pull": {"from": "server", "to": "client", "next": "on_grid",
+                     "interval": <interval>, "timeout": <timeout>,
+                     "fall": 1, "rise": 1}},
+<sample>
+<link>
+  "faults": [
+    // Pauses, such as a busy browser tab. Most are short, a few are long.
+    {"stall": {"nodes": "client", "mean_time_between": "2h",
+               "length": {"lognormal": {"median": <pause>, "sigma": 1}}}},
+    // Each client loses its link by itself, like a phone in a tunnel. For a
+    // range of lengths, write "length": {"uniform": ["10s", "60s"]}.
+    {"partition": {"a": "client", "b": "server", "each": true,
+                   "mean_time_between": "12h",
+                   "length": {"lognormal": {"median": <cut>, "sigma": 0.8}}}},
+    // Clients that vanish without a goodbye are what the pings have to notice.
+    {"crash": {"nodes": "client", "mean_time_between": "7d",
+               "down": {"exponential": {"mean": <down>}}}}
+  ],
+
+  // The grid: every interval with every wait for the answer.
+  "sweep": {
+<intervals>
+<falls><timeouts>
+  },
+
+  // What you want: how soon 99 % of vanished clients are noticed, and how
+  // rarely a healthy client is given up.
+  "targets": ["detection_time p99 <= <within>",
+              "false_alarms <= 1 per node-month"],
+)";
+
+constexpr std::string_view kStarterTail = R"(
   // One run of this length measures detection times. False alarms are
   // estimated beyond it, down to this rate.
   "duration": <duration>,
@@ -71,13 +102,40 @@ constexpr std::string_view kStarterText =
 }
 )";
 
+constexpr std::string_view kLinkText =
+    R"(  // Delays vary. A link loses 0.5 % of messages, and 70 % in hourly bursts.
+  "link": {
+    // Take "tcp" for WebSockets, HTTP, gRPC or MQTT, and "udp" for datagrams.
+    "transport": <transport>,
+    "delay": {"lognormal": {"median": <delay>, "sigma": 0.6}},
+    "loss": {"gilbert_elliott": {"good_mean": "1h", "loss_good": 0.005,
+                                 "bad_mean": <burst>, "loss_bad": 0.7}}
+  },
+)";
+
+constexpr std::string_view kSampleComment =
+    "  // Only so many are simulated. The answer counts the whole fleet.\n";
+
+constexpr std::string_view kFallLines =
+    R"(    // Over UDP a lost ping stays lost, so also try several failures in a row.
+    "fall": [1, 3, 5],
+)";
+
 using Times = std::vector<Duration>;
+// The places in a text, and what goes there. A value may hold the places that follow it.
+using Blanks = std::vector<std::pair<std::string_view, std::string>>;
 
 constexpr Duration kShortestInterval = milliseconds(1), kLongestInterval = hours(1);
 constexpr Duration kLongestTimeout = hours(24);
 constexpr std::int64_t kMostWorkers = 100'000;
 constexpr std::int64_t kUsualMisses = 3, kMostMisses = 1000;
 constexpr std::int64_t kMostBeatsTried = 50;
+constexpr std::int64_t kLargeFleet = 1000, kSampledNodes = 200;
+constexpr Duration kUsualPingInterval = seconds(25), kUsualWait = seconds(20);
+constexpr Duration kLongestWait = hours(1);
+// TCP waits at least 200 ms before it sends again, however fast the network is. This time outlasts
+// five losses in a row.
+constexpr Duration kSeveralResends = seconds(5);
 
 // The times that people choose, in ascending order.
 const Times& usual_times() {
@@ -114,8 +172,7 @@ Duration round_above(Duration time) {
 
 // The values of an axis: `kept`, and the round times from `least` to `most`. While there are too
 // many, the value whose neighbours are closest together is dropped.
-Times axis_between(Duration least, Duration most, const Times& kept) {
-  constexpr std::size_t kMostValues = 10;
+Times axis_between(Duration least, Duration most, const Times& kept, std::size_t most_values = 10) {
   constexpr double kTooClose = 1.15;
   Times out = kept;
   for (const Duration time : usual_times()) {
@@ -124,7 +181,7 @@ Times axis_between(Duration least, Duration most, const Times& kept) {
       out.push_back(time);
   }
   std::sort(out.begin(), out.end());
-  while (out.size() > kMostValues) {
+  while (out.size() > most_values) {
     const auto gap_without = [&](std::size_t i) {
       const bool is_kept = std::find(kept.begin(), kept.end(), out[i]) != kept.end();
       return is_kept ? HUGE_VAL : ratio_between(out[i - 1], out[i + 1]);
@@ -138,13 +195,13 @@ Times axis_between(Duration least, Duration most, const Times& kept) {
   return out;
 }
 
-// The length of a run that takes about a second.
-Duration run_length(const Times& intervals, std::int64_t nodes, Duration longest_timeout) {
-  constexpr double kHeartbeats = 4e6;
+// The length of a run with so many heartbeats. The default takes about a second.
+Duration run_length(const Times& intervals, std::int64_t nodes, Duration longest_timeout,
+                    double heartbeats = 4e6) {
   double per_second = 0;
   for (const Duration interval : intervals)
     per_second += static_cast<double>(nodes) / interval.seconds();
-  const double wanted = std::min(kHeartbeats / per_second, days(365).seconds());
+  const double wanted = std::min(heartbeats / per_second, days(365).seconds());
   const Duration least = std::min(intervals.back() * 10, longest_timeout * 2);
   return round_near(std::max(Duration{static_cast<std::int64_t>(wanted * 1e9)}, least));
 }
@@ -155,29 +212,32 @@ std::string json_time(Duration time) {
          "\"";
 }
 
-std::string axis_lines(const std::string& name, const Times& times) {
+std::string axis_lines(const std::string& name, const Times& times, const char* end = "],") {
   std::string values;
   for (const Duration time : times) values += (values.empty() ? "" : ", ") + json_time(time);
   std::string lines =
-      layout::paragraph(values + "],", layout::kUsualWidth, "    \"" + name + "\": [");
+      layout::paragraph(values + end, layout::kUsualWidth, "    \"" + name + "\": [");
   lines.pop_back();
   return lines;
 }
 
 void require_sense(const Starter& starter) {
-  const auto& [interval, timeout, nodes] = starter;
+  const std::optional<Duration>&interval = starter.interval, &timeout = starter.timeout;
+  const std::int64_t nodes = starter.nodes;
+  const Duration longest = starter.ping ? kLongestWait : kLongestTimeout;
   if (interval && (*interval < kShortestInterval || *interval > kLongestInterval))
     fail(kUsage, "--interval " + format_duration(*interval) + " is too " +
                      (*interval < kShortestInterval ? "short" : "long") +
                      " for a heartbeat; expected a time from 1ms to 1h");
-  if (timeout && (*timeout <= kShortestInterval || *timeout > kLongestTimeout))
+  if (timeout && (*timeout <= kShortestInterval || *timeout > longest))
     fail(kUsage, "--timeout " + format_duration(*timeout) + " is too " +
-                     (*timeout > kLongestTimeout ? "long" : "short") +
-                     "; expected a time above 1ms, up to 24h");
-  if (interval && timeout && *timeout <= *interval)
+                     (*timeout > longest ? "long" : "short") +
+                     "; expected a time above 1ms, up to " + (starter.ping ? "1h" : "24h"));
+  if (!starter.ping && interval && timeout && *timeout <= *interval)
     fail(kUsage, "--timeout " + format_duration(*timeout) +
                      " ends before the next heartbeat comes; expected a time above --interval " +
-                     format_duration(*interval));
+                     format_duration(*interval) +
+                     ". If it is the wait for the answer to a ping, add --ping");
   if (interval && timeout && *timeout > *interval * kMostMisses)
     fail(kUsage, "--timeout " + format_duration(*timeout) + " waits for more than " +
                      std::to_string(kMostMisses) + " heartbeats of --interval " +
@@ -189,37 +249,49 @@ void require_sense(const Starter& starter) {
 }
 
 Duration interval_of(const Starter& starter) {
+  if (starter.ping) return starter.interval.value_or(starter.timeout.value_or(kUsualPingInterval));
   if (starter.interval || !starter.timeout) return starter.interval.value_or(seconds(1));
   return std::clamp(round_near(*starter.timeout / kUsualMisses), kShortestInterval,
                     kLongestInterval);
 }
 
+Times intervals_around(Duration interval) {
+  return {round_near(interval / 2), interval, round_near(interval * 2)};
+}
+
 // The factor by which the example delays and troubles are shortened. A short interval suggests a
 // fast network and calm machines.
-std::int64_t calmer_for(Duration interval) {
-  return interval >= milliseconds(300) ? 1 : interval >= milliseconds(30) ? 10 : 100;
+std::int64_t calmer_for(const Starter& starter) {
+  const Duration interval = interval_of(starter);
+  const Duration usual = starter.ping ? seconds(5) : milliseconds(300);
+  return interval >= usual ? 1 : interval >= usual / 10 ? 10 : 100;
 }
 
-}  // namespace
-
-std::string remark_on_starter(const Starter& starter) {
-  const std::int64_t calmer = calmer_for(interval_of(starter));
-  if (calmer == 1) return {};
-  return "For this fast network, delays and troubles are " + std::to_string(calmer) +
-         " times shorter than usual.";
+bool is_over_tcp(const Starter& starter) {
+  return starter.tcp.value_or(starter.ping);
 }
 
-std::string starter_scenario(const Starter& starter) {
-  require_sense(starter);
+std::int64_t simulated_of(const Starter& starter) {
+  return starter.nodes >= kLargeFleet ? kSampledNodes : starter.nodes;
+}
+
+std::string time_down(Duration longest_timeout) {
+  return json_time(round_above(std::max(minutes(3), longest_timeout * 5)));
+}
+
+Blanks push_blanks(const Starter& starter) {
   const Duration interval = interval_of(starter);
   const Duration timeout = starter.timeout.value_or(interval * kUsualMisses);
-  const std::int64_t calmer = calmer_for(interval);
-  // Some setting of the grid meets the targets: it outlasts most troubles, and several losses.
-  const Duration within = round_above(std::max(timeout * 3, seconds(10) / calmer));
-  const Times intervals{round_near(interval / 2), interval, round_near(interval * 2)};
+  const std::int64_t calmer = calmer_for(starter), simulated = simulated_of(starter);
+  // Some setting of the grid meets the targets: it outlasts most troubles, and several losses. TCP
+  // can double a silence.
+  const Duration patient =
+      is_over_tcp(starter) ? std::max(seconds(20) / calmer, kSeveralResends) : seconds(10) / calmer;
+  const Duration within = round_above(std::max(timeout * 3, patient));
+  const Times intervals = intervals_around(interval);
   // A timeout of very many heartbeats is of little use, and its false alarms take long to estimate.
-  const std::int64_t beats =
-      std::max(kMostBeatsTried, (timeout.ns + interval.ns - 1) / interval.ns);
+  const Duration needed = is_over_tcp(starter) ? std::max(timeout, patient) : timeout;
+  const std::int64_t beats = std::max(kMostBeatsTried, (needed.ns + interval.ns - 1) / interval.ns);
   const Times timeouts =
       axis_between(std::max(intervals.front() * 3 / 2, timeout / 5),
                    std::min(round_above(within * 2), intervals.back() * beats), {timeout});
@@ -228,26 +300,82 @@ std::string starter_scenario(const Starter& starter) {
   if (timeouts.back() > intervals.front() * beats)
     where += " and timeout <= " + std::to_string(beats) + " * interval";
   // Phi fills its window before the run is measured, which takes long with many nodes.
-  const int window = starter.nodes <= 300 ? 1000 : starter.nodes <= 5000 ? 100 : 10;
+  const int window = simulated <= 300 ? 1000 : 100;
+  return {{"<timeout>", json_time(timeout)},
+          {"<delay>", json_time(milliseconds(20) / calmer)},
+          {"<burst>", json_time(seconds(1) / calmer)},
+          {"<pause>", json_time(milliseconds(200) / calmer)},
+          {"<cut>", json_time(seconds(3) / calmer)},
+          {"<down>", time_down(timeouts.back())},
+          {"<window>", std::to_string(window)},
+          {"<timeouts>", axis_lines("timeout", timeouts)},
+          {"<where>", where},
+          {"<within>", format_duration(within)},
+          {"<duration>", json_time(run_length(intervals, simulated, timeouts.back()))}};
+}
+
+Blanks ping_blanks(const Starter& starter) {
+  const Duration interval = interval_of(starter);
+  const Duration wait = starter.timeout.value_or(starter.interval.value_or(kUsualWait));
+  const std::int64_t calmer = calmer_for(starter), simulated = simulated_of(starter);
+  const bool is_tcp = is_over_tcp(starter);
+  // Some setting of the grid meets the targets: this wait outlasts nearly all troubles, and over
+  // UDP five failures in a row outlast the losses.
+  const Duration patient = round_above(std::max(seconds(90) / calmer, kSeveralResends));
+  const Duration within = round_above(
+      std::max((interval + wait) * 2, interval * (is_tcp ? 1 : 5) + patient + patient / 20));
+  const Times intervals = intervals_around(interval);
+  Times kept{wait};
+  if (wait < patient) kept.push_back(patient);
+  // Over UDP each wait needs a simulation of its own, so there are fewer waits and pings.
+  constexpr std::size_t kWaitsOverTcp = 9, kWaitsOverUdp = 4;
+  constexpr double kPingsOverTcp = 4e6, kPingsOverUdp = 1e5;
+  const Times waits = axis_between(wait / 4, round_above(std::max(wait, patient) * 2), kept,
+                                   is_tcp ? kWaitsOverTcp : kWaitsOverUdp);
+  const Duration length =
+      run_length(intervals, simulated, waits.back(), is_tcp ? kPingsOverTcp : kPingsOverUdp);
+  return {{"<timeout>", json_time(wait)},
+          {"<delay>", json_time(milliseconds(40) / calmer)},
+          {"<burst>", json_time(seconds(2) / calmer)},
+          {"<pause>", json_time(milliseconds(500) / calmer)},
+          {"<cut>", json_time(seconds(10) / calmer)},
+          {"<down>", time_down(std::max(waits.back(), within))},
+          {"<falls>", is_tcp ? "" : std::string(kFallLines)},
+          {"<timeouts>", axis_lines("timeout", waits, "]")},
+          {"<within>", format_duration(within)},
+          {"<duration>", json_time(length)}};
+}
+
+Blanks common_blanks(const Starter& starter) {
   const std::string remark = remark_on_starter(starter);
-  const std::vector<std::pair<std::string_view, std::string>> values{
-      {"<scaled>", remark.empty() ? "" : "// " + remark + "\n"},
-      {"<nodes>", std::to_string(starter.nodes)},
-      {"<interval>", json_time(interval)},
-      {"<timeout>", json_time(timeout)},
-      {"<delay>", json_time(milliseconds(20) / calmer)},
-      {"<burst>", json_time(seconds(1) / calmer)},
-      {"<pause>", json_time(milliseconds(200) / calmer)},
-      {"<cut>", json_time(seconds(3) / calmer)},
-      {"<down>", json_time(round_above(std::max(minutes(3), timeouts.back() * 5)))},
-      {"<window>", std::to_string(window)},
-      {"<intervals>", axis_lines("interval", intervals)},
-      {"<timeouts>", axis_lines("timeout", timeouts)},
-      {"<where>", where},
-      {"<within>", format_duration(within)},
-      {"<duration>", json_time(run_length(intervals, starter.nodes, timeouts.back()))}};
-  std::string text(kStarterText);
-  for (const auto& [name, value] : values) text.replace(text.find(name), name.size(), value);
+  const std::string sample =
+      std::string(kSampleComment) + "  \"sample_nodes\": " + std::to_string(kSampledNodes) + ",\n";
+  return {{"<scaled>", remark.empty() ? "" : "// " + remark + "\n"},
+          {"<nodes>", std::to_string(starter.nodes)},
+          {"<sample>", simulated_of(starter) < starter.nodes ? sample : ""},
+          {"<link>", std::string(kLinkText)},
+          {"<transport>", is_over_tcp(starter) ? R"("tcp")" : R"("udp")"},
+          {"<interval>", json_time(interval_of(starter))},
+          {"<intervals>", axis_lines("interval", intervals_around(interval_of(starter)))}};
+}
+
+}  // namespace
+
+std::string remark_on_starter(const Starter& starter) {
+  const std::int64_t calmer = calmer_for(starter);
+  if (calmer == 1) return {};
+  return "For this fast network, delays and troubles are " + std::to_string(calmer) +
+         " times shorter than usual.";
+}
+
+std::string starter_scenario(const Starter& starter) {
+  require_sense(starter);
+  std::string text(kStarterHead);
+  text.append(starter.ping ? kPingText : kPushText).append(kStarterTail);
+  for (const Blanks& blanks :
+       {common_blanks(starter), starter.ping ? ping_blanks(starter) : push_blanks(starter)}) {
+    for (const auto& [name, value] : blanks) text.replace(text.find(name), name.size(), value);
+  }
   return text;
 }
 

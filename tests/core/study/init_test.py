@@ -55,6 +55,48 @@ class Init(ProgramTest):
         self.succeed("init")
         self.assertRegex(self.succeed("sweep", "scenario.json", "--summary").out, r"\n> .* met\n")
 
+    @slow
+    def test_so_it_does_for_pings_and_for_tcp(self):
+        for number, options in enumerate(("--ping --interval 25s --timeout 20s --nodes 50000", "--transport tcp",
+                                          "--ping --interval 1s", "--ping --transport udp")):
+            with self.subTest(options=options):
+                self.succeed("init", f"{number}.json", *options.split())
+                text = self.succeed("sweep", f"{number}.json", "--summary").out
+                self.assertRegex(text, r"\n> .* met\n")
+                self.assertLessEqual(len(text.splitlines()), 22)
+
+    def test_it_always_names_the_transport_below_a_comment(self):
+        for options, transport in (("", "udp"), ("--transport tcp", "tcp"), ("--ping", "tcp"),
+                                   ("--ping --transport udp", "udp")):
+            text = self.succeed("init", "-", *options.split()).out
+            self.assertRegex(text, rf'// .*"tcp".*"udp".*\n +"transport": "{transport}"')
+            self.succeed("validate", self.write("s.json", text))
+        self.assertIn("It assumes UDP", self.succeed("init").out)
+
+    def test_pings_have_a_grid_of_interval_against_wait(self):
+        for interval, wait in (("25s", "20s"), ("1ms", "2ms"), ("1h", "1h"), ("1h", "5ms"), ("5s", "1h"),
+                               ("1m23.456789012s", "4m56.789012345s")):
+            with self.subTest(interval=interval, wait=wait):
+                text = self.succeed("init", "-", "--ping", "--interval", interval, "--timeout", wait).out
+                self.assertLess(len(text.splitlines()), 60)
+                self.assertLessEqual(max(map(len, text.splitlines())), 80)
+                scenario = parsed(text)
+                pull = scenario["watch"]["pull"]
+                self.assertEqual((pull["fall"], pull["rise"], seconds(pull["timeout"])), (1, 1, seconds(wait)))
+                self.assertNotIn("detectors", scenario)
+                self.assertEqual(list(scenario["sweep"]), ["interval", "timeout"])
+                for name, given in (("interval", interval), ("timeout", wait)):
+                    values = [seconds(value) for value in scenario["sweep"][name]]
+                    self.assertEqual(values, sorted(set(values)))
+                    self.assertIn(seconds(given), values[1:-1])
+                self.succeed("validate", self.write("s.json", text))
+
+    def test_a_large_fleet_is_sampled_and_runs_as_long_as_its_sample(self):
+        for options in ([], ["--ping"]):
+            fleet, sample = (parsed(self.succeed("init", "-", *options, "--nodes", n).out) for n in ("50000", "200"))
+            self.assertEqual((fleet["sample_nodes"], fleet["duration"]), (200, sample["duration"]))
+            self.assertNotIn("sample_nodes", sample)
+
     def test_it_says_when_it_assumes_a_faster_network(self):
         said = " ".join(self.succeed("init", "fast.json", "--interval", "100ms").out.split())
         for text in (said, (self.folder / "fast.json").read_text()):
@@ -71,6 +113,8 @@ class Init(ProgramTest):
                                (["--nodes", "2000000"], "too many"),
                                (["--interval", "1ms", "--timeout", "1h"], "1000 heartbeats"),
                                (["--interval", "5s", "--timeout", "5s"], "before the next heartbeat"),
+                               (["--interval", "25s", "--timeout", "20s"], "add --ping"),
+                               (["--ping", "--timeout", "2h"], "up to 1h"), (["--transport", "quic"], "tcp"),
                                ([""], "empty")):
             self.refuse(2, ["init", *options], cause)
 
