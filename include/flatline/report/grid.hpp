@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -38,6 +39,8 @@ struct GridPoint {
   bool is_assumed = false;    ///< See Row::assumed.
   bool always_suspects = false;
   bool misses_crashes = false;
+  Estimate cluster_rate = {};  ///< As `rate`, of all nodes together.
+  double bytes = kAbsent;      ///< Per second, of all nodes together.
 };
 
 /// A value of a parameter.
@@ -57,6 +60,8 @@ struct GridDetector {
   std::vector<std::size_t> panels;  ///< Each combination of their values has a panel.
   std::vector<std::size_t> named;   ///< The parameters in a setting's name, the dial first.
 };
+
+struct Situation;
 
 struct Grid {
   Rows table;  ///< Parameters, labels, states and causes. It has no rows.
@@ -83,6 +88,11 @@ struct Grid {
   std::vector<std::vector<GridValue>> values;
   std::deque<std::uint32_t> value_ids;  ///< Point by point, one for each parameter.
 
+  /// What the words take from the scenario. May be null.
+  std::shared_ptr<const Situation> situation = {};
+  /// Of the settings that are left out because nobody asked for them, so many meet the targets.
+  std::size_t unasked_meeting = 0;
+
   [[nodiscard]] std::uint32_t id_of(const GridPoint& point, std::size_t parameter) const {
     return value_ids[point.index * values.size() + parameter];
   }
@@ -96,11 +106,14 @@ struct GridInput {
   TableLots cells;
   TableLots mistakes;  ///< mistakes.csv. May be unset.
   Source source;
+  /// The watched nodes that were simulated, and those that they stand for. Both are equal without a
+  /// sample, and 0 if they are unknown.
+  std::uint64_t simulated_nodes = 0, watched_nodes = 0;
 };
 /// Fails if manifest.json or scenario.json cannot be read.
 Result<GridInput> grid_input(const std::string& folder);
 
-/// Reads the table in one pass and keeps about 200 bytes for each setting. If `state` is given, the
+/// Reads the table in one pass and keeps about 250 bytes for each setting. If `state` is given, the
 /// points refer to that state, not to the states of the limits. Fails as read_rows() does.
 Result<Grid> read_grid(const GridInput& input, const Asked& asked, const std::string& state = {});
 

@@ -11,6 +11,7 @@
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
+#include "report/situation.hpp"
 
 namespace flatline::cli {
 
@@ -33,7 +34,9 @@ std::string bar_of(double done) {
   return "[" + std::string(filled, '#') + std::string(length - filled, '.') + "] ";
 }
 
-void print_lots(const report::TableLots& lots, const std::string& format) {
+// Gives what a table for people knows of the scenario.
+report::Situation print_lots(const report::TableLots& lots, const std::string& format,
+                             const std::string& scenario) {
   using results::Table;
   const auto each = [&](const std::function<std::string(const Table&)>& text) {
     return lots([&](const Table& lot) {
@@ -57,11 +60,12 @@ void print_lots(const report::TableLots& lots, const std::string& format) {
     if (done.ok()) std::cout << array.end();
   } else {
     const bool is_markdown = format == "markdown";
-    done = report::print_text_table(
-        lots, [&](std::string_view text) { print_as(format, text); },
-        is_markdown ? report::TableStyle::markdown : report::TableStyle::plain);
+    const auto print = [&](std::string_view text) { print_as(format, text); };
+    const auto style = is_markdown ? report::TableStyle::markdown : report::TableStyle::plain;
+    return value_or_fail(report::print_rows_of(scenario, lots, print, style), kInputOutput);
   }
   value_or_fail(std::move(done), kInputOutput);
+  return {};
 }
 
 }  // namespace
@@ -78,9 +82,14 @@ int print_cells(const std::string& folder, const study::Judging& judging, const 
                 bool quiet) {
   const std::string path = folder + "/cells.csv";
   const auto survival = format == "csv" ? std::nullopt : study::add_on::survival_in(folder);
-  if (format != "csv" || !judging.targets.empty())
+  if (format != "csv" || !judging.targets.empty()) {
+    const std::string scenario =
+        judging.simulated
+            ? value_or_fail(results::read_file(folder + "/scenario.json"), kInputOutput)
+            : "";
     return print_cells(report::file_lots(path), judging, format, quiet,
-                       survival ? &*survival : nullptr);
+                       survival ? &*survival : nullptr, scenario);
+  }
   value_or_fail(results::read_pieces(path, [](std::string_view piece) { print_as("csv", piece); }),
                 kInputOutput);
   return kOk;
@@ -100,7 +109,8 @@ std::vector<scenario::Target> targets_of(const po::variables_map& values) {
 }
 
 int print_cells(const report::TableLots& rows, const study::Judging& judging,
-                const std::string& format, bool quiet, const study::add_on::Survival* survival) {
+                const std::string& format, bool quiet, const study::add_on::Survival* survival,
+                const std::string& scenario) {
   bool has_pairs = false;
   const report::TableLots looked_at = [&](const report::UseLot& use) {
     return rows([&](const results::Table& lot) {
@@ -110,7 +120,9 @@ int print_cells(const report::TableLots& rows, const study::Judging& judging,
   };
   const report::TableLots judged =
       judging.targets.empty() ? looked_at : study::judged(looked_at, judging);
-  print_lots(survival != nullptr ? survival->beside(judged) : judged, format);
+  const report::Situation situation =
+      print_lots(survival != nullptr ? survival->beside(judged) : judged, format, scenario);
+  if (!quiet && !situation.transport.empty()) print_remark(situation.transport);
   if (survival != nullptr && !quiet && !survival->left_out.empty())
     print_remark(survival->left_out);
   if (has_pairs && format == "table" && !quiet) print_remark(std::string(report::kPairsAndNodes));

@@ -25,10 +25,12 @@ void add_targets(boost::program_options::options_description& options);
 std::vector<scenario::Target> targets_of(const boost::program_options::variables_map& values);
 
 /// Prints rows of cells.csv, some in memory at a time. If there are targets, it adds how each row
-/// stands to them and says what follows. Gives the exit code.
+/// stands to them and says what follows. Gives the exit code. A table for people takes its words
+/// from `scenario`, the text in the results folder.
 int print_cells(const report::TableLots& rows, const study::Judging& judging,
                 const std::string& format, bool quiet,
-                const study::add_on::Survival* survival = nullptr);
+                const study::add_on::Survival* survival = nullptr,
+                const std::string& scenario = {});
 /// The same for a results folder. The rows of a product also get the pause that they survive,
 /// except in CSV, which stays the stored table.
 int print_cells(const std::string& folder, const study::Judging& judging, const std::string& format,

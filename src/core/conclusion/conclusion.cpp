@@ -1,5 +1,6 @@
 #include "flatline/tune/conclusion.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <memory>
 
@@ -9,9 +10,25 @@
 #include "flatline/study/dial.hpp"
 #include "flatline/study/episodes.hpp"
 #include "flatline/study/failure.hpp"
+#include "scenario/node_sample.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::study {
+namespace {
+
+// Leaves the numbers unknown if an axis changes them.
+void add_sample(const scenario::Scenario& scenario, report::GridInput& input) {
+  const auto changes_nodes = [](const std::string& column) {
+    return column.find("nodes") != std::string::npos || column.find("count") != std::string::npos;
+  };
+  const std::vector<std::string>& conditions = input.source.conditions;
+  if (std::any_of(conditions.begin(), conditions.end(), changes_nodes)) return;
+  const auto& sample = scenario.node_sample;
+  input.simulated_nodes = sample ? sample->simulated : scenario.push.from.size();
+  input.watched_nodes = sample ? sample->watched : scenario.push.from.size();
+}
+
+}  // namespace
 
 report::Asked asked_by(const Judging& given) {
   const auto judging = std::make_shared<const Judging>(given);
@@ -60,9 +77,9 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
 report::Conclusion conclude(const std::string& folder, const Judging& judging) {
   report::Asked asked = asked_by(judging);
   if (const auto survival = add_on::survival_in(folder)) asked.survives = survival->text;
-  return value_or_fail(
-      report::conclude(value_or_fail(report::grid_input(folder), kInputOutput), std::move(asked)),
-      kInputOutput);
+  report::GridInput input = value_or_fail(report::grid_input(folder), kInputOutput);
+  if (judging.scenario) add_sample(*judging.scenario, input);
+  return value_or_fail(report::conclude(std::move(input), std::move(asked)), kInputOutput);
 }
 
 report::Conclusion conclude(const report::TableLots& cells, const results::Manifest& manifest,

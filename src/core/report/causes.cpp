@@ -5,6 +5,7 @@
 
 #include "flatline/report/rates.hpp"
 #include "flatline/report/text.hpp"
+#include "grid_counter.hpp"
 #include "page.hpp"
 
 namespace flatline::report {
@@ -89,7 +90,8 @@ Svg draw_causes(const Grid& grid, const std::vector<CausesOf>& bars, const Chart
     }
     y += kBar;
   }
-  svg.text({width / 2, y + kLine + 2}, "share of the false alarms", "tick", Anchor::middle);
+  svg.text({width / 2, y + kLine + 2}, situation_of(grid).worded("share of the false alarms"),
+           "tick", Anchor::middle);
   svg.set_height(y + kLine + 8);
   return svg;
 }
@@ -116,17 +118,18 @@ std::string causes_in_words(const Rows& rows, std::size_t row) {
 }
 
 Chart causes_chart(const Grid& grid, const std::vector<CausesOf>& settings) {
-  Chart chart{"causes.svg", "What makes the false alarms", "", {}};
+  const Situation& situation = situation_of(grid);
+  Chart chart{"causes.svg", situation.worded("What makes the false alarms"), "", {}};
   std::vector<CausesOf> bars = settings;
   std::erase_if(bars, [](const CausesOf& bar) {
     return std::none_of(bar.shares.begin(), bar.shares.end(),
                         [](double share) { return share > 0; });
   });
   if (bars.empty()) {
-    chart.caption =
-        grid.table.causes.empty()
-            ? "The results do not say what makes the false alarms."
-            : "There is no chart of causes: the best settings made no false alarm that has a rate.";
+    chart.caption = situation.worded(grid.table.causes.empty()
+                                         ? "The results do not say what makes the false alarms."
+                                         : "There is no chart of causes: the best settings made no "
+                                           "false alarm that has a rate.");
     return chart;
   }
   chart.caption =

@@ -178,7 +178,8 @@ std::string time_axis(const Timeline& t) {
                           : "time since " + format_duration(t.origin) + " of the measurement";
 }
 
-Chart timeline_chart(const Timeline& t, const std::vector<std::string>& series) {
+Chart timeline_chart(const Timeline& t, const std::vector<std::string>& series,
+                     const Situation& situation) {
   Chart chart{
       "timeline.svg", t.recorded ? "The trace, beat by beat" : "One run, beat by beat", "", {}};
   if (t.lanes.empty() || t.window_to <= t.window_from) {
@@ -193,6 +194,7 @@ Chart timeline_chart(const Timeline& t, const std::vector<std::string>& series) 
                   ", around the first false alarm or crash if one was found: heartbeats, what "
                   "became of them, and when each detector suspected. Shaded: what was true. A bar "
                   "outside a crash is a false alarm.";
+  chart.caption = situation.worded(chart.caption);
   if (t.hidden_lanes > 0) {
     chart.caption += " " + std::to_string(t.hidden_lanes) + " further pair" +
                      (t.hidden_lanes == 1 ? " is" : "s are") + " in timeline.csv.";

@@ -10,6 +10,7 @@
 
 #include "flatline/base/time.hpp"
 #include "flatline/report/grid.hpp"
+#include "situation.hpp"
 #include "svg.hpp"
 
 namespace flatline::report {
@@ -113,6 +114,7 @@ struct BeatWords {
 };
 /// REQUIRES: the window is not empty.
 Svg draw_beats(const Timeline& timeline, const BeatWords& words, const Chart& chart, double width);
-Chart timeline_chart(const Timeline& timeline, const std::vector<std::string>& series);
+Chart timeline_chart(const Timeline& timeline, const std::vector<std::string>& series,
+                     const Situation& situation = {});
 
 }  // namespace flatline::report

@@ -27,6 +27,10 @@ double higher_end(double a, double b) {
 GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   GridPoint out = std::fmax(b.rate.mean, 0) > std::fmax(a.rate.mean, 0) ? b : a;
   out.rate.hi = higher_end(a.rate.hi, b.rate.hi);
+  out.cluster_rate =
+      (std::fmax(b.cluster_rate.mean, 0) > std::fmax(a.cluster_rate.mean, 0) ? b : a).cluster_rate;
+  out.cluster_rate.hi = higher_end(a.cluster_rate.hi, b.cluster_rate.hi);
+  out.bytes = std::fmax(a.bytes, b.bytes);
   out.time = !b.time.has_mean() || b.time.mean > a.time.mean ? b.time : a.time;
   out.messages = std::fmax(a.messages, b.messages);
   out.counted = worse_of(a.counted, b.counted);
@@ -69,6 +73,7 @@ Result<Conclusion> conclude(GridInput input, Asked asked) {
   if (!read) return read.problems();
   Conclusion out{std::move(input), std::move(asked), std::move(read).value(), {}, {}, 0};
   const Grid& grid = out.grid;
+  out.meeting = grid.unasked_meeting;
   for (const GridPoint& point : grid.points)
     out.meeting += !out.asked.limits.empty() && point.counted.standing == Standing::met ? 1U : 0U;
   if (grid.conditions.size() == 1) {

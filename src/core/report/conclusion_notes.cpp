@@ -6,6 +6,8 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
+#include "fleet_words.hpp"
+#include "grid_counter.hpp"
 
 namespace flatline::report {
 namespace {
@@ -84,6 +86,27 @@ void add_counted_standing(const Conclusion& c, std::vector<Remark>& out) {
   }
 }
 
+// What the figures rest on: the transport, and the sample.
+void add_basis(const Conclusion& c, std::vector<Remark>& out) {
+  for (const std::string& text : {situation_of(c.grid).transport, sample_said(c)}) {
+    if (!text.empty()) out.push_back({Priority::essential, text});
+  }
+}
+
+void add_idle_counter(const Conclusion& c, std::vector<Remark>& out) {
+  const Grid& grid = c.grid;
+  const std::optional<Pulling>& pull = situation_of(grid).pull;
+  const auto is_shown = [&](const GridDetector& detector) { return is_counter(grid, detector); };
+  if (!pull || !pull->is_counter_idle ||
+      std::any_of(grid.detectors.begin(), grid.detectors.end(), is_shown))
+    return;
+  const bool decides = grid.unasked_meeting > 0 && c.meeting == grid.unasked_meeting;
+  out.push_back({decides ? Priority::essential : Priority::page_only,
+                 std::string("The rows \"pull\" count failed pings, and are left out here.") +
+                     (decides ? " Only they meet the targets, which the exit code counts." : "") +
+                     " To compare them with your detectors, add --axis fall=3 to a sweep."});
+}
+
 std::string gray_caution(const Grid& grid) {
   return "In a gray failure a service dies while its heartbeats go on. Of " +
          readable_count(grid.gray_failures) + " in the run, no setting noticed " +
@@ -113,12 +136,13 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
   std::vector<Remark> out;
   add_left_out(c, out);
   add_counted_standing(c, out);
+  add_idle_counter(c, out);
   if (c.choice.best && c.choice.best->is_assumed)
     out.push_back({Priority::important,
                    "The rate is assumed: the record behind the scenario is too short to know it."});
   constexpr double kSeveral = 1.5;
-  if (const auto& best = c.choice.best;
-      best && best->rate.has_mean() && best->watched > kSeveral && !grid.is_of_cluster) {
+  if (const auto& best = c.choice.best; best && best->rate.has_mean() && best->watched > kSeveral &&
+                                        !grid.is_of_cluster && !is_fleet(c)) {
     const Estimate all{best->rate.mean * best->watched, best->rate.lo * best->watched,
                        best->rate.hi * best->watched};
     const bool is_asked =
@@ -139,6 +163,7 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
                        (always_suspecting == 1 ? " errs" : " err") +
                        " at more than one heartbeat in ten, as a timeout below the interval does. "
                        "Such a setting is never chosen."});
+  add_basis(c, out);
   return out;
 }
 

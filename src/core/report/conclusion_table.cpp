@@ -5,6 +5,7 @@
 #include "choosing.hpp"
 #include "conclusion_words.hpp"
 #include "flatline/base/words.hpp"
+#include "grid_counter.hpp"
 
 namespace flatline::report {
 namespace {
@@ -56,7 +57,7 @@ PageTable short_table(const Conclusion& c, std::size_t few) {
   PageTable table;
   table.columns = {are_few ? "setting" : "best trade-offs",
                    "noticed\n(" + std::string(time_heading(grid)) + ")",
-                   "false alarms\nof " + rate_unit(grid)};
+                   situation_of(grid).worded("false alarms\nof ") + rate_unit(grid)};
   if (c.asked.survives) table.columns.emplace_back("survives\npauses of");
   if (!c.input.source.replayed) table.columns.emplace_back("messages\na second");
   if (!c.asked.limits.empty()) table.columns.emplace_back("targets");

@@ -7,6 +7,8 @@
 #include "conclusion_notes.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
+#include "fleet_words.hpp"
+#include "grid_counter.hpp"
 #include "grid_roles.hpp"
 #include "setting_comparison.hpp"
 
@@ -32,6 +34,11 @@ class ConclusionWriter {
     for (Remark& caution : cautions_of(c_)) out_.grounds.push_back(std::move(caution));
     out_.table = short_table(c_, kFewSettings);
     out_.facts = facts_of(c_);
+    const Situation& situation = situation_of(grid_);
+    out_.headline = situation.worded(out_.headline);
+    for (std::vector<Remark>* remarks : {&out_.answer, &out_.grounds}) {
+      for (Remark& remark : *remarks) remark.text = situation.worded(remark.text);
+    }
     return std::move(out_);
   }
 
@@ -54,17 +61,19 @@ class ConclusionWriter {
 
   // "Send every 250 ms, with a timeout of 5 s"
   [[nodiscard]] std::string order(const GridPoint& point) const {
+    if (pulling_of(grid_, point) != nullptr) return counter_order(grid_, point);
     const GridDetector& detector = grid_.detectors[point.detector];
     std::string every;
     std::vector<std::string> knobs;
     for (const std::size_t p : detector.named) {
       const GridValue& value = grid_.value_of(point, p);
       if (value.said.empty()) continue;
-      const bool is_timeout = grid_.table.parameters[p].name == "timeout";
+      const std::string& knob = grid_.table.parameters[p].name;
       if (p == grid_.interval) {
-        every = "Send every " + value.said;
+        every = (situation_of(grid_).pull ? "Ping every " : "Send every ") + value.said;
       } else {
-        knobs.push_back(is_timeout ? "a timeout of " + value.said : knob_name(grid_, p, value));
+        knobs.push_back(knob == "timeout" || knob == "wait" ? "a " + knob + " of " + value.said
+                                                            : knob_name(grid_, p, value));
       }
     }
     const std::string with = joined(knobs, " and ");
@@ -133,7 +142,9 @@ class ConclusionWriter {
     const std::string who = grid_.is_of_cluster ? "some healthy node of the cluster is called dead "
                             : point.is_of_pair  ? "one monitor calls a given healthy node dead "
                                                 : "a healthy node is called dead ";
-    const std::string claim = who + times_said(point.rate) + ".";
+    const std::string claim = (grid_.is_of_cluster && is_fleet(c_) ? fleet_rate_said(point)
+                                                                   : who + times_said(point.rate)) +
+                              ".";
     if (point.rate.has_mean() || grid_.is_estimated) return capitalised(claim);
     return (point.tripped == 0 ? "No" : "Apart from " + one_offs_of(point) + ", no") +
            " false alarm was seen. That shows only that " + claim;
@@ -161,8 +172,9 @@ class ConclusionWriter {
       text += "It survives a pause of " + c_.asked.survives(best.cell) + ". ";
     text += alarms_said(best);
     if (const std::string note = average_note(c_); !note.empty()) text += " " + note;
-    if (best.messages > 0)
+    if (!is_fleet(c_) && best.messages > 0)
       text += " All nodes together send " + messages_cell(best) + " messages a second.";
+    if (is_fleet(c_)) text += fleet_figures(c_, best);
     out_.answer.push_back({Priority::essential, text});
     if (has_conditions())
       out_.answer.push_back({Priority::important, "These are its worst figures under " +
@@ -256,7 +268,7 @@ class ConclusionWriter {
                                                          : "; this is " + fastest + ".");
       } else if (choice_.ground == Ground::met && !is_single()) {
         text += " Only this one of " + plural(choice_.settings, "setting") + " surely meets that.";
-      } else if (choice_.ground != Ground::met && c_.meeting > 0) {
+      } else if (choice_.ground != Ground::met && c_.meeting > grid_.unasked_meeting) {
         text += " Some settings meet that under some conditions.";
       }
       out_.grounds.insert(out_.grounds.begin(), {Priority::essential, text + simpler});

@@ -10,6 +10,7 @@
 #include "curves.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/report/rates.hpp"
+#include "grid_counter.hpp"
 #include "grid_words.hpp"
 #include "label_placer.hpp"
 #include "point_labels.hpp"
@@ -97,7 +98,7 @@ class PanelPainter {
     double y = 0;
     for (const std::string& line : label_lines(panel_.title, width_ - 2, LabelRole::title))
       scene_.labels.push_back({LabelRole::title, {1, (y += kTitleLine) - 3}, line});
-    std::string name = "False alarms of " + rate_unit(grid_);
+    std::string name = situation_of(grid_).worded("False alarms of ") + rate_unit(grid_);
     if (grid_.is_estimated) name += " (estimated)";
     if (panel_.detector) name += ", by " + dial().name;
     for (const std::string& line : label_lines(name, width_ - 2))

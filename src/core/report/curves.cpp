@@ -8,6 +8,7 @@
 #include "choosing.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/report/rates.hpp"
+#include "grid_counter.hpp"
 #include "grid_roles.hpp"
 #include "grid_words.hpp"
 
@@ -31,7 +32,8 @@ std::vector<std::size_t> evenly_with(std::size_t count, std::size_t most,
 
 // The setting to mark under one condition.
 const GridPoint* choice_in(const Conclusion& c, std::size_t condition) {
-  const bool holds_for_all = c.choice.best && (c.choice.ground == Ground::met || c.meeting == 0);
+  const bool holds_for_all =
+      c.choice.best && (c.choice.ground == Ground::met || c.meeting == c.grid.unasked_meeting);
   if (holds_for_all) return &*c.choice.best;
   for (const ConditionChoice& one : c.by_condition) {
     if (one.condition == condition && one.choice.best) return &*one.choice.best;
@@ -251,7 +253,7 @@ std::string curves_caption(const Curves& curves) {
   add(curves.slow, "slower setting", " of the strip");
   add(curves.always_suspecting, "setting", " with a false alarm at more than one heartbeat in ten");
   add(curves.untimed, "setting", " without a detection time or a rate");
-  return out + left_out + (left_out.empty() ? "" : ".");
+  return situation_of(grid).worded(out + left_out + (left_out.empty() ? "" : "."));
 }
 
 }  // namespace flatline::report

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "grid_counter.hpp"
 #include "grid_roles.hpp"
 
 namespace flatline::report {
@@ -35,6 +36,9 @@ GridPanel panel_with(const Grid& grid, std::vector<const GridPoint*> points) {
   const GridPoint& first = *points.front();
   const GridDetector& detector = grid.detectors[first.detector];
   GridPanel panel{detector_title(detector), first.detector, {}};
+  // A name other than the label was given by the user.
+  if (const Pulling* pull = pulling_of(grid, first); pull != nullptr && detector.name == "pull")
+    panel.title = pull->is_ping ? "Ping and wait" : "Health check";
   for (const std::size_t p : detector.panels)
     add_part(panel.title, knob_name(grid, p, grid.value_of(first, p)));
   for (const auto& parameter : {detector.dial, detector.line}) {
@@ -108,6 +112,8 @@ std::string detector_title(const GridDetector& detector) {
 
 std::string setting_name(const Grid& grid, const GridPoint& point) {
   const GridDetector& detector = grid.detectors[point.detector];
+  if (pulling_of(grid, point) != nullptr)
+    return (grid.detectors.size() == 1 ? "" : detector.name + ": ") + counter_name(grid, point);
   const bool is_only_phi =
       is_phi(detector) && std::count_if(grid.detectors.begin(), grid.detectors.end(), is_phi) == 1;
   std::string out;

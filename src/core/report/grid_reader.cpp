@@ -12,6 +12,7 @@
 #include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/results/judged_state.hpp"
+#include "grid_counter.hpp"
 #include "grid_roles.hpp"
 #include "one_offs.hpp"
 
@@ -136,12 +137,29 @@ class GridReader {
     grid_.state = !rate_state_.empty() || states.empty()
                       ? rate_state_
                       : states[results::judged_state(states).value_or(0)];
+    take_situation();
     name_points();
     assign_roles(grid_, asked_);
     return std::move(grid_);
   }
 
  private:
+  void take_situation() {
+    std::vector<Parameter>& parameters = grid_.table.parameters;
+    grid_.situation = std::make_shared<const Situation>(
+        situation_in(source_.replayed ? "" : source_.scenario, parameters));
+    const Situation& situation = *grid_.situation;
+    if (situation.pull && situation.pull->wait.axis)
+      parameters[*situation.pull->wait.axis].name = "wait";
+    for (const auto& [detector, id] : labels_) {
+      if (!may_be_counter(detector.second, detector.first) || situation.names_pull) continue;
+      for (Parameter& parameter : parameters)
+        parameter.varies = parameter.varies && parameter.label != detector.first;
+      drop_meaningless(grid_, id);
+    }
+    if (asked_.limits.empty()) grid_.unasked_meeting = 0;
+  }
+
   void add_setting(std::span<Row> rows) {
     std::vector<std::string> states;
     for (const Row& row : rows) states.push_back(row.state);
@@ -165,6 +183,7 @@ class GridReader {
     point.detector = number_in(labels_, {row.label, row.kind});
     point.tripped = number_in(trips_, tripped.by);
     point.messages = row.of(Measure::messages).mean;
+    point.bytes = row.of(Measure::bytes).mean;
     if (time_at) point.time = rows[*time_at].of(grid_.time_measure);
     if (rate_at) add_rate(row, point);
     point.is_of_pair = (row.state == "suspected" || row.state == "dead") &&
@@ -178,9 +197,11 @@ class GridReader {
   void add_rate(const Row& row, GridPoint& point) {
     const Estimate& hourly = row.of(Measure::mistake_rate);
     const Estimate& weekly = row.of(Measure::alarms_of_cluster);
-    const Estimate& rate = grid_.is_of_cluster ? weekly : hourly;
-    const double unit = grid_.is_of_cluster ? kOnceAWeek : kOnceAnHour;
-    point.rate = {rate.mean > 0 ? rate.mean * unit : kAbsent, rate.lo * unit, rate.hi * unit};
+    const auto per_second = [](const Estimate& rate, double unit) {
+      return Estimate{rate.mean > 0 ? rate.mean * unit : kAbsent, rate.lo * unit, rate.hi * unit};
+    };
+    point.cluster_rate = per_second(weekly, kOnceAWeek);
+    point.rate = grid_.is_of_cluster ? point.cluster_rate : per_second(hourly, kOnceAnHour);
     point.watched = (hourly.has_hi() ? weekly.hi / hourly.hi : weekly.mean / hourly.mean) *
                     kOnceAWeek / kOnceAnHour;
     point.is_assumed = row.assumed;

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "flatline/base/text.hpp"
+#include "grid_counter.hpp"
 
 namespace flatline::report {
 namespace {
@@ -84,15 +85,21 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
   const auto is_own_dial = [&](std::size_t p) {
     return parameters[p].label == detector.label && parameters[p].name == own_dial;
   };
+  // Of pings and checks, the wait runs along a line, or else the number of failures.
+  const std::optional<Pulling>& pull = situation_of(grid).pull;
+  const auto claim_in_pull = [&](std::size_t p) {
+    if (!pull || !is_counter(grid, detector)) return 0;
+    return p == pull->wait.axis ? 2 : p == pull->fall.axis ? 1 : 0;
+  };
   std::vector<std::size_t> varying;
   for (std::size_t p = 0; p < parameters.size(); ++p) {
     if (parameters[p].is_condition || used[p].empty()) continue;
     if (parameters[p].varies || is_own_dial(p)) detector.named.push_back(p);
-    if (used[p].size() > 1) varying.push_back(p);
+    if (parameters[p].varies && used[p].size() > 1) varying.push_back(p);
   }
   const auto claim = [&](std::size_t p) {
-    return std::tuple(p != grid.interval, is_own_dial(p), sounds_like_dial(parameters[p].name),
-                      used[p].size());
+    return std::tuple(p != grid.interval, is_own_dial(p), claim_in_pull(p),
+                      sounds_like_dial(parameters[p].name), used[p].size());
   };
   for (const std::size_t p : varying) {
     const auto is_number = [&](std::uint32_t id) { return !std::isnan(grid.values[p][id].number); };
@@ -129,7 +136,8 @@ void assign_roles(Grid& grid, const Asked& asked) {
   }
   for (std::size_t d = 0; d < grid.detectors.size(); ++d) {
     GridDetector& detector = grid.detectors[d];
-    assign_roles_of(grid, used[d], asked.dial_of ? asked.dial_of(detector.kind) : "", detector);
+    const bool has_dial = asked.dial_of && !is_counter(grid, detector);
+    assign_roles_of(grid, used[d], has_dial ? asked.dial_of(detector.kind) : "", detector);
   }
 }
 

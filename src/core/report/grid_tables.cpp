@@ -8,6 +8,7 @@
 #include "choosing.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/report/rates.hpp"
+#include "grid_counter.hpp"
 #include "grid_words.hpp"
 
 namespace flatline::report {
@@ -50,7 +51,8 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
   const Grid& grid = conclusion.grid;
   const bool has_targets = !conclusion.asked.limits.empty();
   const std::size_t dial = dial_of(grid, panel);
-  GridTable table = table_with_heading(panel, grid.table.parameters[dial].name, "false alarms");
+  GridTable table = table_with_heading(panel, grid.table.parameters[dial].name,
+                                       situation_of(grid).worded("false alarms"));
   std::map<double, std::vector<const GridPoint*>> by_value;
   for (std::size_t l = 0; l < panel.lines.size(); ++l) {
     for (const GridPoint* point : panel.lines[l].points)
@@ -163,6 +165,7 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   if (marks_trips)
     out.caption += std::string(" ") + kTrippedSign + " also tripped by what the rates leave out.";
   if (is_thinned) out.caption += " Some values are not shown; cells.csv has all.";
+  out.caption = situation_of(grid).worded(out.caption);
   return out;
 }
 
@@ -211,6 +214,7 @@ GridTables limit_tables(const Curves& curves) {
   if (std::any_of(curves.panels.begin(), curves.panels.end(),
                   [](const ShownPanel& p) { return p.hidden_lines > 0; }))
     out.caption += " Only the lines of the curves are compared here.";
+  out.caption = situation_of(grid).worded(out.caption);
   return out;
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "conclusion_words.hpp"
+#include "grid_counter.hpp"
 #include "grid_tables.hpp"
 #include "line_chart.hpp"
 #include "page_parts.hpp"
@@ -214,7 +215,9 @@ ReportPage page_of(const Report& report) {
     page.charts.insert(page.charts.end(), charts.begin(), charts.end());
     return figures_html(charts);
   };
-  page.charts.push_back(curves_chart(curves, "latency_mistakes.svg", kCurvesHeading));
+  const Situation& situation = situation_of(grid);
+  page.charts.push_back(
+      curves_chart(curves, "latency_mistakes.svg", situation.worded(kCurvesHeading)));
   std::string body =
       report_header(source, words, frame.title) + curves_html(curves, page.charts.back());
   if (settings.tables.empty() || !conclusion.by_condition.empty())
@@ -227,9 +230,10 @@ ReportPage page_of(const Report& report) {
     page.charts.push_back({"heat_map.svg", heading, "", grid_tables_svg(settings, heading)});
   body += shown({causes_chart(grid, report.causes)});
   std::vector<Chart> episodes;
-  for (const Episode& episode : report.episodes) episodes.push_back(episode_chart(episode));
+  for (const Episode& episode : report.episodes)
+    episodes.push_back(episode_chart(episode, situation));
   body += shown(episodes);
-  std::string beats = shown({timeline_chart(report.timeline, grid.table.labels)});
+  std::string beats = shown({timeline_chart(report.timeline, grid.table.labels, situation)});
   if (episodes.empty()) body += std::exchange(beats, "");
   if (report.reaction) body += shown({draw_line_chart(*report.reaction)});
   const std::string further = shown(further_charts(report)) + beats;

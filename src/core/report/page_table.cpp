@@ -4,6 +4,7 @@
 #include <set>
 
 #include "flatline/base/evenly.hpp"
+#include "grid_counter.hpp"
 #include "grid_words.hpp"
 #include "page.hpp"
 
@@ -29,6 +30,8 @@ std::vector<RowColumn> columns_of(const Report& report,
   };
   const Rows& rows = report.rows;
   const bool has_pairs = std::count(rows.states.begin(), rows.states.end(), "first") > 0;
+  // A disconnect has no length.
+  const bool has_length = !situation_of(report.conclusion.grid).disconnects;
   return {
       {"detector", [&](const Row& row, std::size_t) { return name_of(rows, row); }, false},
       {"setting", [&](const Row& row, std::size_t) { return setting_text(rows, row); }, true},
@@ -57,11 +60,13 @@ std::vector<RowColumn> columns_of(const Report& report,
       {"seen", count(Measure::mistakes), false},
       {"causes", [&](const Row&, std::size_t i) { return causes_in_words(rows, i); }, true},
       {"one lasts",
-       [](const Row& row, std::size_t) { return readable_time(row.of(Measure::mistake_duration)); },
+       [=](const Row& row, std::size_t) {
+         return has_length ? readable_time(row.of(Measure::mistake_duration)) : "";
+       },
        true},
       {"share of time right",
-       [](const Row& row, std::size_t) {
-         return readable_share(row.of(Measure::query_accuracy).mean);
+       [=](const Row& row, std::size_t) {
+         return has_length ? readable_share(row.of(Measure::query_accuracy).mean) : "";
        },
        true},
       {"median", time(Measure::detection_p50), true},
@@ -94,8 +99,10 @@ std::vector<std::size_t> shown_rows(const Report& report) {
 std::string note_of(const Report& report, std::size_t shown) {
   const std::vector<Row>& rows = report.rows.rows;
   const auto any = [&](auto holds) { return std::any_of(rows.begin(), rows.end(), holds); };
-  std::string out =
-      "Brackets hold 95 % intervals. A false alarm is a suspicion of a node that was up.";
+  const Situation& situation = situation_of(report.conclusion.grid);
+  std::string out = "Brackets hold 95 % intervals.";
+  out += situation.disconnects ? " A disconnect closes the connection of a node that was up."
+                               : " A false alarm is a suspicion of a node that was up.";
   if (report.conclusion.grid.is_estimated)
     out += " Rates and causes are estimated; \"seen\" counts the false alarms of the ordinary run.";
   if (any([](const Row& row) { return row.assumed; }))
@@ -105,7 +112,7 @@ std::string note_of(const Report& report, std::size_t shown) {
            readable_count(static_cast<double>(all)) +
            " rows, the best ones among them; cells.csv has all.";
   }
-  return out;
+  return situation.worded(out);
 }
 
 }  // namespace
@@ -136,7 +143,7 @@ PageTable table_of(const Report& report) {
       return !cell.empty() && cell != "-" && cell != "0";
     });
     if (column.is_optional && !says_something) continue;
-    table.columns.push_back(column.heading);
+    table.columns.push_back(situation_of(conclusion.grid).worded(column.heading));
     for (std::size_t r = 0; r < cells.size(); ++r) table.rows[r].push_back(std::move(cells[r]));
   }
   for (std::size_t r = 0; r < shown.size(); ++r) {

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <set>
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/judged_state.hpp"
+#include "situation.hpp"
 
 namespace flatline::report {
 namespace {
@@ -135,6 +137,25 @@ void mark_varying(Rows& rows) {
         break;
       }
     }
+  }
+}
+
+// The counter of `pull` has one setting in each world, so its columns only repeat the world's axes.
+// A detector that merely has this label may have several.
+void unmark_counter(Rows& rows) {
+  std::map<std::vector<std::string>, std::int64_t> cell_of_world;
+  std::string label;
+  for (const Row& row : rows.rows) {
+    if (!may_be_counter(row.kind, row.label)) continue;
+    label = row.label;
+    std::vector<std::string> world;
+    for (std::size_t i = 0; i < rows.parameters.size(); ++i) {
+      if (rows.parameters[i].label.empty()) world.push_back(row.parameters[i]);
+    }
+    if (cell_of_world.try_emplace(std::move(world), row.cell).first->second != row.cell) return;
+  }
+  for (Parameter& parameter : rows.parameters) {
+    if (!label.empty() && parameter.label == label) parameter.varies = false;
   }
 }
 
@@ -310,6 +331,7 @@ Rows RowsReader::take() {
     rows_.parameters.push_back(parameter_of(column, labels, conditions_));
   name_pointers(rows_.parameters);
   mark_varying(rows_);
+  unmark_counter(rows_);
   mark_counting(rows_);
   mark_alone(rows_);
   for (const Row& row : rows_.rows) add_once(rows_.names, name_of(rows_, row));

@@ -7,6 +7,7 @@
 #include "figure_layout.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/printed_curves.hpp"
+#include "grid_counter.hpp"
 
 namespace flatline::report {
 namespace {
@@ -141,7 +142,8 @@ std::vector<PrintedCurves> print_curves(const Grid& grid, const Conclusion& conc
   const std::vector<Scene> scenes =
       panel_scenes(curves, across == 2 ? (whole - kPrintGap) / 2 : whole);
   const std::string caption =
-      "False alarms against the time to notice a crash. " + curves_caption(curves);
+      situation_of(grid).worded("False alarms against the time to notice a crash. ") +
+      curves_caption(curves);
   std::vector<PrintedCurves> out;
   // Two rows of panels fit on a page.
   for (auto first = scenes.begin(); first != scenes.end();) {

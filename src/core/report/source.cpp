@@ -3,13 +3,11 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
+#include "json_members.hpp"
 
 namespace flatline::report {
 namespace {
-
-using Json = nlohmann::json;
 
 Problem not_json(const std::string& file) {
   Problem problem;
@@ -17,25 +15,6 @@ Problem not_json(const std::string& file) {
   problem.message = "is not a JSON object";
   problem.expected = "a file that flatline wrote";
   return problem;
-}
-
-std::string text_of(const Json& object, const char* key) {
-  const auto at = object.find(key);
-  if (at == object.end() || at->is_null()) return "";
-  if (at->is_string()) return at->get<std::string>();
-  return at->dump(-1, ' ', false, Json::error_handler_t::replace);
-}
-
-const Json& member_of(const Json& object, const char* key) {
-  static const Json kNothing;
-  const auto at = object.find(key);
-  return at == object.end() ? kNothing : *at;
-}
-
-// NaN if the member is no duration, as a distribution is not.
-double seconds_of(const Json& object, const char* key) {
-  const auto time = parse_duration(text_of(object, key));
-  return time.ok() ? time.value().seconds() : kAbsent;
 }
 
 struct FaultWords {

@@ -10,6 +10,7 @@
 #include "base/time_units.hpp"
 #include "columns.hpp"
 #include "flatline/report/rows.hpp"
+#include "situation.hpp"
 
 namespace flatline::report {
 namespace {
@@ -28,6 +29,7 @@ struct Shape {
   bool has_trips = false;     // by faults that the estimated rates leave out
   std::string estimated;      // "down to 1/year"
   std::set<std::string> states;
+  Situation situation;
 };
 
 // In the order in which it happens.
@@ -61,7 +63,7 @@ std::string weekly_text(const Row& row) {
 
 std::vector<Column> columns_of(const Rows& rows, const Shape& shape) {
   std::vector<Column> columns;
-  const auto add = [&](const char* heading, bool right, const auto& text) {
+  const auto add = [&](const std::string& heading, bool right, const auto& text) {
     columns.push_back({heading, right, {}});
     columns.back().values.reserve(rows.rows.size());
     for (const Row& row : rows.rows) columns.back().values.push_back(text(row));
@@ -79,13 +81,15 @@ std::vector<Column> columns_of(const Rows& rows, const Shape& shape) {
   add("crash noticed\nafter [95 %]", true,
       [](const Row& row) { return readable_time(row.of(Measure::detection_mean)); });
   add_time("99 %\nwithin", Measure::detection_p99);
-  add("false alarms per\nnode and month", true,
+  add(shape.situation.worded("false alarms per\nnode and month"), true,
       [](const Row& row) { return rate_text(row, row.monthly()); });
   if (shape.has_cluster) add("per week,\ncluster", true, weekly_text);
-  add_time("one\nlasts", Measure::mistake_duration);
+  if (!shape.situation.disconnects) add_time("one\nlasts", Measure::mistake_duration);
   add("seen", true, [](const Row& row) { return readable_count(row.mistakes()); });
-  add("P_A", true,
-      [](const Row& row) { return readable_share(row.of(Measure::query_accuracy).mean); });
+  if (!shape.situation.disconnects) {
+    add("P_A", true,
+        [](const Row& row) { return readable_share(row.of(Measure::query_accuracy).mean); });
+  }
   add("messages\nper s", true,
       [](const Row& row) { return plain_number(row.of(Measure::messages).mean); });
   if (shape.has_trips)
@@ -199,8 +203,17 @@ std::string state_in_words(std::string_view state) {
 Result<std::monostate> print_text_table(const TableLots& lots,
                                         const std::function<void(std::string_view)>& print,
                                         TableStyle style) {
-  const Result<Shape> shape = shape_of(lots);
+  const Result<Situation> done = print_rows_of("", lots, print, style);
+  if (!done) return done.problems();
+  return std::monostate{};
+}
+
+Result<Situation> print_rows_of(const std::string& scenario, const TableLots& lots,
+                                const std::function<void(std::string_view)>& print,
+                                TableStyle style) {
+  Result<Shape> shape = shape_of(lots);
   if (!shape) return shape.problems();
+  shape.value().situation = situation_in(scenario, shape.value().parameters);
   const auto for_each_lot = [&](const auto& use) {
     return lots([&](const results::Table& lot) -> Result<std::monostate> {
       auto columns = columns_of(lot, shape.value());
@@ -218,7 +231,7 @@ Result<std::monostate> print_text_table(const TableLots& lots,
     kept.push_back(std::move(columns));
     if (rows > kMostRowsKept) kept.clear();
   });
-  if (!done) return done;
+  if (!done) return done.problems();
   bool headed = false;
   const auto print_lot = [&](const std::vector<Column>& columns) {
     if (!headed) print(layout.heading(columns));
@@ -237,7 +250,8 @@ Result<std::monostate> print_text_table(const TableLots& lots,
   if (done && !shape.value().estimated.empty())
     print("Rates are estimated " + printable(shape.value().estimated) +
           "; \"seen\" counts the ordinary run.\n");
-  return done;
+  if (!done) return done.problems();
+  return shape.value().situation;
 }
 
 Result<std::string> name_of_row(const TableLots& lots, const results::Table& row) {

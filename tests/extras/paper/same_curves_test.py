@@ -3,7 +3,7 @@
 
 import re
 
-from grids import GRIDS
+from grids import GRIDS, grid
 from program import ProgramTest, main
 from tiers import slow
 
@@ -23,6 +23,17 @@ class SameCurves(ProgramTest):
         for text in (choice, "what you asked for", "(estimated)"):
             self.assertIn(text, printed)
         self.assertRegex(printed, r'fill="#0B6BB8"[^>]*>every 500 ms<')
+
+    def test_pings_have_a_line_for_each_interval(self):
+        scenario = grid("pings", duration="1h", link={"loss": 0.2, "transport": "tcp"},
+                        watch={"pull": {"from": "monitor", "to": "worker", "interval": "2s", "fall": 1}},
+                        sweep={"interval": ["2s", "5s"], "timeout": ["1s", "2s", "4s"]})
+        del scenario["detectors"]
+        self.succeed("sweep", self.write("s.json", scenario), "--out", "r", "--quiet")
+        self.succeed("figure", "r")
+        for label in ("Ping and wait", "every 2 s", "every 5 s", "Disconnects of one node, by wait"):
+            self.assertIn(label, self.read("curves.svg"))
+        self.assertIn(">interval 5 s<", self.read("figure.svg").replace("pull, ", ""))
 
     def test_figure_prints_the_same_curves_with_bands_on_request(self):
         self.succeed("sweep", self.write("s.json", GRIDS["three-detectors"]), "--out", "r", "--quiet")

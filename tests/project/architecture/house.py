@@ -68,7 +68,7 @@ OWNERS = {
        ("cell_survival", "chain", "crashes", "load", "product", "results_folder", "survival", "tolerance")},
 }
 # The private headers that other rooms may include, if they use the room.
-SHARED = {"base/built_in.hpp", "base/time_units.hpp", "study/add_ons.hpp", "study/loading.hpp",
+SHARED = {"base/built_in.hpp", "base/time_units.hpp", "report/situation.hpp", "study/add_ons.hpp", "study/loading.hpp",
           "study/older_folder.hpp", "tune/advice_json.hpp", "tune/set_values.hpp", "tune/spare_sentences.hpp"}
 
 LONGEST_FILE = 499
