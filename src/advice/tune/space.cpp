@@ -9,6 +9,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
+#include "scenario/node_sample.hpp"
 #include "tune/random_faults.hpp"
 
 namespace flatline::study {
@@ -196,6 +197,7 @@ std::vector<Site> sites_of(const TuneRequest& request) {
       const auto [at, is_new] = place.emplace(chosen, sites.size());
       if (is_new) sites.push_back({{}, chosen});
       conditions.resize(sites.size(), 0);
+      sample_in_proportion(world.scenario);
       world.scenario.evidence = evidence;
       come_more_often(world.scenario.world, request.times, request.more_often);
       sites[at->second].worlds.push_back({std::move(world), conditions[at->second]++, share});

@@ -1,4 +1,5 @@
 #include <cmath>
+#include <filesystem>
 
 #include "flatline/base/text.hpp"
 #include "scenario/connected.hpp"
@@ -110,9 +111,17 @@ void check_total(Fields& fields, const Scenario& scenario) {
                           "at most " + format_duration(kLongestTime) + " in all");
 }
 
+/// "lossy" for "tests/lossy.json". A pipe has no name that tells anything.
+std::string name_of_file(const std::string& path) {
+  const std::string stem = std::filesystem::path(path).stem().string();
+  const bool is_pipe = path == "-" || path.starts_with("/dev/") || path.starts_with("/proc/");
+  return is_pipe || stem.empty() ? "scenario" : stem;
+}
+
 /// Everything but the sweep.
 Scenario read_body(Context& context, Fields& fields) {
   Scenario out;
+  out.name = name_of_file(context.document().file());
   fields.get("$schema");
   fields.read(kScenario, out);
   if (out.down_to == kNoEstimate) out.down_to.reset();
@@ -134,8 +143,8 @@ Scenario read_body(Context& context, Fields& fields) {
 
 }  // namespace
 
-Result<Scenario> read_in_session(const Document& document, Session& session) {
-  Context context(document, session);
+Result<Scenario> read_thinned(const Document& document, Session& session, Thinning thinning) {
+  Context context(document, session, std::move(thinning));
   const Spot root{&document.root(), ""};
   if (root.node->kind != Kind::object) {
     context.refuse(root, describe(*root.node) + " is not a scenario", "an object in braces");
@@ -143,9 +152,20 @@ Result<Scenario> read_in_session(const Document& document, Session& session) {
   }
   Fields fields(context, root, kScenario);
   Scenario scenario = read_body(context, fields);
+  if (context.problems().empty()) read_sample(fields, scenario);
   if (session.options.sweep) read_sweep(fields, scenario.sweep);
   if (!context.problems().empty()) return std::move(context.problems());
   return scenario;
+}
+
+Result<Scenario> read_in_session(const Document& document, Session& session) {
+  Thinning thinning = thinning_of(document.root());
+  Result<Scenario> scenario = read_thinned(document, session, thinning);
+  if (scenario || !thinning.leaves_out_nodes()) return scenario;
+  // Problems must speak of the groups as the file has them.
+  thinning.applies = false;
+  Result<Scenario> whole = read_thinned(document, session, thinning);
+  return whole ? scenario : whole;
 }
 
 Result<Scenario> read_scenario(const Document& document, const std::string& base_folder,
