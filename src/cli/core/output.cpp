@@ -123,6 +123,10 @@ int print_cells(const report::TableLots& rows, const study::Judging& judging,
   const report::Situation situation =
       print_lots(survival != nullptr ? survival->beside(judged) : judged, format, scenario);
   if (!quiet && !situation.transport.empty()) print_remark(situation.transport);
+  if (!quiet && !situation.sample_nodes.empty() && judging.scenario &&
+      judging.scenario->node_sample)
+    print_remark("Of each group of alike nodes, at most " + situation.sample_nodes +
+                 " were simulated. \"seen\" counts only these.");
   if (survival != nullptr && !quiet && !survival->left_out.empty())
     print_remark(survival->left_out);
   if (has_pairs && format == "table" && !quiet) print_remark(std::string(report::kPairsAndNodes));

@@ -156,6 +156,7 @@ class Fleet(Answering):
         self.assertTrue(least <= daily[1] and most >= daily[2], (said, daily))
         self.assertIn("Its traffic is 4,000 messages and 520 kB a second.", text)
         self.assertIn("20 of 50,000 nodes were simulated.", text)
+        self.assertIn("at most 20 were simulated", flowing(self.succeed("run", "s.json", "--out", self.out).err))
 
     def test_a_sample_is_named_only_if_nodes_are_left_out(self):
         text = self.answer(self.fleet(150, sample_nodes=200, duration="1h"), command="run")
