@@ -64,8 +64,8 @@ constexpr std::string_view kPingText = R"(  "name": "my service",
   // "timeout". With "next": "after_reply", the interval counts from the answer.
   "nodes": {"client": <nodes>, "server": 1},
   "watch": {"pull": {"from": "server", "to": "client", "next": "on_grid",
-                     "interval": <interval>, "timeout": <timeout>,
-                     "fall": 1, "rise": 1}},
+                     "interval": <interval>,
+                     "timeout": <timeout>, "fall": 1, "rise": 1}},
 <sample>
 <link>
   "faults": [

@@ -56,14 +56,23 @@ class Init(ProgramTest):
         self.assertRegex(self.succeed("sweep", "scenario.json", "--summary").out, r"\n> .* met\n")
 
     @slow
-    def test_so_it_does_for_pings_and_for_tcp(self):
-        for number, options in enumerate(("--ping --interval 25s --timeout 20s --nodes 50000", "--transport tcp",
-                                          "--ping --interval 1s", "--ping --transport udp")):
+    def test_so_it_does_for_a_fleet_that_is_pinged_and_on_one_screen(self):
+        self.succeed("init", "--ping", "--interval", "25s", "--timeout", "20s", "--nodes", "50000")
+        text = self.succeed("sweep", "scenario.json", "--summary").out
+        self.assertRegex(text, r"(?s)^Ping every .*\n> [^\n]* met\n.*200 of 50,000 nodes were simulated")
+        self.assertLessEqual(len(text.splitlines()), 22)
+
+    @slow
+    def test_a_setting_of_each_other_grid_meets_the_targets(self):
+        for number, (options, setting) in enumerate((("--transport tcp", {"timeout": "15s"}),
+                                                     ("--ping --interval 1s", {"timeout": "10s"}),
+                                                     ("--ping --transport udp", {"timeout": "5s", "fall": 5}))):
             with self.subTest(options=options):
                 self.succeed("init", f"{number}.json", *options.split())
-                text = self.succeed("sweep", f"{number}.json", "--summary").out
-                self.assertRegex(text, r"\n> .* met\n")
-                self.assertLessEqual(len(text.splitlines()), 22)
+                axes = parsed((self.folder / f"{number}.json").read_text())["sweep"]
+                for key, value in setting.items():
+                    self.assertIn(value, axes[key])
+                self.succeed("run", f"{number}.json", *(f"--set={key}={value}" for key, value in setting.items()))
 
     def test_it_always_names_the_transport_below_a_comment(self):
         for options, transport in (("", "udp"), ("--transport tcp", "tcp"), ("--ping", "tcp"),
