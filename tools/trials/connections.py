@@ -186,9 +186,9 @@ def count(folder: pathlib.Path, plan: dict[str, Any], number: int) -> dict[str, 
             raise ValueError(f"case {number}: {client['name']} did not open, or ended for another cause")
         verdicts.append({side: moment - client["struck"] for side, moment in zip(("client", "server"), judged)
                          if moment < client["closes"]})
-    row = {**{key: value for key, value in case.items() if key != "port"}, "connections": len(clients),
-           "disconnects": sum(map(bool, verdicts)), "latest_s": latest(folder, plan, number),
-           "client_first": sum(min(one, key=one.__getitem__) == "client" for one in verdicts if one)}
+    row: dict[str, Any] = {key: value for key, value in case.items() if key != "port"}
+    row.update(connections=len(clients), disconnects=sum(map(bool, verdicts)), latest_s=latest(folder, plan, number),
+               client_first=sum(min(one, key=one.__getitem__) == "client" for one in verdicts if one))
     if case["trouble"] == "loss":
         row["hours"] = round(sum(min(one.values(), default=client["closes"] - client["struck"])
                                  for one, client in zip(verdicts, clients)) / 3600, 3)

@@ -12,7 +12,9 @@ import re
 import sys
 import textwrap
 
+import connections
 import lifeguard
+import lossy_link
 import outages
 import papers
 import pauses
@@ -28,7 +30,8 @@ HEAD = """This page shows how well the simulation matches real systems and publi
 again and writes this page. The real times are in `tests/data`, and tests compare the simulation with them."""
 PICTURE = "validation/memberlist.svg"
 # The parts that have sections of their own, and no line in the table of times.
-PARTS = {"timeouts": stacks.timeouts, "stacks": stacks.layers, "pauses": pauses.survived, "proven": proven.compare, "outages": outages.compare}
+PARTS = {"timeouts": stacks.timeouts, "stacks": stacks.layers, "pauses": pauses.survived, "proven": proven.compare, "outages": outages.compare,
+         "tcp": lossy_link.compare, "connections": connections.compare}
 
 
 def table(head, lines):
