@@ -67,6 +67,8 @@ scenario::Document with_setting(scenario::Document document, const std::string& 
   bool matters = where == Where::scenario;
   for (const std::string& place : places_of(document, key, system)) {
     require_own_name(system, place, "--set", text);
+    // The product's own timers of TCP go with it.
+    if (value == "udp") document = document.without("/link/tcp");
     document = value_or_fail(document.with(place, value, "--set " + text), kUsage);
     if (!concerns_product(place)) continue;
     system = system.with_world({place, value});
