@@ -85,6 +85,13 @@ struct Former {
   std::string meaning;  ///< What its settings mean for this product: a sentence.
 };
 
+/// How often a product's heartbeats travel.
+struct Pace {
+  std::string interval;      ///< The setting for that, if `tune` may choose it beside the dial.
+  std::size_t messages = 0;  ///< Of one heartbeat: 2 for a ping and its answer. 0 if not known.
+  bool is_answer = false;    ///< The watched node sends only when it is pinged.
+};
+
 /// Lines to paste into one file, or one command.
 struct Lines {
   std::string file;  ///< "sentinel.conf of every sentinel"; empty if the product does not say.
@@ -122,8 +129,8 @@ struct Place {
 /// A product, with a value for each of its settings. Copies share what was read.
 class System {
  public:
-  /// A product that flatline knows, by name or by another one that people use ("k8s"). A name that
-  /// is none is a problem with the nearest.
+  /// A product that flatline knows, by name or by another one that people use ("k8s"), or a
+  /// variant of one ("uvicorn"). A name that is none is a problem with the nearest.
   static Result<System> find(const std::string& name);
   /// The product that a file of this text tells of; `file` names it in problems.
   static Result<System> parse(std::string_view text, const std::string& file);
@@ -138,7 +145,7 @@ class System {
   static std::string ways_on(const std::string& word, const std::string& command = "tune");
 
   [[nodiscard]] const std::string& name() const;   ///< "kubernetes"
-  /// What a command takes for it: its name, or the path of the user's own file.
+  /// What a command takes for it: its name or its variant's, or the path of the user's own file.
   [[nodiscard]] const std::string& argument() const { return file_.empty() ? name() : file_; }
   [[nodiscard]] const std::string& title() const;  ///< "Kubernetes node leases"
   /// What happens to a node that is found dead, as its users say it: "called NotReady".
@@ -167,6 +174,9 @@ class System {
   /// What to do before any setting is changed: a sentence, or nothing.
   [[nodiscard]] const std::string& advice() const;
   [[nodiscard]] const Cure& cure() const;
+  /// What every answer has to say of it: sentences, or nothing.
+  [[nodiscard]] const std::string& caution() const;
+  [[nodiscard]] const Pace& pace() const;
   /// Why its users cannot change the dial, and what they can do: sentences, or nothing.
   [[nodiscard]] const std::string& fixed() const;
   /// In which order nodes get a new value, and how to go back: sentences, or nothing.
@@ -182,6 +192,8 @@ class System {
   [[nodiscard]] std::vector<Parameter> parameters() const;
   /// Whether with() knows it: also "version", where releases differ.
   [[nodiscard]] bool has(std::string_view parameter) const;
+  /// Whether the parameter was given a value, even if that is its default.
+  [[nodiscard]] bool is_given(std::string_view parameter) const;
   /// "since 1.32"; empty for a product without releases.
   [[nodiscard]] std::string release() const;
   /// What the parameter sets in the scenario. REQUIRES: it is one of parameters().
@@ -294,7 +306,7 @@ class System {
 
   std::shared_ptr<const Product> product_;
   std::string called_;                         ///< The name that it was found by.
-  std::string file_;                           ///< Empty for a shipped product.
+  std::string file_;                           ///< As argument(); empty if that is its name.
   std::size_t release_ = 0;                    ///< Among those of the product, the newest first.
   std::vector<std::optional<double>> values_;  ///< One per parameter; nothing: its default.
   std::vector<Place> world_;                   ///< Written into the scenario last.

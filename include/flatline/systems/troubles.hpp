@@ -20,10 +20,14 @@ struct Silence {
   Duration length{};
   bool is_cut = false;  ///< The network is cut and the node runs on; else the node stops.
   std::string source;
+  /// Only the node's timers are late, by up to `length`. It answers a ping as promptly as ever.
+  bool is_of_timers = false;
 };
 
-/// All named silences: the stops of a node, then the cuts. Each group ascends by length.
+/// The named silences of servers: the stops of a node, then the cuts. Each group ascends by length.
 const std::vector<Silence>& silences();
+/// Those of browsers and phones. They count only where a user asks for them.
+const std::vector<Silence>& silences_of_clients();
 
 /// Parses a value of --survives: a time, or the name of a silence.
 Result<Silence> parse_silence(std::string_view text);

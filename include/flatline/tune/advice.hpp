@@ -89,6 +89,11 @@ struct Variant {
   qos::Estimate detection_p99, monthly;
 };
 
+/// What the heartbeats of all nodes cost. Bytes include headers, but no acknowledgements of TCP.
+struct Traffic {
+  double messages_per_s = 0, bytes_per_s = 0;
+};
+
 /// Where a value lies relative to the range that makers ship.
 enum class Shipping : std::uint8_t { unknown, within, below, above };
 
@@ -146,6 +151,7 @@ struct Advice {
 
   /// What the chosen setting would do to usual neighbours that have their defaults.
   std::vector<systems::Conflict> conflicts;
+  std::optional<Traffic> traffic;  ///< Of the chosen setting, if its product says what it sends.
 
   /// REQUIRES: chosen.
   [[nodiscard]] const Candidate& choice() const { return candidates[*chosen]; }

@@ -162,8 +162,15 @@ void AdviceWriter::close_on_question() {
         "To try other settings, add --axis KEY=A,B. The keys:  flatline explain protocol " +
             advice_.candidates.front().detector,
         Need::some);
-  if (wishes() == 0 && !advice_.weighs_losses && (system_ == nullptr || system_->fixed().empty()))
-    say(out_.closing, "Say what you need with --survives, --within or --at-most.", Need::some);
+  if (wishes() > 0 || advice_.weighs_losses || (system_ != nullptr && !system_->fixed().empty()))
+    return;
+  // The user's own code pauses in ways that no kind of machines has.
+  if (advice_.traffic && advice_.basis == Basis::assumed)
+    return say(out_.closing,
+               "How long may a healthy node block? Say so with --survives, and what else you need "
+               "with --within or --at-most.",
+               Need::much);
+  say(out_.closing, "Say what you need with --survives, --within or --at-most.", Need::some);
 }
 
 }  // namespace flatline::study

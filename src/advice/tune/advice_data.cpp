@@ -195,6 +195,9 @@ void add_product(const Advice& advice, Json& out) {
   out["machines"] = machines ? Json(name_of(*machines)) : Json(nullptr);
   const Shipping shipping = shipping_of(system);
   out["shipped"] = shipping == Shipping::unknown ? Json(nullptr) : Json(name_of(shipping));
+  if (advice.traffic)
+    out["traffic"] = {{"messages_per_s", sure_number(advice.traffic->messages_per_s)},
+                      {"bytes_per_s", sure_number(advice.traffic->bytes_per_s)}};
   out["conflicts"] = Json::array();
   for (const systems::Conflict& one : advice.conflicts)
     out["conflicts"].push_back({{"between", one.between}, {"text", one.text}});

@@ -10,6 +10,7 @@
 #include "flatline/study/verdict_words.hpp"
 #include "tune/advice_writer.hpp"
 #include "tune/choosing.hpp"
+#include "tune/pace.hpp"
 
 namespace flatline::study {
 namespace {
@@ -32,6 +33,8 @@ Sentences AdviceWriter::write() {
   for (const std::string& doubt : sentences_on(advice_.origin.doubts))
     say(out_.closing, doubt, out_.closing.empty() ? Need::always : Need::much);
   for (const systems::Conflict& conflict : advice_.conflicts) say(out_.closing, conflict.text);
+  if (advice_.traffic)
+    say(out_.closing, traffic_sentence(*advice_.traffic, advice_.nodes), Need::much);
   close_on_causes();
   close_on_basis();
   close_on_question();

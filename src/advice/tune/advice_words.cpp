@@ -334,6 +334,8 @@ std::string own_figures(const systems::System& system) {
     command = fmt::format("flatline tune {} --system {}", own.file, for_shell(system.argument()));
   if (command.size() > kLongestCommand)
     command = "flatline tune LOG --system " + for_shell(system.argument());
+  if (own.file.ends_with(".csv"))
+    return "For your own figures, log time and sender of each heartbeat:  " + command;
   return "For your own figures:  " + command;
 }
 

@@ -14,6 +14,7 @@
 #include "tune/details.hpp"
 #include "tune/ladders.hpp"
 #include "tune/offer.hpp"
+#include "tune/pace.hpp"
 #include "tune/seen.hpp"
 #include "tune/space.hpp"
 #include "tune/tuner.hpp"
@@ -61,8 +62,13 @@ class Adviser {
       of_scenario(has_wish);
     }
     std::vector<const Step*> steps = finish();
-    if (advice_.chosen && !advice_.keeps() && advice_.choice().system)
-      advice_.conflicts = systems::conflicts_with_usual_neighbours(*advice_.choice().system);
+    if (advice_.chosen && advice_.choice().system) {
+      const systems::System& system = *advice_.choice().system;
+      advice_.traffic = traffic_of(system, advice_.nodes);
+      // An interval of the user's own may be too long for a proxy, even if nothing changes.
+      if (!advice_.keeps() || advice_.traffic)
+        advice_.conflicts = systems::conflicts_with_usual_neighbours(system);
+    }
     if (!request_.in_detail || advice_.form != Advice::Form::verdict || !advice_.chosen ||
         has_alarms())
       return std::move(advice_);
@@ -144,12 +150,19 @@ class Adviser {
     const auto site = request_.choices.empty() ? site_of_product(request_) : nullptr;
     if (request_.on_look) request_.on_look("trying settings");
     if (!request_.choices.empty()) return of_choices(today, is_told, has_wish);
-    if (is_told) add_today(step_of(today, site, today.turned(), today));
-    Ladder ladder = ladder_of_product(request_, site, today, evaluator_);
+    const auto paced = with_chosen_interval(request_, question_, site, today, evaluator_);
+    if (is_told) add_today(step_of(today, site, paced ? paced->turned : today.turned(), today));
+    Ladder ladder = ladder_of_product(request_, site, paced ? *paced : start_of_product(request_),
+                                      today, evaluator_);
     const Pick picked = pick(request_, question_, evaluator_, ladder);
     take(ladder, picked);
     const Candidate& start = evaluator_.step(ladder.steps[ladder.start]).candidate;
-    if (!is_told && start.dial == today.dial_value()) base_ = ladder.steps[ladder.start];
+    if (is_told) return;
+    if (paced) {
+      base_ = evaluator_.add(step_of(today, site, paced->turned, today));
+    } else if (start.dial == today.dial_value()) {
+      base_ = ladder.steps[ladder.start];
+    }
   }
 
   void of_choices(const systems::System& today, bool is_told, bool has_wish) {

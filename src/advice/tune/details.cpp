@@ -11,6 +11,7 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/tune/advice_words.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "tune/pace.hpp"
 #include "tune/space.hpp"
 #include "tune/strain.hpp"
 
@@ -35,6 +36,54 @@ std::string world_text(const scenario::Scenario& scenario, const Advice& advice)
     parts.push_back(lost > 0 ? report::plain_number(100 * lost) + " % loss" : "no loss");
   }
   return joined(parts, " and ");
+}
+
+// Says what the transport makes of losses and cuts. Empty if neither takes part.
+std::string transport_sentence(const TuneRequest& request) {
+  const scenario::Scenario& scenario = request.base();
+  const world::LinkRule& link = scenario.world.default_link;
+  const auto loses = [](const world::LinkRule& one) {
+    return one.loss && (one.loss->bursts || one.loss->probability > 0);
+  };
+  const auto is_of_loss = [](const scenario::Axis& axis) { return axis.name.ends_with("loss"); };
+  const auto is_partition = [](const auto& one) { return one.kind == world::FaultKind::partition; };
+  const bool has_loss = loses(link) || std::ranges::any_of(scenario.sweep.axes, is_of_loss);
+  const bool has_cuts = std::ranges::any_of(request.survives, &systems::Silence::is_cut) ||
+                        std::ranges::any_of(list_of(scenario.world.faults), is_partition);
+  const auto differs = [&](const world::LinkRule& one) {
+    return one.transport && one.transport != link.transport;
+  };
+  if ((!has_loss && !has_cuts && std::ranges::none_of(scenario.world.links, loses)) ||
+      std::ranges::any_of(scenario.world.links, differs))
+    return "";
+  if (has_loss && only_answers(request) && !scenario.push.asks)
+    return "Messages go over TCP. Only answers are lost here; lost pings at least double the "
+           "false alarms that losses make.";
+  if (link.transport == world::Transport::tcp)
+    return has_cuts ? "Messages go over TCP. A cut lasts until its next retry, unless "
+                      "TCP_USER_TIMEOUT ends the connection first."
+                    : "Messages go over TCP, which sends lost ones again.";
+  // Members have retries of their own.
+  if (scenario.team) return "";
+  return !request.system || request.system->has("transport")
+             ? "Messages go over UDP. If yours go over TCP, add  --set transport=tcp"
+             : "A lost message stays lost, as over UDP.";
+}
+
+// What the reader must know of the transport, of late timers and of the product itself.
+void add_cautions(const TuneRequest& request, Advice& advice) {
+  std::vector<std::string> all{request.system ? request.system->caution() : ""};
+  if (advice.basis == Basis::assumed || advice.basis == Basis::scenario)
+    all.push_back(transport_sentence(request));
+  for (const systems::Silence& silence : request.survives) {
+    if (!silence.is_of_timers) continue;
+    all.push_back(capital(silence.what) +
+                  (only_answers(request)
+                       ? " still answers pings, because that needs no timer. A frozen one does not."
+                       : " delays the timer that sends the heartbeats, which counts as a pause."));
+  }
+  std::erase(all, "");
+  advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());
 }
 
 // Charts a false alarm of the chosen setting, or of the next faster one that has any.
@@ -101,6 +150,7 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
       }
     }
   }
+  add_cautions(request, advice);
   constexpr double kStrange = 10;
   const double times = options.troubles.counted_over_simulated;
   if (request.seen && request.seen->lengths.empty() && (times > kStrange || times < 1 / kStrange))

@@ -136,10 +136,16 @@ void show_last_alarms(Ranking& ranking, const Ladder& ladder, std::ptrdiff_t cho
 
 }  // namespace
 
-Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                         const systems::System& today, SettingEvaluator& evaluator) {
+LadderStart start_of_product(const TuneRequest& request) {
   const systems::System start = start_of(request);
-  const std::vector<std::string> turned = start.turned();
+  return {start, start.turned()};
+}
+
+Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
+                         const LadderStart& from, const systems::System& today,
+                         SettingEvaluator& evaluator) {
+  const systems::System& start = from.system;
+  const std::vector<std::string> turned = from.turned;
   const auto step = [=](const systems::System& system) {
     return step_of(system, site, turned, today);
   };

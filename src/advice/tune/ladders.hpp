@@ -2,6 +2,7 @@
 // The ladders on which `tune` chooses, and the steps that an answer shows beside the chosen one.
 
 #include <memory>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -9,9 +10,18 @@
 
 namespace flatline::study {
 
+/// The setting from which the steps of a product lead up and down.
+struct LadderStart {
+  systems::System system;
+  std::vector<std::string> turned;  ///< The settings that name a step.
+};
+
+LadderStart start_of_product(const TuneRequest& request);
+
 /// The steps of the request's product, or the values that the user gave. `today`: what runs.
 Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                         const systems::System& today, SettingEvaluator& evaluator);
+                         const LadderStart& from, const systems::System& today,
+                         SettingEvaluator& evaluator);
 
 /// The round values along a line of a scenario, or the values that the user gave. `today` may be
 /// null.

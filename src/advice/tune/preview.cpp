@@ -9,6 +9,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/pace.hpp"
 
 namespace flatline::study {
 namespace {
@@ -64,6 +65,7 @@ Answer preview(const TuneRequest& request) {
   const bool is_by_time = limits.within_s && !limits.monthly && request.survives.empty();
   if (!request.survives.empty() && !limits.monthly) wait_s = 0;
   for (const systems::Silence& silence : request.survives) {
+    if (silence.is_of_timers && only_answers(request)) continue;
     if (wait_s) wait_s = std::max(*wait_s, silence.length.seconds());
   }
   Answer answer;

@@ -100,12 +100,21 @@ std::optional<std::size_t> cluster_in(const std::vector<std::string>& set) {
 }
 
 std::string value_at(const scenario::Document& document, const char* key) {
-  const scenario::Node* push = document.root().find("watch")->find("push");
-  const scenario::Node* found = push->find(key);
+  const scenario::Node* found = document.root().find("watch")->members.front().value.find(key);
   return found == nullptr ? "" : scenario::setting_of(*found);
 }
 
-// The scenario of a record with the heartbeats and the detector of a product.
+// The detectors of a product, as JSON. One that pings names none, and has the counter of pull.
+std::string detectors_in(const scenario::Document& product) {
+  if (const scenario::Node* named = product.root().find("detectors"))
+    return scenario::json_of(*named);
+  const std::string fall = value_at(product, "fall");
+  return R"([{"health_check": {"interval": ")" + value_at(product, "interval") +
+         R"(", "timeout": ")" + value_at(product, "timeout") +
+         (fall.empty() ? "\"" : R"(", "fall": )" + fall) + "}}]";
+}
+
+// The scenario of a record with the heartbeats, the transport and the detector of a product.
 std::string watched_by(const systems::System& system, const std::string& scenario,
                        const std::string& name) {
   const auto own =
@@ -115,8 +124,17 @@ std::string watched_by(const systems::System& system, const std::string& scenari
   for (const auto& [place, value] :
        {std::pair<std::string, std::string>{"/watch/push/interval", value_at(own, "interval")},
         {"/watch/push/jitter", jitter.empty() ? R"({"ratio": 0})" : jitter},
-        {"/detectors", scenario::json_of(*own.root().find("detectors"))}}) {
+        {"/detectors", detectors_in(own)}}) {
     document = value_or_fail(document.with(place, value, system.name()), kInvalid);
+  }
+  const scenario::Node* link = own.root().find("link");
+  for (const std::string key : {"transport", "tcp"}) {
+    const scenario::Node* value = link == nullptr ? nullptr : link->find(key);
+    if (value == nullptr || value->text == "udp") continue;
+    // TCP delivers nothing twice.
+    document = value_or_fail(document.without("/link/duplicate")
+                                 .with("/link/" + key, scenario::setting_of(*value), system.name()),
+                             kInvalid);
   }
   if (const scenario::Node* reconnect = own.root().find("reconnect")) {
     document = value_or_fail(

@@ -16,7 +16,7 @@ scenario::Scenario alone(const TuneRequest& request, const Line& line, const swe
   scenario::DetectorEntry entry;
   static_cast<scenario::JudgedSetting&>(entry) = line.judged;
   entry.label = entry.info->name;
-  entry.by_protocol = entry.info->of_team();
+  entry.by_protocol = entry.info->of_team() || (request.system && out.push.asks);
   out.detectors = {entry};
   out.sweep = {};
   if (line.dial && line.values.size() > 1) {

@@ -6,6 +6,7 @@
 #include "flatline/qos/scaled.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
+#include "tune/pace.hpp"
 #include "tune/trial_worlds.hpp"
 
 namespace flatline::study {
@@ -367,6 +368,7 @@ JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
 }
 
 JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& silence) {
+  if (silence.is_of_timers && only_answers(request_)) return {{}, Standing::met};
   const auto survived =
       tolerance(id, silence.is_cut ? Interruption::cut : Interruption::stop).survives_s();
   const bool holds = !survived || *survived >= silence.length.seconds();

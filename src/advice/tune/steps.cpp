@@ -22,6 +22,12 @@ void watch_as(const systems::System& system, const scenario::Scenario& own,
   if (!scenario.team) {
     scenario.push.interval = own.push.interval;
     if (own.world.reconnect) scenario.world.reconnect = own.world.reconnect;
+    if (auto* pull = std::get_if<protocol::PullSettings>(&scenario.watch)) {
+      const auto& wanted = std::get<protocol::PullSettings>(own.watch);
+      pull->interval = wanted.interval;
+      pull->fall = wanted.fall;
+      scenario.push.asks->timeout = pull->asks.timeout = wanted.asks.timeout;
+    }
     return;
   }
   auto document = value_or_fail(
@@ -132,6 +138,9 @@ std::pair<Site, Line> Step::placed() const {
   std::pair<Site, Line> out{*site, {}};
   for (Met& met : out.first.worlds) watch_as(system, own, met.world.scenario);
   out.second.judged = own.detectors.front();
+  // The scenario of a record has heartbeats, also where the product pings.
+  if (own.push.asks && !out.first.scenario().push.asks)
+    out.second.judged.info = system.dial().judge;
   if (own.team) {
     // The dial of a protocol tells how long its members need to settle, and to notice a crash.
     out.second.judged.info = system.dial().judge;
@@ -219,7 +228,7 @@ Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
     is_default = is_default && (is_dial || !is_turned || one.value == one.usual);
   }
   // A value that only follows from another setting of the user is no default either.
-  if (const auto plain = systems::System::find(system.name());
+  if (const auto plain = systems::System::find(system.argument());
       plain.ok() && !system.shipped() && !system.has("version"))
     is_default = is_default && plain.value().usual_dial_value() == system.usual_dial_value();
   for (const systems::System::Default& one : system.dial_defaults()) {

@@ -154,6 +154,9 @@ void take_scenario(const std::string& input, study::Overrides overrides,
   if (request.choices.empty()) remark_on_search(overrides.set, loaded, request);
   request.system = std::move(loaded.system);
   if (!request.system) return;
+  // A product chooses an interval that is left open by itself.
+  const std::string& interval = request.system->pace().interval;
+  if (!interval.empty() && !request.system->is_given(interval)) request.search_interval = false;
   request.set_besides = study::set_besides(*request.system, overrides.set);
 }
 
@@ -378,6 +381,7 @@ const Command commands::tune{
     {"  flatline tune etcd\n"
      "  flatline tune zookeeper --survives full-gc --within 60s\n"
      "  flatline tune heartbeat --set interval=5s --set misses=3 --set nodes=300\n"
+     "  flatline tune heartbeat --set transport=tcp --set loss=0.01 --within 20s\n"
      "  flatline tune haproxy --now inter=1s --at-most 1/month --html decision.html\n"
      "  flatline tune /var/log/haproxy.log --at-most 1/month\n",
      "within    notice 99 % of crashes within this time: 30s\n"

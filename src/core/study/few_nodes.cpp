@@ -76,7 +76,8 @@ void keep_sample(scenario::Scenario& scenario) {
 void keep_few(scenario::Scenario& scenario, std::size_t most) {
   protocol::PushSettings& push = scenario.push;
   if (scenario.team) return keep_sample(scenario);
-  if (push.asks || push.gossips || !push.hearers.empty() || push.from.size() <= most) return;
+  const bool are_coupled = (push.asks && !push.asks->connected) || push.gossips;
+  if (are_coupled || !push.hearers.empty() || push.from.size() <= most) return;
   const Nodes all = push.from;
   if (std::any_of(all.begin(), all.end(), [&](NodeId node) { return holds(push.to, node); }))
     return;

@@ -99,7 +99,7 @@ report::ChartPage page_about(const systems::System& system, const Noticed& notic
                   survives_said(system, survives), assumptions(system, changes_of(system))};
   for (std::string& sentence : cure_of(system)) page.summary.push_back(std::move(sentence));
   for (const std::string& sentence :
-       {shipped_sentence(system), system.fixed(), rollout_of(system)}) {
+       {system.caution(), shipped_sentence(system), system.fixed(), rollout_of(system)}) {
     if (!sentence.empty()) page.summary.push_back(sentence);
   }
   add_lines_to_paste(system, {}, page);

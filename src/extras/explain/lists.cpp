@@ -109,12 +109,16 @@ Answer named_silences() {
   table.note =
       "Each length is the upper end of what its source calls usual. tune and check take a name as "
       "a target: flatline tune etcd --survives vm-snapshot";
-  for (const systems::Silence& one : systems::silences()) {
-    answer.rows.rows.push_back(
-        {one.name, one.what, one.length.seconds(), one.is_cut ? "cut" : "stop", one.source});
+  std::vector<systems::Silence> all = systems::silences();
+  const std::vector<systems::Silence>& of_clients = systems::silences_of_clients();
+  all.insert(all.end(), of_clients.begin(), of_clients.end());
+  for (const systems::Silence& one : all) {
+    const auto [kind, effect] = one.is_of_timers ? std::pair("timers", "Delays timers: ")
+                                : one.is_cut     ? std::pair("cut", "Cuts the network: ")
+                                                 : std::pair("stop", "Stops the node: ");
+    answer.rows.rows.push_back({one.name, one.what, one.length.seconds(), kind, one.source});
     table.rows.push_back({one.name, format_number(one.length.seconds()) + " s",
-                          (one.is_cut ? "Cuts the network: " : "Stops the node: ") + one.what +
-                              ". " + one.source + "."});
+                          effect + one.what + ". " + one.source + "."});
   }
   answer.page.tables = {std::move(table)};
   return answer;

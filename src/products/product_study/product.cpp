@@ -1,6 +1,7 @@
 #include "flatline/study/product.hpp"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <system_error>
@@ -8,6 +9,7 @@
 
 #include "flatline/base/open_input.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/scenario/scenario.hpp"
@@ -24,6 +26,14 @@ bool is_file(const std::string& path) {
   std::error_code error;
   return path == "-" ||
          (std::filesystem::exists(path, error) && !std::filesystem::is_directory(path, error));
+}
+
+// A word, or a name such as "pusher.com". Any other ending is taken for that of a file.
+bool may_be_product(const std::string& input) {
+  constexpr std::array kEndings{".com", ".io", ".net", ".org", ".dev", ".ai", ".cloud", ".js"};
+  const auto is_ending = [&](const char* ending) { return lower_case(input).ends_with(ending); };
+  return input.find('/') == std::string::npos &&
+         (input.find('.') == std::string::npos || std::ranges::any_of(kEndings, is_ending));
 }
 
 // Problems of --set and --axis say which one.
@@ -103,8 +113,8 @@ std::string require_input(const std::string& input) {
   const std::vector<std::string> scenarios = shipped_scenarios();
   names.insert(names.end(), scenarios.begin(), scenarios.end());
   problem.suggestion = nearest_name(input, names);
-  const bool is_word = input.find_first_of("./") == std::string::npos;
-  if ((is_word && problem.suggestion.empty()) || !systems::System::names_like(input).empty())
+  if ((may_be_product(input) && problem.suggestion.empty()) ||
+      !systems::System::names_like(input).empty())
     fail(kInputOutput,
          input + ": no file and no product has this name; try:" + systems::System::ways_on(input));
   fail(kInputOutput, Problems{problem});

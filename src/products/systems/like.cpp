@@ -26,15 +26,25 @@ void overlay(scenario::Node& base, const scenario::Node& own, int depth) {
   }
 }
 
+void take_differences(scenario::Node& base, const scenario::Node& differences) {
+  scenario::Node parameters;
+  if (const scenario::Node* theirs = base.find("parameters")) parameters = *theirs;
+  overlay(base, differences, 0);
+  const scenario::Node* own = differences.find("parameters");
+  if (own == nullptr || own->kind != scenario::Kind::object) return;
+  overlay(parameters, *own, 1);
+  *base.find("parameters") = std::move(parameters);
+}
+
 // Removes from `base` what the file must not inherit: the names, the machines if the file has its
 // own scenario, and the advice on good values if it has other settings.
 void drop_what_differs(scenario::Node& base, const scenario::Node& own) {
-  std::vector<std::string> keys{"system", "also", "near", "formerly"};
+  std::vector<std::string> keys{"system", "also", "near", "formerly", "variants"};
   const scenario::Node* parameters = own.find("parameters");
   const auto is_setting = [](const scenario::Member& one) { return one.name != "nodes"; };
   if (own.find("dial") != nullptr ||
       (parameters != nullptr && std::ranges::any_of(parameters->members, is_setting)))
-    keys.insert(keys.end(), {"shipped", "turns"});
+    keys.insert(keys.end(), {"shipped", "turns", "pace"});
   if (own.find("dial") != nullptr) keys.emplace_back("stand_in");
   const bool has_own_troubles = own.find("scenario") != nullptr &&
                                 base.find("machines") != nullptr && own.find("machines") == nullptr;
@@ -61,20 +71,18 @@ Description described_by(const scenario::Document& file, Reader& reader) {
     Description out = described_by(
         scenario::Document::parse(other.text, std::string(other.name)).value(), reader);
     drop_what_differs(out.root, file.root());
-    scenario::Node parameters;
-    if (const scenario::Node* theirs = out.root.find("parameters")) parameters = *theirs;
-    overlay(out.root, file.root(), 0);
-    const scenario::Node* own = file.root().find("parameters");
-    if (own != nullptr && own->kind == scenario::Kind::object) {
-      overlay(parameters, *own, 1);
-      *out.root.find("parameters") = std::move(parameters);
-    }
+    take_differences(out.root, file.root());
     if (file.root().find("scenario") != nullptr) out.with_scenario = file;
     return out;
   }
   reader.add(like, "there is no product " + scenario::in_quotes(name),
              "one of those in flatline list systems", nearest_name(name, names));
   return {file.root(), file};
+}
+
+void take_variant(const std::string& name, scenario::Node& root) {
+  const scenario::Node differences = *root.find("variants")->find(name);
+  take_differences(root, differences);
 }
 
 }  // namespace flatline::systems

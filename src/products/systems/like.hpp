@@ -1,5 +1,5 @@
 #pragma once
-// The key "like": a product's file that lists only its differences from another product.
+// The keys "like" and "variants", which list only the differences from another product.
 
 #include <optional>
 #include <string>
@@ -21,5 +21,8 @@ struct Description {
 /// product's keys. Within "parameters", only the named keys of each parameter are replaced. null
 /// removes a key or a parameter.
 Description described_by(const scenario::Document& file, Reader& reader);
+
+/// Changes the keys that this entry of "variants" names, in the same way. REQUIRES: it exists.
+void take_variant(const std::string& name, scenario::Node& root);
 
 }  // namespace flatline::systems

@@ -117,12 +117,14 @@ struct Turns {
 
 struct Product {
   std::string name, title, verdict, assumed, advice, record;
-  std::string like, fixed, rollout;
+  std::string like, fixed, rollout, caution;
+  Pace pace;
   Cure cure;
   Former former;
   std::string watched = "node", alarms_name = "false alarms";
   std::optional<OnMachines> machines;  ///< Nothing: its scenario has all its troubles.
   std::vector<std::string> also;  ///< Other names.
+  std::vector<std::string> variants;  ///< Names under which its file changes some of its keys.
   /// Products that flatline does not know and that this one comes nearest to, each with what
   /// differs.
   std::vector<std::pair<std::string, std::string>> near;
@@ -159,8 +161,9 @@ struct Product {
 /// What is wrong with the steps of a chain in the product's scenario, with its place in the file.
 Problems problems_of_chain(const Product& product, const scenario::Document& scenario);
 
-/// Every problem of the file at once.
-Result<std::shared_ptr<const Product>> read_product(std::string_view text, const std::string& file);
+/// Every problem of the file at once. REQUIRES: `variant` is empty, or one of the file's.
+Result<std::shared_ptr<const Product>> read_product(std::string_view text, const std::string& file,
+                                                    const std::string& variant = {});
 
 /// A value as the product, or a user, writes it. The problem has no place.
 Result<double> parse_amount(const Fact& fact, std::string_view text);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "flatline/base/text.hpp"
 #include "systems/read_facts.hpp"
 
 namespace flatline::systems {
@@ -23,6 +24,27 @@ void read_shipped(Reader& reader, const Spot& spot, Product& out) {
   if (values && reader.entries(values).empty())
     reader.add(values, "the list is empty", "at least one value of " + out.dial.name);
   std::ranges::sort(out.shipped_amounts);
+}
+
+void read_pace(Reader& reader, const Spot& spot, Product& out) {
+  if (!spot || !reader.object(spot, {"interval", "messages", "answers"})) return;
+  out.pace.is_answer = reader.flag(spot, "answers");
+  if (const Spot messages = reader.get(spot, "messages", true)) {
+    const auto count = parse_count(messages.node->text);
+    if (count.ok() && count.value() > 0) {
+      out.pace.messages = static_cast<std::size_t>(count.value());
+    } else {
+      reader.add(messages, scenario::describe(*messages.node) + " stands here",
+                 "a whole number above 0");
+    }
+  }
+  const Spot interval = reader.get(spot, "interval");
+  if (!interval) return;
+  out.pace.interval = reader.text(interval);
+  const auto place = out.place_of(out.pace.interval);
+  if (!place || place == out.dial_place || !is_time(out.facts[*place].unit))
+    reader.add(interval, scenario::describe(*interval.node) + " stands here",
+               "the name of the time between two heartbeats, unless that is the dial");
 }
 
 // Reads an object that maps settings to amounts, or a list of such objects.
@@ -50,6 +72,7 @@ std::vector<Turn> turns_of(Reader& reader, const Spot& list, const Product& prod
 void read_advice(Reader& reader, const Spot& whole, Product& out) {
   if (!reader.problems().empty()) return;  // The dial and the parameters may be missing.
   read_shipped(reader, reader.get(whole, "shipped"), out);
+  read_pace(reader, reader.get(whole, "pace"), out);
   if (const Spot stand_in = reader.get(whole, "stand_in")) {
     out.stand_in = out.place_of(reader.text(stand_in));
     if (!out.stand_in || out.stand_in == out.dial_place ||

@@ -31,7 +31,8 @@ class ProductReader {
              "not_simulated", "corrections", "sources",    "log",         "record",  "like",
              "formerly",      "fixed",       "cure",       "false_alarm", "rollout", "config",
              "known_by",      "metrics",     "back_after", "machines",    "shipped", "turns",
-             "stand_in",      "alarms",      "shared_log", "near"}))
+             "stand_in",      "alarms",      "shared_log", "near",        "caution", "pace",
+             "variants"}))
       return;
     out.name = reader_.text(whole_, "system", true);
     out.also = reader_.texts(whole_, "also");
@@ -46,6 +47,8 @@ class ProductReader {
     out.like = reader_.text(whole_, "like");
     out.fixed = reader_.text(whole_, "fixed");
     out.rollout = reader_.text(whole_, "rollout");
+    out.caution = reader_.text(whole_, "caution");
+    read_variants(out);
     read_cure_and_former(out);
     out.simulated = reader_.texts(whole_, "simulated", true);
     out.not_simulated = reader_.texts(whole_, "not_simulated");
@@ -72,6 +75,13 @@ class ProductReader {
       out.releases.push_back(
           {reader_.text(spot, "from", true), reader_.text(spot, "to", !out.releases.empty())});
     }
+  }
+
+  // Only their names: a variant is read when somebody asks for it.
+  void read_variants(Product& out) {
+    const Spot spot = reader_.get(whole_, "variants");
+    if (!spot || !reader_.object(spot)) return;
+    for (const scenario::Member& member : spot.node->members) out.variants.push_back(member.name);
   }
 
   void read_cure_and_former(Product& out) {
@@ -106,9 +116,15 @@ class ProductReader {
       const auto path = scenario::split_pointer(target.pointer);
       if (path && path->front() == "watch") out.dial.moves_heartbeats = true;
       if (!path || target.times != 1 || target.times_of || target.formula) continue;
+      // Without detectors, pull counts failed checks by itself.
+      if (target.pointer == "/watch/pull/timeout" || target.pointer == "/watch/pull/fall") {
+        out.dial.detector = "health_check";
+        out.dial.parameter = path->back();
+        continue;
+      }
       const bool is_of_detector = path->size() == 4 && path->front() == "detectors";
-      const bool is_of_protocol =
-          path->size() == 3 && path->front() == "watch" && (*path)[1] != "push";
+      const bool is_of_protocol = path->size() == 3 && path->front() == "watch" &&
+                                  (*path)[1] != "push" && (*path)[1] != "pull";
       if (!is_of_detector && !is_of_protocol) continue;
       out.dial.detector = (*path)[path->size() - 2];
       out.dial.parameter = path->back();
@@ -333,13 +349,14 @@ std::vector<std::string> Product::names() const {
   return out;
 }
 
-Result<std::shared_ptr<const Product>> read_product(std::string_view text,
-                                                    const std::string& file) {
+Result<std::shared_ptr<const Product>> read_product(std::string_view text, const std::string& file,
+                                                    const std::string& variant) {
   auto document = scenario::Document::parse(text, file);
   if (!document.ok()) return document.problems();
   Reader reader(file);
   auto product = std::make_shared<Product>();
-  const Description description = described_by(document.value(), reader);
+  Description description = described_by(document.value(), reader);
+  if (!variant.empty()) take_variant(variant, description.root);
   if (reader.problems().empty()) ProductReader(description.root, reader).read(*product);
   if (reader.problems().empty()) {
     product->scenario = description.with_scenario.part("scenario");

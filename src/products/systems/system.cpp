@@ -6,6 +6,7 @@
 #include <mutex>
 
 #include "flatline/base/check.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/scenario/node.hpp"
@@ -18,6 +19,13 @@ namespace {
 
 using Known = std::vector<std::shared_ptr<const Product>>;
 
+std::shared_ptr<const Product> read_own(std::size_t number, const std::string& variant) {
+  const EmbeddedFile& file = embedded_systems()[number];
+  auto read = read_product(file.text, "scenarios/systems/" + std::string(file.name), variant);
+  FLATLINE_CHECK(read.ok(), "flatline's own products are read without a problem");
+  return std::move(read).value();
+}
+
 // Each is read when somebody asks for it: all together take longer than most commands.
 const std::shared_ptr<const Product>& known_at(std::size_t number) {
   struct Entry {
@@ -26,12 +34,7 @@ const std::shared_ptr<const Product>& known_at(std::size_t number) {
   };
   static std::vector<Entry> all(embedded_systems().size());
   Entry& entry = all[number];
-  std::call_once(entry.is_read, [&] {
-    const EmbeddedFile& file = embedded_systems()[number];
-    auto read = read_product(file.text, "scenarios/systems/" + std::string(file.name));
-    FLATLINE_CHECK(read.ok(), "flatline's own products are read without a problem");
-    entry.product = std::move(read).value();
-  });
+  std::call_once(entry.is_read, [&] { entry.product = read_own(number, ""); });
   return entry.product;
 }
 
@@ -41,17 +44,23 @@ Known known() {
   return out;
 }
 
-std::shared_ptr<const Product> known_as(const std::string& name) {
+// The number of the file that has this name for its product, or for a variant of it.
+std::optional<std::size_t> file_with(const std::string& name) {
   const std::string in_quotes = '"' + name + '"';
   for (std::size_t i = 0; i < embedded_systems().size(); ++i) {
     // A product's own text names it.
     if (embedded_systems()[i].text.find(in_quotes) == std::string_view::npos) continue;
     const auto& product = known_at(i);
-    const auto& also = product->also;
-    if (product->name == name || std::find(also.begin(), also.end(), name) != also.end())
-      return product;
+    if (product->name == name || holds(product->also, name) || holds(product->variants, name))
+      return i;
   }
-  return nullptr;
+  return std::nullopt;
+}
+
+std::shared_ptr<const Product> known_as(const std::string& name) {
+  const std::optional<std::size_t> number = file_with(name);
+  if (!number) return nullptr;
+  return holds(known_at(*number)->variants, name) ? read_own(*number, name) : known_at(*number);
 }
 
 Problem problem_of(std::string message, std::string expected, std::string suggestion = {}) {
@@ -145,7 +154,10 @@ Result<System> System::find(const std::string& name) {
   if (product == nullptr) {
     const std::string unknown = "there is no system \"" + name + "\"";
     std::vector<std::string> all = names();
-    for (const auto& one : known()) all.insert(all.end(), one->also.begin(), one->also.end());
+    for (const auto& one : known()) {
+      all.insert(all.end(), one->also.begin(), one->also.end());
+      all.insert(all.end(), one->variants.begin(), one->variants.end());
+    }
     const std::string nearest = nearest_name(name, all);
     if (nearest.empty() || !names_like(name).empty())
       return problem_of(unknown + "; try:" + ways_on(name), "");
@@ -153,6 +165,7 @@ Result<System> System::find(const std::string& name) {
   }
   System found(std::move(product));
   found.called_ = name;
+  if (holds(found.product_->variants, name)) found.file_ = name;
   return found;
 }
 
@@ -165,7 +178,7 @@ Result<System> System::parse(std::string_view text, const std::string& file) {
 }
 
 bool System::is_known(const std::string& name) {
-  return known_as(name) != nullptr;
+  return file_with(name).has_value();
 }
 
 const std::vector<std::string>& System::names() {
@@ -195,6 +208,12 @@ const std::string& System::alarms_name() const {
 }
 const Cure& System::cure() const {
   return product_->cure;
+}
+const std::string& System::caution() const {
+  return product_->caution;
+}
+const Pace& System::pace() const {
+  return product_->pace;
 }
 const std::string& System::fixed() const {
   return product_->fixed;
@@ -274,6 +293,11 @@ bool System::has(std::string_view parameter) const {
          product_->place_of(parameter).has_value();
 }
 
+bool System::is_given(std::string_view parameter) const {
+  const auto place = product_->place_of(parameter);
+  return place && values_[*place];
+}
+
 std::string System::release() const {
   const auto& releases = product_->releases;
   return releases.empty() ? "" : span_of(releases[release_], release_ + 1 == releases.size());
@@ -344,8 +368,10 @@ System System::with_remark(std::string sentence) const {
 
 std::string System::scenario() const {
   auto document = Settings(*product_, release_, values_).scenario();
-  for (const Place& place : world_)
+  for (const Place& place : world_) {
+    if (place.value == "udp") document = document.value().without("/link/tcp");
     document = document.value().with(place.pointer, place.value, product_->name);
+  }
   return scenario::json_of(document.value().root());
 }
 

@@ -22,6 +22,25 @@ scenario::Node troubles_file(const std::string& name) {
   return scenario::parse_node(file->text, name).value();
 }
 
+const scenario::Node& silences_file() {
+  static const scenario::Node file = troubles_file("silences.json");
+  return file;
+}
+
+std::vector<Silence> silences_below(const scenario::Node& groups) {
+  std::vector<Silence> out;
+  for (const std::string_view kind : {"timers", "stops", "cuts"}) {
+    const scenario::Node* group = groups.find(kind);
+    if (group == nullptr) continue;
+    for (const scenario::Member& one : group->members) {
+      out.push_back({one.name, one.value.find("what")->text,
+                     parse_duration(one.value.find("length")->text).value(), kind == "cuts",
+                     one.value.find("source")->text, kind == "timers"});
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 const scenario::Node& machines_file() {
@@ -30,29 +49,25 @@ const scenario::Node& machines_file() {
 }
 
 const std::vector<Silence>& silences() {
-  static const std::vector<Silence> all = [] {
-    std::vector<Silence> out;
-    const scenario::Node file = troubles_file("silences.json");
-    for (const scenario::Member& group : file.members) {
-      for (const scenario::Member& one : group.value.members) {
-        out.push_back({one.name, one.value.find("what")->text,
-                       parse_duration(one.value.find("length")->text).value(), group.name == "cuts",
-                       one.value.find("source")->text});
-      }
-    }
-    return out;
-  }();
+  static const std::vector<Silence> all = silences_below(silences_file());
+  return all;
+}
+
+const std::vector<Silence>& silences_of_clients() {
+  static const std::vector<Silence> all = silences_below(*silences_file().find("of_clients"));
   return all;
 }
 
 Result<Silence> parse_silence(std::string_view text) {
   const std::string name = lower_case(text);
   std::vector<std::string> names, holding_it;  // "azure" is a part of three names
-  for (const Silence& silence : silences()) {
-    if (silence.name == name) return silence;
-    names.push_back(silence.name);
-    if (name.size() > 1 && silence.name.find(name) != std::string::npos)
-      holding_it.push_back(silence.name);
+  for (const std::vector<Silence>* group : {&silences(), &silences_of_clients()}) {
+    for (const Silence& silence : *group) {
+      if (silence.name == name) return silence;
+      names.push_back(silence.name);
+      if (name.size() > 1 && silence.name.find(name) != std::string::npos)
+        holding_it.push_back(silence.name);
+    }
   }
   const auto length = parse_duration(text);
   if (length.ok() && length.value().ns > 0)
@@ -60,7 +75,10 @@ Result<Silence> parse_silence(std::string_view text) {
   Problem problem;
   problem.message = fmt::format("\"{}\" is neither a time nor the name of a silence", text);
   problem.expected = "a time such as 10s, or a name in flatline list silences";
-  if (length.ok() || text.starts_with('-') || text == "0") {
+  if (const scenario::Node* endless = silences_file().find("endless")->find(name)) {
+    problem.message = fmt::format("no timeout outlasts {}: {}", name, endless->text);
+    problem.expected = "the longest absence that you want to allow, such as 5m";
+  } else if (length.ok() || text.starts_with('-') || text == "0") {
     problem.message = fmt::format("\"{}\" is no length of a pause", text);
     problem.expected = "a time above 0s";
   } else if (parse_number(text).ok()) {

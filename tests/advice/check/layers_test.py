@@ -132,6 +132,7 @@ class Conflicts(GateTest):
         cassandra = "phi_convict_threshold: {}\n"
         for number, (expected, texts) in enumerate([
             ({"idle": "broken"}, {"nlb_tf": NLB, "sysctl_conf": sysctl.format(600)}),
+            ({"idle": "broken"}, {"nlb_tf": NLB, "sysctl_conf": sysctl.format(345)}),  # Linux is late.
             ({}, {"nlb_tf": NLB, "sysctl_conf": sysctl.format(300)}),
             ({}, {"nlb_tf": NLB, "listener_tf": LISTENER, "sysctl_conf": sysctl.format(600)}),
             ({"idle": "broken"}, {"nlb_tf": NLB, "client_go": CLIENT.format(400)}),

@@ -48,6 +48,7 @@ NOTICED = {
     "kubernetes-probes": (21, 31),
     "managed-kubernetes": (40, 60),
     "mongodb": (10 - 2, 11.5),
+    "mqtt": (90 - 60, 90 + 1),
     "nats": (2 * 120, 4 * 120),  # 2 to 4 intervals in runs of the original, 3 on average
     "nomad": (10, 30),  # 20 to 30 s after the last heartbeat
     "opensearch": (32, 33),
@@ -58,9 +59,11 @@ NOTICED = {
     "redis-cluster": (15, 1.5 * 15 + 15 / 2),
     "redis-sentinel": (30 + 1.02, 30 + 2.28),  # a failover in runs of the original, with 2 s in place of 30
     "serf": (5, 8),
+    "socket.io": (20, 25 + 20),
     "spark": (120 - 10, 180),
     "tcp-keepalive": (7875 - 7200, 7875),
     "valkey-cluster": (15, 1.5 * 15 + 15 / 2),
+    "websocket": (20, 20 + 20),
     "zookeeper": (30 - 10, 32),
     "zookeeper-servers": (9, 10),
 }

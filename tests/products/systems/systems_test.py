@@ -73,7 +73,8 @@ VALUES = {
         "hazelcast.max.no.heartbeat.seconds": ("15", "0"), "hazelcast.heartbeat.interval.seconds": ("1", "0.5")},
     "hdfs": {"dfs.namenode.heartbeat.recheck-interval": ("45000", "0"), "dfs.heartbeat.interval": ("1", "0")},
     "heartbeat": {
-        "interval": ("2s", "2"), "misses": ("4", "0"), "timeout": ("20s", "0s"), "check_every": ("1s", "-1s")},
+        "interval": ("2s", "2"), "misses": ("4", "0"), "timeout": ("20s", "0s"), "check_every": ("1s", "-1s"),
+        "transport": ("tcp", "quic")},
     "kafka-broker": {"broker.session.timeout.ms": ("18000", "0"), "broker.heartbeat.interval.ms": ("500", "0")},
     "kafka-consumer": {"session.timeout.ms": ("6000", "5999"), "heartbeat.interval.ms": ("15000", "45000")},
     "kafka-consumer-protocol": {
@@ -92,6 +93,7 @@ VALUES = {
         "periodSeconds": ("5", "0"), "timeoutSeconds": ("4", "0"), "failureThreshold": ("6", "0"),
         "successThreshold": ("2", "0"), "terminationGracePeriodSeconds": ("5", "-1")},
     "mongodb": {"heartbeatIntervalMillis": ("1000", "0"), "electionTimeoutMillis": ("5000", "0")},
+    "mqtt": {"keepalive": ("30", "0"), "scan": ("2s", "0s")},
     "nats": {"ping_interval": ("20s", "0s"), "ping_max": ("3", "0")},
     "nomad": {
         "heartbeat_grace": ("30s", "0s"), "min_heartbeat_ttl": ("20s", "0s"), "max_heartbeats_per_second": ("25", "0")},
@@ -106,6 +108,9 @@ VALUES = {
         "sentinels": ("5", "2"), "quorum": ("3", "4"), "down-after-milliseconds": ("5000", "0"),
         "failover-timeout": ("60000", "0")},
     "serf": {"profile": ("wan", "moon"), "suspicion_mult": ("7", "0")},
+    "socket.io": {
+        "pingInterval": ("10000", "0"), "pingTimeout": ("60000", "0"), "server_pause_every": ("1h", "0s"),
+        "server_pause_length": ("9s", "0s")},
     "spark": {
         "spark.network.timeout": ("300s", "10s"), "spark.executor.heartbeatInterval": ("20s", "120s"),
         "spark.network.timeoutInterval": ("30s", "121s")},
@@ -113,6 +118,7 @@ VALUES = {
         "net.ipv4.tcp_keepalive_time": ("600", "0"), "net.ipv4.tcp_keepalive_intvl": ("30", "0"),
         "net.ipv4.tcp_keepalive_probes": ("5", "256")},
     "valkey-cluster": {"cluster-node-timeout": ("5000", "0"), "election_delay": ("100ms", "soon")},
+    "websocket": {"interval": ("10s", "0s"), "wait": ("5s", "5")},
     "zookeeper": {
         "tickTime": ("3000", "0"), "minSessionTimeout": ("6000", "0"), "maxSessionTimeout": ("60000", "3999"),
         "sessionTimeout": ("40000", None), "addresses": ("1", "0")},
