@@ -93,7 +93,9 @@ VALUES = {
         "periodSeconds": ("5", "0"), "timeoutSeconds": ("4", "0"), "failureThreshold": ("6", "0"),
         "successThreshold": ("2", "0"), "terminationGracePeriodSeconds": ("5", "-1")},
     "mongodb": {"heartbeatIntervalMillis": ("1000", "0"), "electionTimeoutMillis": ("5000", "0")},
-    "mqtt": {"keepalive": ("30", "0"), "scan": ("2s", "0s")},
+    "mqtt": {
+        "keepalive": ("30", "0"), "scan": ("2s", "0s"), "broker_pause_every": ("1h", "0s"),
+        "broker_pause_length": ("9s", "0s")},
     "nats": {"ping_interval": ("20s", "0s"), "ping_max": ("3", "0")},
     "nomad": {
         "heartbeat_grace": ("30s", "0s"), "min_heartbeat_ttl": ("20s", "0s"), "max_heartbeats_per_second": ("25", "0")},
