@@ -162,9 +162,11 @@ Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const
   if (!out.steps.empty()) return out;
   const SettingEvaluator::Id own = evaluator.add(step(start));
   for (const systems::System& system : start.steps()) {
+    if (size_of(system.dial_value()) < from.least_dial) continue;
     out.steps.push_back(evaluator.add(step(system)));
     if (out.steps.back() == own) out.start = out.steps.size() - 1;
   }
+  if (out.steps.empty()) out.steps = {own};
   out.between = [=](const Step& below, const Step& above) {
     const systems::System& system = *above.candidate.system;
     const auto& parameters = system.dial().judge->parameters;

@@ -14,6 +14,7 @@ namespace flatline::study {
 struct LadderStart {
   systems::System system;
   std::vector<std::string> turned;  ///< The settings that name a step.
+  double least_dial = 0;            ///< Steps with a smaller dial are left out.
 };
 
 LadderStart start_of_product(const TuneRequest& request);

@@ -27,19 +27,24 @@ std::optional<double> tightest_time_s(const TuneRequest& request) {
   return out;
 }
 
+struct Paced {
+  systems::System system;
+  double interval_s = 0;
+};
+
 // The product with each round interval that is worth a try, the longest first.
-std::vector<systems::System> with_round_intervals(const systems::System& system, double usual_s,
-                                                  double within_s, bool may_be_longer) {
+std::vector<Paced> with_round_intervals(const systems::System& system, double usual_s,
+                                        double within_s, bool may_be_longer) {
   // Below a twentieth of the allowed time, a shorter interval gains next to nothing.
   constexpr double kShareOfWithin = 20, kShareOfUsual = 100;
   const double shortest = std::max(within_s / kShareOfWithin, usual_s / kShareOfUsual);
   const double longest = std::max(shortest, may_be_longer ? within_s : std::min(within_s, usual_s));
-  std::vector<systems::System> out;
+  std::vector<Paced> out;
   for (const double interval_s : round_times(shortest, longest)) {
     if (interval_s == usual_s || (interval_s > usual_s && !may_be_longer)) continue;
     auto one = system.with(system.pace().interval,
                            format_duration(milliseconds(std::llround(interval_s * 1e3))));
-    if (one.ok()) out.push_back(std::move(one).value());
+    if (one.ok()) out.push_back({std::move(one).value(), interval_s});
   }
   std::ranges::reverse(out);
   return out;
@@ -70,28 +75,31 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
     return std::nullopt;
   const double usual_s = request.base().push.interval.seconds();
   const bool is_cheap = request.prefer == Preference::cheap;
-  const std::vector<systems::System> others =
+  const std::vector<Paced> others =
       with_round_intervals(usual.system, usual_s, *within_s, is_cheap);
   if (others.empty()) return std::nullopt;
 
-  const auto start_with = [&](const systems::System& system) {
-    LadderStart start{system, usual.turned};
+  // A dial that is a time keeps at least the proportion to the interval that it has by default.
+  const detect::Value usual_dial = usual.system.usual_dial_value();
+  const auto least_dial = [&](double interval_s) {
+    constexpr double kRounding = 0.999;
+    return kRounding * size_of(usual_dial) *
+           (std::holds_alternative<Duration>(usual_dial) ? interval_s / usual_s : 1);
+  };
+  const auto start_with = [&](const Paced& one) {
+    LadderStart start{one.system, usual.turned, least_dial(one.interval_s)};
     start.turned.insert(start.turned.begin(), name);
     return start;
   };
-  const detect::Value usual_dial = usual.system.usual_dial_value();
   const auto reach_of = [&](const LadderStart& start) {
-    constexpr double kRounding = 1.001;
     Ladder ladder = ladder_of_product(request, site, start, today, evaluator);
     const std::size_t place = pick(request, question, evaluator, ladder).chosen;
     const SettingEvaluator::Id id = ladder.steps[place];
-    const double scale = std::holds_alternative<Duration>(usual_dial)
-                             ? evaluator.figures(id).interval.seconds() / usual_s
-                             : 1;
-    const bool is_lopsided =
-        size_of(*evaluator.step(id).candidate.dial) * kRounding < size_of(usual_dial) * scale;
-    const bool is_users_own = &start == &usual && place == ladder.start;
-    if (!evaluator.is_quick(id) || (is_lopsided && !is_users_own)) return Reach::nothing;
+    // Only --within has pressed the dial this far down, so a shorter interval serves better.
+    const bool is_pressed = &start == &usual && place != ladder.start && !request.prefer &&
+                            !request.losses &&
+                            size_of(*evaluator.step(id).candidate.dial) < least_dial(usual_s);
+    if (is_pressed || !evaluator.is_quick(id)) return Reach::nothing;
     return evaluator.survives_enough(id) && evaluator.is_quiet(id) ? Reach::all_targets
                                                                    : Reach::quick_enough;
   };
@@ -100,11 +108,9 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
   const Reach best = std::max(as_usual, reach_of(start_with(others.back())));
   if (best == Reach::nothing) return start_with(others.back());
   const auto found = std::ranges::partition_point(
-      others, [&](const systems::System& one) { return reach_of(start_with(one)) < best; });
-  if (found == others.end()) return std::nullopt;
-  const bool is_longer =
-      traffic_of(*found, 1)->messages_per_s < traffic_of(usual.system, 1)->messages_per_s;
-  if (as_usual == best && !is_longer) return std::nullopt;
+      others, [&](const Paced& one) { return reach_of(start_with(one)) < best; });
+  if (found == others.end() || (as_usual == best && found->interval_s < usual_s))
+    return std::nullopt;
   return start_with(*found);
 }
 

@@ -31,6 +31,7 @@ class ConnectionTest(ProductTest):
 
 
 class Products(ConnectionTest):
+    @slow
     def test_each_product_names_its_transport(self):
         self.assertEqual({name for name in NAMES if self.resolved(name)["link"]["transport"] != "tcp"}, WITHOUT_RETRIES)
         self.assertEqual(self.resolved("haproxy", "transport=udp")["link"]["transport"], "udp")
@@ -96,6 +97,7 @@ class OwnService(ConnectionTest):
         self.assertEqual(udp["setting"]["timeout"], "100s")
         self.assertGreater(int(tcp["setting"]["timeout"].rstrip("s")), 111)
 
+    @slow
     def test_an_open_interval_is_chosen(self):
         for wish, interval, timeout in ((["--within", "2s"], "600ms", "1800ms"),
                                         (["--within", "12s", "--survives", "9.5s"], "2500ms", "12s"),
