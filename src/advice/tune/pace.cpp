@@ -107,8 +107,9 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
   if (as_usual == Reach::all_targets && !is_cheap) return std::nullopt;
   const Reach best = std::max(as_usual, reach_of(start_with(others.back())));
   if (best == Reach::nothing) return start_with(others.back());
-  const auto found = std::ranges::partition_point(
-      others, [&](const Paced& one) { return reach_of(start_with(one)) < best; });
+  const auto found = std::partition_point(others.begin(), others.end(), [&](const Paced& one) {
+    return reach_of(start_with(one)) < best;
+  });
   if (found == others.end() || (as_usual == best && found->interval_s < usual_s))
     return std::nullopt;
   return start_with(*found);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "flatline/base/text.hpp"
 #include "flatline/study/chain.hpp"
@@ -204,8 +205,8 @@ NamedValue named_value(const systems::System& system, const std::string& setting
   const bool names_unit = setting.find("econds") != std::string::npos && number.value() < 1000;
   if (setting != system.dial().name || !std::holds_alternative<Duration>(dial) || names_unit)
     return plainly(setting, text);
-  return {setting, text,
-          size_of(dial) == number.value() ? text + " s" : fmt::format("{} ({})", text, said(dial))};
+  const bool is_in_seconds = std::get<Duration>(dial).ns == std::llround(number.value() * 1e9);
+  return {setting, text, is_in_seconds ? text + " s" : fmt::format("{} ({})", text, said(dial))};
 }
 
 Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
