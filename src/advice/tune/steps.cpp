@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "flatline/base/text.hpp"
 #include "flatline/study/chain.hpp"
@@ -23,6 +24,12 @@ void watch_as(const systems::System& system, const scenario::Scenario& own,
   if (!scenario.team) {
     scenario.push.interval = own.push.interval;
     if (own.world.reconnect) scenario.world.reconnect = own.world.reconnect;
+    if (auto* pull = std::get_if<protocol::PullSettings>(&scenario.watch)) {
+      const auto& wanted = std::get<protocol::PullSettings>(own.watch);
+      pull->interval = wanted.interval;
+      pull->fall = wanted.fall;
+      scenario.push.asks->timeout = pull->asks.timeout = wanted.asks.timeout;
+    }
     return;
   }
   auto document = value_or_fail(
@@ -135,6 +142,9 @@ std::pair<Site, Line> Step::placed() const {
   std::pair<Site, Line> out{*site, {}};
   for (Met& met : out.first.worlds) watch_as(system, own, met.world.scenario);
   out.second.judged = own.detectors.front();
+  // The scenario of a record has heartbeats, also where the product pings.
+  if (own.push.asks && !out.first.scenario().push.asks)
+    out.second.judged.info = system.dial().judge;
   if (own.team) {
     // The dial of a protocol tells how long its members need to settle, and to notice a crash.
     out.second.judged.info = system.dial().judge;
@@ -198,8 +208,8 @@ NamedValue named_value(const systems::System& system, const std::string& setting
   const bool names_unit = setting.find("econds") != std::string::npos && number.value() < 1000;
   if (setting != system.dial().name || !std::holds_alternative<Duration>(dial) || names_unit)
     return plainly(setting, text);
-  return {setting, text,
-          size_of(dial) == number.value() ? text + " s" : fmt::format("{} ({})", text, said(dial))};
+  const bool is_in_seconds = std::get<Duration>(dial).ns == std::llround(number.value() * 1e9);
+  return {setting, text, is_in_seconds ? text + " s" : fmt::format("{} ({})", text, said(dial))};
 }
 
 Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
@@ -222,7 +232,7 @@ Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
     is_default = is_default && (is_dial || !is_turned || one.value == one.usual);
   }
   // A value that only follows from another setting of the user is no default either.
-  if (const auto plain = systems::System::find(system.name());
+  if (const auto plain = systems::System::find(system.argument());
       plain.ok() && !system.shipped() && !system.has("version"))
     is_default = is_default && plain.value().usual_dial_value() == system.usual_dial_value();
   for (const systems::System::Default& one : system.dial_defaults()) {
