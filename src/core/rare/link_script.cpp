@@ -67,8 +67,7 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration ever
     loss = bursts.loss_good;
     loss_in_burst = bursts.loss_bad;
     shares_bursts = !bursts.shared.empty() && all > 1;
-    // Over tcp an attempt also fails by its acknowledgement, which the chain's filter cannot see.
-    if (!bursts.laws && !shares_bursts && law.transport != world::Transport::tcp) {
+    if (!bursts.laws && !shares_bursts) {
       const double good_s = bursts.good_mean.seconds(), bad_s = bursts.bad_mean.seconds();
       chain = Chain{bad_s / (good_s + bad_s), 1 / good_s + 1 / bad_s};
     }
@@ -112,6 +111,7 @@ void LinkScript::begin(std::size_t episode) {
   was_lost_ = false;
   was_in_burst_ = is_in_burst(last_);
   chance_of_burst_ = was_in_burst_ ? 1 : 0;
+  if (acknowledgements_ != nullptr) acknowledgements_->begin(episode);
 }
 
 bool LinkScript::is_in_burst(SimInstant t) const {
@@ -119,6 +119,7 @@ bool LinkScript::is_in_burst(SimInstant t) const {
          (std::upper_bound(changes_->begin(), changes_->end(), t) - changes_->begin()) % 2 == 1;
 }
 
+// Also moves the chance of a burst on to `sent`.
 double LinkScript::loss_at(SimInstant sent, bool in_burst) {
   if (!link_->chain) return in_burst ? link_->loss_in_burst : link_->loss;
   const auto [share_bad, forgets_per_s] = *link_->chain;
@@ -127,19 +128,33 @@ double LinkScript::loss_at(SimInstant sent, bool in_burst) {
   return chance_of_burst_ * link_->loss_in_burst + (1 - chance_of_burst_) * link_->loss;
 }
 
+bool LinkScript::is_burst_likely() const {
+  return link_->chain && chance_of_burst_ >= kLikelyBurst + link_->chain->share_bad;
+}
+
+// For a link of acknowledgements. They may be sent ahead of the next message, so `t` may lie before
+// the last one.
+double LinkScript::loss_of_acknowledgement(SimInstant t) {
+  t = std::max(t, last_);
+  const double loss = loss_at(t, is_in_burst(t));
+  last_ = t;
+  return loss;
+}
+
 // Losses do most harm right after a silence, and before a burst is over.
 LinkScript::Moment LinkScript::moment_at(SimInstant sent, bool in_burst) {
   const double interval_s = link_->interval.seconds();
   Moment moment{loss_at(sent, in_burst)};
+  bool suspects_burst = is_burst_likely();
   if (acknowledgements_ != nullptr) {
-    const ForcedLink& back = *acknowledgements_->link_;
-    moment.ack_loss = acknowledgements_->is_in_burst(sent) ? back.loss_in_burst : back.loss;
+    moment.ack_loss = acknowledgements_->loss_of_acknowledgement(sent);
+    suspects_burst = suspects_burst || acknowledgements_->is_burst_likely();
   }
   moment.failure = moment.loss + (1 - moment.loss) * moment.ack_loss;
   if ((sent - last_).seconds() > kSilence * interval_s) moment.start_of_all = kStartAfterTrouble;
   if (!link_->chain && in_burst && !was_in_burst_)
     (link_->shares_bursts ? moment.start_of_all : moment.start_of_own) = kStartAfterTrouble;
-  if (link_->chain && chance_of_burst_ >= kLikelyBurst + link_->chain->share_bad)
+  if (link_->chain && suspects_burst)
     moment.start_of_own =
         std::min(kStartAfterTrouble, 2 * interval_s * link_->chain->forgets_per_s);
   // Where troubles are frequent, a forced run must not always follow the first of them.
@@ -218,6 +233,7 @@ double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& mom
       now.of[kLosing] += chance * next.losing / moment.failure;
       now.of[kLosingFew] += chance * next.few / moment.failure;
     } else if (moment.ack_loss > 0) {
+      now.of[kLosingFew] += chance * next.few * moment.ack_loss / moment.failure;
       now.of[kLosing] += chance * next.losing * moment.ack_loss / moment.failure;
     }
     const double each =
@@ -239,11 +255,15 @@ bool LinkScript::loses(const Moment& moment) {
 }
 
 // The state does not change between a message and its acknowledgement.
-std::optional<world::Transmission> LinkScript::decide_acknowledgement(SimInstant at, double loss) {
-  if (loss == 0 || at.ns < 0 || run_->episodes->at(at) != episode_) return std::nullopt;
-  const bool is_lost = state_ == kLosing || draws_.uniform() < loss;
+std::optional<world::Transmission> LinkScript::decide_acknowledgement(SimInstant at) {
+  if (at.ns < 0 || run_->episodes->at(at) != episode_) return std::nullopt;
+  const double loss = acknowledgements_->loss_of_acknowledgement(at);
+  if (loss == 0) return world::Transmission{};
+  const bool is_lost = state_ == kLosing || state_ == kLosingFew || draws_.uniform() < loss;
+  acknowledgements_->learn(loss, is_lost);
   const auto update = [&](Belief& belief) {
-    belief.of[kLosing] *= is_lost ? 1 / loss : 0;
+    for (const std::size_t losing : {kLosing, kLosingFew})
+      belief.of[losing] *= is_lost ? 1 / loss : 0;
     double sum = 0;
     for (std::size_t i = 0; i < belief.used; ++i) sum += belief.of[i];
     for (std::size_t i = 0; i < belief.used; ++i) belief.of[i] /= sum;
@@ -256,8 +276,7 @@ std::optional<world::Transmission> LinkScript::decide_acknowledgement(SimInstant
 // Each packet of a connection is a message of its own here, so `at` is `sent`.
 std::optional<world::Transmission> LinkScript::transmit(SimInstant sent, SimInstant /*at*/,
                                                         bool in_burst) {
-  if (messages_ != nullptr)
-    return messages_->decide_acknowledgement(sent, in_burst ? link_->loss_in_burst : link_->loss);
+  if (messages_ != nullptr) return messages_->decide_acknowledgement(sent);
   const std::size_t episode = run_->episodes->at(std::max(sent, SimInstant{}));
   if (sent < run_->episodes->window_begin(episode)) return std::nullopt;
   if (episode != episode_) begin(episode);

@@ -111,8 +111,10 @@ class LinkScript final : public world::LinkSteering {
   void begin(std::size_t episode);
   [[nodiscard]] bool is_in_burst(SimInstant t) const;
   double loss_at(SimInstant sent, bool in_burst);
+  [[nodiscard]] bool is_burst_likely() const;
+  double loss_of_acknowledgement(SimInstant t);
   bool loses(const Moment& moment);
-  std::optional<world::Transmission> decide_acknowledgement(SimInstant at, double loss);
+  std::optional<world::Transmission> decide_acknowledgement(SimInstant at);
   Moment moment_at(SimInstant sent, bool in_burst);
   void learn(double loss, bool is_lost);
   [[nodiscard]] Next next_from(std::size_t state, LinkForcing forcing, const Moment& moment) const;
