@@ -67,14 +67,17 @@ double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
 }
 
 // How long a trouble that is cut off at the end of an episode can still have an effect.
-double rest_s(const world::Model& model, double active_s) {
+double rest_s(const world::Model& model, double active_s, Duration interval) {
   constexpr double kCorrelationTimes = 6;
+  // A round trip of a minute raises the timeout of tcp for this many messages.
+  constexpr double kRoundTripsRemembered = 64;
   double rest = kCorrelationTimes * correlation_s(model);
   Duration backoff = world::Tcp{}.longest_timeout;
   for_each_rule(model, [&](const world::LinkRule& rule) {
     if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
   });
-  if (has_tcp(model)) rest += std::min(backoff.seconds(), active_s);
+  if (has_tcp(model))
+    rest += std::min(backoff.seconds(), active_s) + kRoundTripsRemembered * interval.seconds();
   for (const world::Overload& overload : model.faults.overloads)
     rest += active_s * overload.growth / overload.drain;
   if (model.reconnect) rest += longest_s(model.reconnect->takes);
@@ -92,7 +95,7 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
   out.lead = time_of(lead_s);
   out.slot = time_of(kSlotInLeads * lead_s);
   out.past = time_of(past_s);
-  out.rest = time_of(rest_s(scenario.world, past_s + out.window().seconds()));
+  out.rest = time_of(rest_s(scenario.world, past_s + out.window().seconds(), interval));
   out.past += interval - Duration{out.length().ns % interval.ns} +
               time_of(kGoldenPart * interval.seconds());
   const double beats = out.length().seconds() / interval.seconds() *
@@ -180,7 +183,8 @@ std::vector<Group> groups_of(const Scenario& steady, const std::vector<SenderCla
   };
   const double interval_s = steady.push.interval.seconds();
   const double lingering = lingering_s(steady);
-  // A connection may back off for as long as the silence before that silence begins.
+  // Over tcp, a retry may end one silence and begin the next. So the losses behind a false alarm
+  // can begin a whole silence earlier.
   const double silences = has_tcp(steady.world) ? 2 : 1;
   const std::vector<Duration> patience = patience_of(steady, classes, settings);
   std::map<std::pair<int, int>, Needs> by_steps;
