@@ -70,6 +70,11 @@ std::string difference_in(Context& context, const Spot& root) {
       return "they are spread over the places " + in_quotes(name) + ", so they are not alike";
   }
   if (zones && reaches(zones.find("of"))) return "each has a zone of its own";
+  const Spot clocks = root.find("clocks");
+  for (std::size_t i = 0; clocks && i < clocks.node->members.size(); ++i) {
+    if (clocks.at(i).find("drift_spread_ppm") && reaches(clocks.at(i).find("nodes")))
+      return "\"drift_spread_ppm\" gives each a clock of its own for the whole run";
+  }
   for (const Spot& entry : set_crashes_in(root)) {
     const Spot crash = entry.find("crash");
     if (crash.find("stagger") && reaches(crash.find("nodes")))

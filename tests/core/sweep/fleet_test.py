@@ -105,6 +105,7 @@ class Fleet(FleetTest):
                 "share a queue": {"link": queue},
                 'places "rack"': {"places": {"rack": {"of": "phone", "size": 50}}},
                 "stagger": {"faults": [{"crash": crash}]},
+                "a clock of its own": {"clocks": [{"nodes": "phone", "drift_spread_ppm": 100}]},
                 "single nodes": {"watch": {"push": {**push, "from": ["phone", "phone/0"]}}}}.items():
             self.refuse(3, ["run", self.write("s.json", fleet(100, sample_nodes=10, **changes))],
                         "/sample_nodes", "cannot be sampled", cause)
