@@ -1,5 +1,6 @@
 #include "detect/ping_counter.hpp"
 
+#include <algorithm>
 #include <array>
 
 #include "detect/family_of.hpp"
@@ -11,8 +12,9 @@ Entry health_check_entry();
 
 namespace {
 
-// One late answer is enough, and one timely answer brings trust back. All waits share this
-// estimator, because `interval` and `timeout` only shift its deadline.
+// One late answer is a false alarm. Trust returns when no ping is overdue, as if the node had
+// connected again. All waits share this estimator: `interval` and `timeout` only shift its
+// deadline.
 class PingAndWait {
  public:
   explicit PingAndWait(const SettingReader& /*setting*/) {}
@@ -46,6 +48,11 @@ class LateAnswers {
     }
     asked_ = answer.sent_at + interval_;
     if (is_up_) deadline_ = asked_ + cycle_ * (fall_ - 1 - failures_) + wait_;
+  }
+  // The monitor wakes, and finds the next answer in its socket.
+  void looked(LocalInstant now) {
+    asked_ = LocalInstant::never();
+    if (is_up_) deadline_ = std::max(deadline_, now);
   }
   // A node that has restarted does not answer the pings of its former process.
   void reset() { asked_ = LocalInstant::never(); }

@@ -3,7 +3,8 @@
 // the answers exactly. Its parameters are those of health_check, whose name it bears in tables.
 //
 // An answer counts as a heartbeat. Its `sent_at` lies one interval before the next ping, on the
-// monitor's clock.
+// monitor's clock. Family::looked() says that the next answer waited for a stalled monitor, and so
+// is not late.
 
 #include <cstdint>
 
@@ -12,7 +13,7 @@
 namespace flatline::detect {
 
 /// The counter for a monitor that gives up after `fall` late answers, and trusts after `rise`
-/// timely ones. It is not among detectors(), but make_family() takes it.
+/// answers. It is not among detectors(), but make_family() takes it.
 const DetectorInfo& ping_counter(std::int64_t fall, std::int64_t rise);
 
 struct Entry;

@@ -273,7 +273,7 @@ std::optional<world::Transmission> LinkScript::decide_acknowledgement(SimInstant
   return world::Transmission{is_lost};
 }
 
-// Each packet of a connection is a message of its own here, so `at` is `sent`.
+// A link reports a retransmission like any other packet, so both instants are always the same.
 std::optional<world::Transmission> LinkScript::transmit(SimInstant sent, SimInstant /*at*/,
                                                         bool in_burst) {
   if (messages_ != nullptr) return messages_->decide_acknowledgement(sent);

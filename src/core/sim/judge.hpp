@@ -110,6 +110,13 @@ class Judge {
       verdicts.families[f]->observe(shown(f, now), observation);
   }
 
+  /// Tells the counters of pings that the next answer has waited for the monitor to wake.
+  void excuse_answer(Verdicts& verdicts, SimInstant now) const {
+    for (std::size_t f = 0; f < verdicts.families.size(); ++f) {
+      if (panel_->counts_pings(f)) verdicts.families[f]->looked(shown(f, now));
+    }
+  }
+
   // Many heartbeats at once, of the incarnation that is watched, in judge_run.cpp. Curve by curve,
   // the caller passes over those where all rows trust and goes on trusting, and asks for the others
   // one by one.

@@ -92,6 +92,12 @@ class PairAccount {
   /// The monitor's program hands over an observation at `now`.
   void observe(SimInstant now, const detect::Observation& observation);
 
+  /// The next observation is an answer that has waited for the monitor to wake.
+  void excuse_answer(SimInstant now) {
+    settle(now);
+    judge_.excuse_answer(verdicts_, now);
+  }
+
   /// Whether gather_at_once() may be used, until something else is told.
   [[nodiscard]] bool may_gather_at_once() const {
     return books_->gathers() && can_run() && log_.flights.empty();

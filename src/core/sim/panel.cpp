@@ -4,6 +4,8 @@
 #include <array>
 #include <numeric>
 
+#include "detect/ping_counter.hpp"
+
 namespace flatline::sim {
 namespace {
 
@@ -188,6 +190,10 @@ qos::Tally Panel::make_tally(std::size_t batches, std::size_t nodes, std::size_t
 bool Panel::needs_draws() const {
   return std::any_of(groups_.begin(), groups_.end(),
                      [](const Group& group) { return group.info->needs_draws; });
+}
+
+bool Panel::counts_pings(std::size_t family) const {
+  return detect::ping_counter_entry(*groups_[family].info) != nullptr;
 }
 
 bool Panel::has_guards() const {

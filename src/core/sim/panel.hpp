@@ -68,6 +68,8 @@ class Panel {
   static constexpr std::uint32_t kNotShared = UINT32_MAX;
   /// Whether a detector draws at random, and whether a row has a guard.
   [[nodiscard]] bool needs_draws() const;
+  /// Whether the family is that of a monitor that pings over a connection.
+  [[nodiscard]] bool counts_pings(std::size_t family) const;
   [[nodiscard]] bool has_guards() const;
   /// How far back any of the detectors looks; empty if one needs every heartbeat.
   [[nodiscard]] const std::optional<detect::Recall>& recall() const { return recall_; }

@@ -299,6 +299,8 @@ void PingPair::read_answers(SimInstant now) {
 // again. Its time stamp tells the counter when the next ping leaves (detect/ping_counter.hpp).
 void PingPair::take_in(const Ping& answered, LocalInstant next_ping, SimInstant now) {
   const LocalInstant stamp = next_ping - push_->interval;
+  if (answered.answer_arrived != now) [[unlikely]]
+    account_->excuse_answer(now);
   account_->in_flight(
       {answered.answer_left, stamp, answered.answer_arrived, answered.number, incarnation_});
   account_->sent(answered.answer_left, true);

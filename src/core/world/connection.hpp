@@ -141,7 +141,8 @@ class Connection {
   // Timers run only during a recovery. So a packet that is merely late is not sent again.
   bool is_recovering_ = false;
   bool is_silent_ = false, skips_queue_ = false;
-  bool numbers_messages_ = false;  // the writer does, so the other packets are out of sequence
+  // End 0 gives write() a number for each message. Its other packets are then out of sequence.
+  bool numbers_messages_ = false;
   Fate setback_ = Fate::delivered;
   SimInstant first_cut_ = SimInstant::never();
 };

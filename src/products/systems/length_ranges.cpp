@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "flatline/base/text.hpp"
+#include "flatline/scenario/node.hpp"
 #include "scenario/time_range.hpp"
 
 namespace flatline::systems {

@@ -46,6 +46,12 @@ class Connections(ProgramTest):
         for way in ("on_grid", "after_reply"):
             self.assertEqual(self.mistakes(pings(next=way, faults=[stall("monitor", "95s", "1m")])), [0])
 
+    def test_an_answer_that_waits_for_a_stalled_monitor_is_in_time(self):
+        for way in ("on_grid", "after_reply"):
+            scenario = pings(next=way, link={**LINK, "delay": "1s"}, rise=2, faults=[
+                {"stall": {"nodes": "monitor", "mean_time_between": "1m", "length": "1m"}}])
+            self.assertEqual(self.mistakes(scenario, "--axis", "fall=1,3"), [0, 0])
+
     def test_checks_fail_only_in_a_row(self):
         late = [stall("worker", f"{at}s", "6s") for at in (99, 109, 129, 139, 149)]
         self.assertEqual(self.mistakes(pings(faults=late), "--axis", "fall=1,2,3,4"), [5, 2, 1, 0])
