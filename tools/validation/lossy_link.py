@@ -147,9 +147,8 @@ def compare(page: Any, lab: Any) -> None:
                 for link in links for one in link.silences
                 if (one.row["kind"], one.row["interval_s"]) == ("tcp", 1)])
     page.heading("Where the model stops agreeing", 3)
-    page.text("- With several heartbeats within one retransmission timeout, flatline has too few false alarms.\n"
-              "- With pings seconds apart at 25 % loss, it has too many. Lost acknowledgements raise the timeout "
-              "there. Linux then sends its tail loss probe before the timeout, and flatline does not.")
+    page.text("With several heartbeats within one retransmission timeout, flatline has too few false alarms. The "
+              "cause is not known; flatline has no congestion window, for one thing.")
     page.text("These are all rates that do not agree:")
     page.table(head, [line for link in links for line in rate_lines(link, lambda rate: not rate.agrees())])
     page.text("The trials had no loss above 25 %, no bursts of loss, no full queues and no other traffic on the "

@@ -27,7 +27,7 @@ constexpr std::array kQuantiles{
     Quantile{"p99.9", "detection_time_p999_s"}, Quantile{"p999", "detection_time_p999_s"},
     Quantile{"max", "detection_time_max_s"}};
 
-constexpr const char* kShape =
+constexpr const char* kFormOfTarget =
     "\"detection_time p99 <= 30s\" or \"false_alarms <= 1 per node-month\"";
 
 Problem problem(std::string message, std::string expected, std::string nearest = {}) {
@@ -106,7 +106,7 @@ Result<Target> rate_target(std::string_view text) {
 
 Result<Target> target_of(std::string_view text) {
   const std::size_t sign = text.find("<=");
-  if (sign == std::string_view::npos) return problem(quoted(text) + " is no target", kShape);
+  if (sign == std::string_view::npos) return problem(quoted(text) + " is no target", kFormOfTarget);
   const std::string_view what = trimmed(text.substr(0, sign));
   const std::string_view bound = trimmed(text.substr(sign + 2));
   const std::string_view name = what.substr(0, what.find(' '));
@@ -120,7 +120,7 @@ Result<Target> target_of(std::string_view text) {
     }
     return target;
   }
-  return problem(quoted(what) + " is nothing that a target bounds", kShape,
+  return problem(quoted(what) + " is nothing that a target bounds", kFormOfTarget,
                  nearest_of(name, {kDetection, kFalseAlarms}));
 }
 
