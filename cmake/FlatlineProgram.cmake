@@ -11,7 +11,7 @@ foreach(topic IN ITEMS scenario detectors protocols measures)
 endforeach()
 file(GLOB system_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/systems/*.json)
 foreach(file IN LISTS system_files)
-  get_filename_component(name ${file} NAME_WE)
+  get_filename_component(name ${file} NAME_WLE)
   list(APPEND pages COMMAND flatline explain system ${name} --format markdown > ${manual}/docs/reference/systems/${name}.md)
 endforeach()
 add_custom_command(
