@@ -73,6 +73,13 @@ bool is_unsteady(const world::Model& model, Duration interval) {
   return holds(model.default_link) || std::any_of(model.links.begin(), model.links.end(), holds);
 }
 
+bool has_tcp(const world::Model& model) {
+  const auto is_tcp = [](const world::LinkRule& link) {
+    return link.transport == world::Transport::tcp;
+  };
+  return is_tcp(model.default_link) || std::any_of(model.links.begin(), model.links.end(), is_tcp);
+}
+
 // The first length of the frequent part, summed over all watched nodes.
 double first_seconds(const Scenario& scenario) {
   double cycle_s = 0;
@@ -192,13 +199,14 @@ Duration TrialWorld::longer(double times) const {
 }
 
 double TrialWorld::cost() const {
-  constexpr double kBegin = 200, kOfSetting = 40, kOfMember = 20;
+  constexpr double kBegin = 200, kOfSetting = 40, kOfMember = 20, kOverTcp = 10;
   const scenario::Scenario& scenario = world.scenario;
   const double beats = (world.warm_up + lasts).seconds() / scenario.push.interval.seconds();
-  const double each =
-      scenario.team
-          ? kOfMember * static_cast<double>(scenario.team->members.size())
-          : static_cast<double>(watched_at_once(scenario) * scenario.push.most_monitors());
+  // Over tcp no calm time is skipped, and each heartbeat has an acknowledgement.
+  const double of_beat = has_tcp(scenario.world) ? kOverTcp : 1;
+  const double each = scenario.team ? kOfMember * static_cast<double>(scenario.team->members.size())
+                                    : of_beat * static_cast<double>(watched_at_once(scenario) *
+                                                                    scenario.push.most_monitors());
   return kBegin + kOfSetting * static_cast<double>(world.cells.size()) + beats * each * weight;
 }
 
