@@ -122,7 +122,12 @@ void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::En
     const sweep::World world = plan.world(index);
     std::cout << "world " << index++ << ":";
     for (std::size_t i = 0; i < world.values.size(); ++i) {
-      print_as("table", " " + plan.world_axes[i] + "=" + world.values[i]);
+      // The waits of pings share a world.
+      const auto differs = [&](const sweep::Cell& cell) {
+        return !cell.values.empty() && cell.values[i] != world.values[i];
+      };
+      if (std::ranges::none_of(world.cells, differs))
+        print_as("table", " " + plan.world_axes[i] + "=" + world.values[i]);
     }
     std::cout << " cells " << outline.first_cell << ".." << outline.first_cell + outline.cells - 1
               << ", warm-up " << format_duration(world.warm_up) << ", "

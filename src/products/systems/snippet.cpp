@@ -55,14 +55,14 @@ std::vector<Lines> System::lines_to_paste(const std::vector<std::string>& commen
   for (const Snippet& snippet : product_->snippets) {
     bool has_news = false;
     const auto value_of_setting = [&](const std::string& name) -> Piece {
-      constexpr std::string_view kInSeconds = " in s";
-      const bool in_seconds = name.ends_with(kInSeconds);
-      const auto place =
-          product_->place_of(name.substr(0, name.size() - (in_seconds ? kInSeconds.size() : 0)));
+      const std::optional<Unit> unit = name.ends_with(" in s")    ? std::optional(Unit::s)
+                                       : name.ends_with(" in ms") ? std::optional(Unit::ms)
+                                                                  : std::nullopt;
+      const auto place = product_->place_of(unit ? name.substr(0, name.rfind(" in ")) : name);
       if (!place) return {name == "name" ? called_ : "{" + name + "}", false, false};
       const double amount = settings.granted(*place);
-      const std::string value = in_seconds ? format_number(amount / step_of(Unit::s))
-                                           : format_amount(product_->facts[*place], amount);
+      const std::string value = unit ? format_number(amount / step_of(*unit))
+                                     : format_amount(product_->facts[*place], amount);
       // The profile names the block of the other settings, so it never decides alone what is shown.
       if (place == product_->profile) return {value, false, false};
       has_news = has_news || is_wanted(snippet, *place);

@@ -274,7 +274,7 @@ std::vector<Parameter> System::parameters() const {
     for (const Snippet& snippet : product_->snippets) {
       for (const std::string& part : snippet.parts)
         has_line = has_line || part.find("{" + fact.name + "}") != std::string::npos ||
-                   part.find("{" + fact.name + " in s}") != std::string::npos;
+                   part.find("{" + fact.name + " in ") != std::string::npos;
     }
     out.push_back({fact.name, format_amount(fact, settings.granted(i)),
                    format_amount(fact, settings.usual(i)), settings.range(i), fact.meaning,
