@@ -123,7 +123,7 @@ SimInstant PairAccount::settle_view(SimInstant until) {
   if (!both_work()) return until;
   if (!log_.flights.empty())
     return std::min(until, has_seen_ ? heard_.sent : log_.flights.oldest_sent());
-  if (!has_seen_) return until;
+  if (!has_seen_) return std::min(until, unread_since_);
   // Nothing that was sent is still to come, perhaps for long: when a crash up to now would be
   // noticed is known.
   const SimInstant known = std::min(until, last_sent_);

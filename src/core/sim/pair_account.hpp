@@ -92,6 +92,9 @@ class PairAccount {
   /// The monitor's program hands over an observation at `now`.
   void observe(SimInstant now, const detect::Observation& observation);
 
+  /// Answers are told only when they are read. The oldest unread one left at `at` or later;
+  /// never() on a new connection.
+  void unread_since(SimInstant at) { unread_since_ = at; }
   /// The next observation is an answer that has waited for the monitor to wake.
   void excuse_answer(SimInstant now) {
     settle(now);
@@ -233,6 +236,7 @@ class PairAccount {
   SeqNo newest_seq_{-1};   // the highest number seen of a process
   // When the process sent its last heartbeat, seen or not.
   SimInstant last_sent_ = SimInstant::before_all();
+  SimInstant unread_since_ = SimInstant::never();
 
   // Heartbeats that came in order and are judged later, together. Whatever else happens to the pair
   // has them judged first.

@@ -162,6 +162,7 @@ void PingPair::connect(SimInstant now, bool is_first) {
   connection_.restart();
   pings_.clear();
   answered_ = arrived_ = 0;
+  account_->unread_since(SimInstant::never());
   for (Host* const host : {&node_, &monitor_}) {
     host->unread = 0;
     host->reads_at = SimInstant::never();
@@ -263,6 +264,7 @@ SimInstant PingPair::served_from(SimInstant t) {
 void PingPair::answer(SimInstant now) {
   node_.reads_at = SimInstant::never();
   gray_failures_.forget_before(now);
+  if (answered_ == 0) account_->unread_since(now);
   for (std::int64_t i = 0; i < node_.unread; ++i) {
     Ping& asked = pings_.begin()[answered_++];
     asked.answered = now;

@@ -127,8 +127,8 @@ class Third(ProgramTest):
         self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
         before, kept, now = ((self.folder / folder / "cells.csv").read_text().splitlines()
                              for folder in ("finished", "half-done/earlier-3", "new"))
-        self.assertEqual(kept, before[:len(kept)])
-        self.assertGreater(len(kept), 3)
+        # The shard had finished the first and the last of six worlds. Today there are only two.
+        self.assertEqual(kept, [before[0], before[1], before[6]])
         self.assertEqual((now[0], len(now)), (before[0], len(before)))
         self.succeed("report", "half-done/earlier-3")
 

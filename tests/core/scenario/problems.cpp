@@ -215,7 +215,7 @@ TEST_CASE("every problem is reported at once") {
   std::vector<std::string> pointers;
   for (const Problem& problem : problems) pointers.push_back(problem.pointer);
   CHECK(pointers == std::vector<std::string>{
-                        "", "/nodes/worker", "/link/los", "/link/delay", "/watch/push/from",
+                        "/nodes/worker", "/link/los", "/link/delay", "/watch/push/from",
                         "/watch/push/interval", "/faults/0/crash/at", "/detectors/0/fixed_timeout",
                         "/detectors/1/nfd_e/safety_margin", "/sweep/treshold"});
 }

@@ -78,6 +78,9 @@ class EarlierFiles(ProductTest):
                      f"begun/{name}", "--shard", "2/2"]
             self.refuse(4, [*sweep, "--set", "machines=calm", "-q"], "another plan")
             self.assertIn("assumed other faults", " ".join(self.succeed(*sweep).err.split()))
+            # The folder is of an earlier edition, so its first shard begins again, with the same faults.
+            self.refuse(5, ["merge", f"begun/{name}"], "--shard 1/2")
+            self.assertIn("assumed other faults", " ".join(self.succeed(*sweep[:-1], "1/2").err.split()))
             self.succeed("merge", f"begun/{name}")
 
 
