@@ -49,10 +49,10 @@ def losses(page: Any, flatline: str) -> None:
                [[label(case), f"{100 * case['amount']:g} %",
                  f"{case['disconnects'] / case['hours']:.3g} ({case['disconnects']})",
                  f"{real.disconnects_an_hour(flatline, case):.3g}"] for case in real.cases("loss")])
-    page.text("**At 25 % loss, flatline has far too many disconnects for ping and wait.** A real verdict closes the "
-              "connection, and a new one starts with a short retransmission timeout. flatline keeps the old "
-              "connection, whose timeout has grown, so one false alarm leads to the next. The late "
-              "[tail loss probe](#where-the-model-stops-agreeing) adds to that.")
+    page.text("**At 25 % loss, flatline has too many disconnects for ping and wait:** six times as many at Socket.IO's "
+              "defaults. A real verdict closes the connection, and a new one starts with a short retransmission "
+              "timeout. flatline keeps the old connection, whose timeout has grown, so one false alarm leads to the "
+              "next.")
 
 
 def compare(page: Any, lab: Any) -> None:
