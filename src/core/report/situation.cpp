@@ -59,7 +59,7 @@ std::vector<const Json*> link_rules_in(const Json& scenario) {
 
 // "tcp" or "udp"; empty if the links differ.
 std::string transport_in(const Json& scenario) {
-  const std::string usual = text_of(member_of(scenario, "link"), "transport");
+  std::string usual = text_of(member_of(scenario, "link"), "transport");
   for (const Json* rule : link_rules_in(scenario)) {
     if (rule->contains("transport") && text_of(*rule, "transport") != usual) return "";
   }

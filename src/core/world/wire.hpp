@@ -34,8 +34,8 @@ class Wire {
   Wire(LinkParts parts, const random::StreamFactory& streams, SimInstant begin);
 
   struct Outcome {
-    SimInstant arrival;  ///< never() if the packet is lost.
-    Fate fate;           ///< `held`: it arrives, but a hold-up made it late.
+    SimInstant arrival{};         ///< never() if the packet is lost.
+    Fate fate = Fate::delivered;  ///< `held`: it arrives, but a hold-up made it late.
   };
   /// Sends packet `index`. Consecutive numbers are fastest. REQUIRES: `t` never goes back.
   Outcome carry(SimInstant t, std::uint64_t index, std::int64_t bytes) {
