@@ -9,9 +9,8 @@
 #include "grid_sweep.hpp"
 #include "timing.hpp"
 
+namespace flatline::bench {
 namespace {
-
-using namespace flatline::bench;
 
 double baseline_ns(int round) {
   constexpr int kWorkers = 100;
@@ -41,6 +40,7 @@ void run_rounds(int rounds, const char* program) {
 }
 
 }  // namespace
+}  // namespace flatline::bench
 
 int main(int argc, char** argv) {
   const int rounds = argc > 1 ? std::atoi(argv[1]) : 5;
@@ -49,7 +49,7 @@ int main(int argc, char** argv) {
     return 2;
   }
   try {
-    run_rounds(rounds, argc > 2 ? argv[2] : FLATLINE_PROGRAM);
+    flatline::bench::run_rounds(rounds, argc > 2 ? argv[2] : FLATLINE_PROGRAM);
   } catch (const std::exception& error) {
     std::fprintf(stderr, "bench_pings: %s\n", error.what());
     return 1;

@@ -145,7 +145,8 @@ void Planner::for_each_own_cell(const World& world, const Choice& world_choice, 
       for (std::size_t i = 0; i < axes_.size(); ++i) {
         if (affects[i]) write(entry, d, axes_[i].places, axes_[i].axis.values[choice[i]], problems);
       }
-      use({d, entry});
+      const sim::JudgedSetting& judged = entry;
+      use({d, judged});
     });
   }
 }
