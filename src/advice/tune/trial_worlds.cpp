@@ -10,6 +10,7 @@
 #include "tune/analytic_bound.hpp"
 #include "tune/occurrences.hpp"
 #include "tune/random_faults.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -71,13 +72,6 @@ bool is_unsteady(const world::Model& model, Duration interval) {
     return link.queue || (link.loss && loses(*link.loss)) || (link.delay && is_late(*link.delay));
   };
   return holds(model.default_link) || std::any_of(model.links.begin(), model.links.end(), holds);
-}
-
-bool has_tcp(const world::Model& model) {
-  const auto is_tcp = [](const world::LinkRule& link) {
-    return link.transport == world::Transport::tcp;
-  };
-  return is_tcp(model.default_link) || std::any_of(model.links.begin(), model.links.end(), is_tcp);
 }
 
 // The first length of the frequent part, summed over all watched nodes.

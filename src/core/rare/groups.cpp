@@ -6,6 +6,7 @@
 
 #include "flatline/sim/run.hpp"
 #include "rare/tails.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -24,14 +25,6 @@ template <typename Use>
 void for_each_rule(const world::Model& model, const Use& use) {
   use(model.default_link);
   for (const world::LinkRule& rule : model.links) use(rule);
-}
-
-bool has_tcp(const world::Model& model) {
-  bool found = false;
-  for_each_rule(model, [&](const world::LinkRule& rule) {
-    found = found || rule.transport == world::Transport::tcp;
-  });
-  return found;
 }
 
 // A length that only one sample in 10,000 exceeds, in seconds.

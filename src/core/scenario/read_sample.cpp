@@ -7,6 +7,7 @@
 
 #include "scenario/node_sample.hpp"
 #include "scenario/reader.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -46,10 +47,7 @@ std::string coupling_in(const Scenario& scenario, const Node& root) {
   for (const NodeId node : scenario.push.from) {
     if (watches[node.value]) return model.cluster.name(node) + " is watched and is a monitor too";
   }
-  const auto shares = [](const world::LinkRule& rule) {
-    return rule.queue && rule.queue->bytes_per_second > 0 && !rule.queue->shared.empty();
-  };
-  if (shares(model.default_link) || std::any_of(model.links.begin(), model.links.end(), shares))
+  if (world::has_shared_queue(model))
     return "links share a queue, which the messages of all nodes fill";
   return {};
 }

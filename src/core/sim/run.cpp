@@ -9,6 +9,7 @@
 #include "sim/stop_flag.hpp"
 #include "sim/stream_engine.hpp"
 #include "sim/stream_pings.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -24,13 +25,9 @@ std::size_t part_size(const scenario::Scenario& scenario) {
 }  // namespace
 
 bool needs_events(const scenario::Scenario& scenario) {
-  const auto shares = [](const world::LinkRule& rule) {
-    return rule.queue && rule.queue->bytes_per_second > 0 && !rule.queue->shared.empty();
-  };
-  const world::Model& model = scenario.world;
   return scenario.team || (scenario.push.asks && !pings_over_connections(scenario.push)) ||
-         scenario.push.gossips || scenario.push.reports_health || shares(model.default_link) ||
-         std::any_of(model.links.begin(), model.links.end(), shares);
+         scenario.push.gossips || scenario.push.reports_health ||
+         world::has_shared_queue(scenario.world);
 }
 
 Block coupled(const scenario::Scenario& scenario, Block block) {
