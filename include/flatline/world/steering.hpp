@@ -25,6 +25,7 @@ struct Recurring {
   double cycle_s = 0;  ///< From one start to the next, on average.
   /// Generates its intervals without steering.
   std::function<IntervalSource(const random::StreamFactory&, SimInstant begin)> source;
+  std::shared_ptr<const Process> process = {};  ///< Its distributions, which `source` draws from.
 };
 
 /// The outcome of a steered transmission.

@@ -1,6 +1,7 @@
 #include "cli/core/down_to.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "cli/core/command.hpp"
@@ -98,9 +99,15 @@ void count_only(scenario::Document& document, scenario::Scenario& scenario, cons
 std::string remark_on_estimates(const std::string& folder) {
   constexpr std::size_t kBatchRows = 1000;
   std::uint64_t wide = 0, unheard = 0;
+  std::map<std::string, std::uint64_t> counted;  // by reason
   const auto count = [&](const results::Table& batch) -> Result<std::monostate> {
     for (std::size_t r = 0; r < batch.rows.size(); ++r) {
-      if (!results::cell_text(batch.at(r, "estimated")).starts_with(sweep::kNotTight)) continue;
+      const std::string mark = results::cell_text(batch.at(r, "estimated"));
+      if (!mark.starts_with(sweep::kNotTight)) continue;
+      if (const std::size_t at = mark.find(sweep::kCounted); at != std::string::npos) {
+        ++counted[mark.substr(at + sweep::kCounted.size())];
+        continue;
+      }
       // Neither the estimate nor the ordinary run had a moment in which a node was judged.
       const bool is_unheard =
           !results::cell_number(batch.at(r, "false_alarms_per_node_month_hi")) &&
@@ -111,6 +118,10 @@ std::string remark_on_estimates(const std::string& folder) {
   };
   value_or_fail(results::read_csv_lots(folder + "/cells.csv", kBatchRows, count), kInputOutput);
   std::string out;
+  for (const auto& [reason, rows] : counted)
+    out += "In " + report::plural(rows, "row") + " false alarms are only counted, because " +
+           reason + ". ";
+  if (!counted.empty()) out += "A longer duration narrows such an interval. ";
   if (unheard > 0)
     out += "In " + report::plural(unheard, "row") +
            " no heartbeat ever arrives, so false alarms have no rate. Check the loss and the "

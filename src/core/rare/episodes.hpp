@@ -5,9 +5,9 @@
 //                 |-- window --|
 //
 // No trouble strikes during the rest, so the effects of the previous episode wear off. During the
-// past, troubles come unforced and the detectors fill their windows. During the window, troubles
-// are forced. Only false alarms that begin in the slot count. The lead before it is as long as a
-// silence needs to cause a false alarm.
+// past, the detectors fill their memory. During the window, troubles and losses are forced. Only
+// false alarms that begin in the slot count. The lead before it is as long as a silence needs to
+// cause a false alarm.
 
 #include <algorithm>
 #include <cstddef>
@@ -25,7 +25,9 @@ inline Duration time_of(double seconds) {
 
 struct Episodes {
   Duration rest{}, past{}, lead{}, slot{};
-  std::size_t count = 0;  ///< Episodes in one run.
+  Duration interval{};         ///< Of the heartbeats.
+  bool is_remembered = false;  ///< Whether a detector remembers troubles that ended in the past.
+  std::size_t count = 0;       ///< Episodes in one run.
 
   [[nodiscard]] Duration window() const { return lead + slot; }
   [[nodiscard]] Duration length() const { return rest + past + window(); }

@@ -1,8 +1,13 @@
 #include "rare/fault_sources.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
-#include <tuple>
+#include <utility>
+
+#include "base/time_units.hpp"
+#include "flatline/world/clock.hpp"
+#include "flatline/world/extra_delay.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -21,6 +26,44 @@ struct SourceRecorder final : world::Steering {
 
   std::map<std::string, world::Recurring> troubles;
   std::set<std::pair<NodeId, NodeId>> links;
+};
+
+// Steers nothing either. It records when each node first sends a heartbeat or a request.
+class FirstSends final : public world::Steering {
+ public:
+  FirstSends(NodeId watched, bool asks) : watched_(watched), asks_(asks) {}
+
+  std::vector<world::Interval> intervals(const std::string&, const world::Recurring&) override {
+    return {};
+  }
+  world::LinkSteering* link(NodeId from, NodeId) override {
+    return (from == watched_) != asks_ ? &by_node_[from] : nullptr;
+  }
+
+  [[nodiscard]] std::vector<SimInstant> instants() const {
+    std::vector<SimInstant> out;
+    for (const auto& [node, sends] : by_node_) {
+      if (sends.first != SimInstant::never()) out.push_back(sends.first);
+    }
+    return out;
+  }
+
+ private:
+  struct Sends final : world::LinkSteering {
+    [[nodiscard]] SimInstant next_window(SimInstant t) const override { return t; }
+    std::optional<world::Transmission> transmit(SimInstant sent, SimInstant, bool) override {
+      first = std::min(first, sent);
+      return std::nullopt;
+    }
+    [[nodiscard]] std::shared_ptr<const std::vector<SimInstant>> burst_changes() const override {
+      return nullptr;
+    }
+
+    SimInstant first = SimInstant::never();
+  };
+  NodeId watched_;
+  bool asks_;
+  std::map<NodeId, Sends> by_node_;
 };
 
 // A short run that still uses every link. With pull, a reply needs a request that has arrived, so
@@ -42,12 +85,42 @@ bool is_steered_alike(const world::LinkLaw& a, const world::LinkLaw& b) {
          a.correlation_time == b.correlation_time && a.transport == b.transport;
 }
 
-world::Recurring bursts_of(const world::BurstLaw& law, const void* entry) {
-  const auto source = [law](const random::StreamFactory& streams, SimInstant begin) {
-    return world::IntervalSource(begin, law.good, law.bad, streams.stream("gap"),
-                                 streams.stream("length"), world::OnWake::send);
-  };
-  return {entry, law.bad, law.good.mean_seconds() + law.bad.mean_seconds(), source};
+world::Process bursts_of(const world::BurstLaw& law) {
+  world::Process process;
+  process.gap = law.good;
+  process.length = law.bad;
+  process.mean_gap_s = law.good.mean_seconds();
+  return process;
+}
+
+// Empty if the link has no bursts.
+std::string stream_of_bursts(const Probe& probe, NodeId from, NodeId to) {
+  const world::LinkLaw law = probe.world.links().law(from, to);
+  if (!law.bursts) return {};
+  const world::Cluster& cluster = probe.scenario.world.cluster;
+  const std::string& shared = law.bursts->law.shared;
+  return shared.empty() ? "bursts/" + cluster.name(from) + "/" + cluster.name(to)
+                        : "shared/" + shared;
+}
+
+// The streams of the troubles that strike `one`, or the links between the two.
+std::set<std::string> streams_at(const Probe& probe, NodeId one, std::optional<NodeId> other) {
+  SourceRecorder recorder;
+  world::Truth truth = probe.world.truth({0, 0});
+  truth.steer(&recorder);
+  static_cast<void>(truth.stalls(one));
+  static_cast<void>(truth.overloads(one));
+  static_cast<void>(truth.clock(one));
+  std::set<std::string> streams;
+  for (std::size_t way = 0; other && way < 2; ++way) {
+    const NodeId from = way == 0 ? one : *other, to = way == 0 ? *other : one;
+    static_cast<void>(truth.partitions(from, to));
+    static_cast<void>(truth.hold_ups(from, to));
+    static_cast<void>(truth.route_shifts(from, to));
+    streams.insert(stream_of_bursts(probe, from, to));
+  }
+  for (const auto& [stream, trouble] : recorder.troubles) streams.insert(stream);
+  return streams;
 }
 
 // Splits the weight of a scenario's fault among the nodes that it strikes, so that it is not forced
@@ -63,86 +136,128 @@ void share_out(std::vector<FaultSources::RecurringFault>& troubles) {
 
 }  // namespace
 
-FaultSourceIndex::FaultSourceIndex(const scenario::Scenario& steady,
-                                   const scenario::JudgedSetting& setting, const Episodes& episodes,
-                                   double rarest)
-    : probe_(probe_of(steady)),
-      world_(probe_, {}, 0, false),
-      setting_(setting),
-      episodes_(episodes),
-      rarest_(rarest),
-      proposals_(sim::has_several_monitors(steady.push)) {}
+Probe::Probe(const scenario::Scenario& steady, scenario::JudgedSetting any_setting)
+    : scenario(probe_of(steady)), world(scenario, {}, 0, false), setting(std::move(any_setting)) {}
 
-const FaultSources& FaultSourceIndex::of(std::size_t sender) {
-  const auto [at, is_new] = by_sender_.try_emplace(sender);
-  FaultSources& sources = at->second;
-  if (!is_new) return sources;
+struct FaultSources::Making {
+  const Probe& probe;
+  const Group& group;
+  double rarest;
+};
+
+FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Group& group,
+                           double rarest)
+    : sender(of_sender),
+      is_connected(probe.scenario.push.asks && probe.scenario.push.asks->connected),
+      proposals({group.episodes.is_remembered, probe.scenario.push.asks.has_value(),
+                 probe.scenario.push.monitors_of(sender).size() > 1}),
+      probe_(&probe) {
+  const Making making{probe, group, rarest};
+  const protocol::PushSettings& push = probe.scenario.push;
+  const NodeId node = push.from[sender];
   SourceRecorder recorder;
-  sim::run_steered(world_, {setting_}, {0, sender, sender + 1}, &recorder);
-  sources.sender = sender;
-  sources.monitors = probe_.push.monitors_of(sender).size();
-  // A fault at the sender matters far more than the same fault at a monitor, so it gets its own
-  // proposals.
-  const NodeId node = probe_.push.from[sender];
-  SourceRecorder own;
-  world::Truth truth = world_.truth({0, 0});
-  truth.steer(&own);
-  static_cast<void>(truth.stalls(node));
-  static_cast<void>(truth.overloads(node));
-  // The stream of a partition with `each` ends with the node that it cuts off.
-  const std::string name = "/" + probe_.world.cluster.name(node);
+  sim::run_steered(probe.world, {probe.setting}, {0, sender, sender + 1}, &recorder);
+  std::map<std::string, std::vector<std::size_t>> pairs_struck;
+  for (const NodeId monitor : push.monitors_of(sender)) {
+    for (const std::string& stream : streams_at(probe, monitor, node))
+      pairs_struck[stream].push_back(pairs.size());
+    pairs.emplace_back().monitor = monitor;
+  }
+  // A fault that strikes all pairs matters far more than the same fault at one monitor, so it gets
+  // proposals of its own.
+  const std::set<std::string> of_node = streams_at(probe, node, std::nullopt);
+  const auto is_common = [&](const std::string& stream) {
+    return of_node.contains(stream) ||
+           (pairs.size() > 1 && pairs_struck[stream].size() == pairs.size());
+  };
   for (const auto& [stream, trouble] : recorder.troubles) {
-    const bool is_own_cut = stream.starts_with("partition/") && stream.ends_with(name);
-    add_trouble(sources, stream, trouble, Placement::window,
-                is_own_cut || own.troubles.contains(stream));
+    add_trouble(making, stream, trouble.entry, *trouble.process, Placement::window,
+                is_common(stream));
   }
-  const std::size_t links = probe_.push.asks ? recorder.links.size() : sources.monitors;
   for (const auto& [from, to] : recorder.links) {
-    add_link(sources, from, to, links);
-    sources.links.back().acknowledges = !probe_.push.asks && from != node;
+    add_link(making, from, to, push.asks ? recorder.links.size() : pairs.size());
+    links.back().acknowledges = !push.asks && from != node;
   }
-  share_out(sources.troubles);
-  return sources;
+  share_out(troubles);
+  for (std::size_t t = 0; t < troubles.size(); ++t) {
+    const std::vector<std::size_t>& struck = pairs_struck[troubles[t].stream];
+    if (!struck.empty() && !is_common(troubles[t].stream) && troubles[t].forced->lengths.size() > 0)
+      pairs[struck.front()].troubles.push_back(t);
+  }
+  // The hidden chain of a link is all that a single monitor of heartbeats needs.
+  if (!push.asks && pairs.size() == 1) return;
+  for (Pair& pair : pairs) add_attempts(making, pair);
 }
 
-void FaultSourceIndex::add_trouble(FaultSources& sources, const std::string& stream,
-                                   const world::Recurring& trouble, Placement placement,
-                                   bool is_own) {
-  const std::tuple key(trouble.entry, placement, is_own);
-  auto known = std::find_if(troubles_.begin(), troubles_.end(),
-                            [&](const auto& one) { return one.first == key; });
-  if (known == troubles_.end()) {
-    known = troubles_.emplace(known, key,
-                              std::make_unique<ForcedTrouble>(trouble, placement, episodes_,
-                                                              rarest_, proposals_.troubles));
-  }
-  sources.troubles.push_back({stream, trouble, known->second.get(), 1});
+BeatGrid FaultSources::beats_in(std::uint32_t replication) const {
+  const protocol::PushSettings& push = probe_->scenario.push;
+  FirstSends sends(push.from[sender], push.asks.has_value());
+  if (!troubles.empty())
+    sim::run_steered(probe_->world, {probe_->setting}, {replication, sender, sender + 1}, &sends);
+  return {push.interval, sends.instants()};
 }
 
-void FaultSourceIndex::add_link(FaultSources& sources, NodeId from, NodeId to, std::size_t links) {
-  const world::LinkLaw law = world_.links().law(from, to);
-  auto known = std::find_if(links_.begin(), links_.end(), [&](const auto& one) {
-    return is_steered_alike(one.first, law) && one.second->links == static_cast<double>(links);
+void FaultSources::add_trouble(const Making& making, const std::string& stream, const void* entry,
+                               const world::Process& process, Placement placement, bool is_common) {
+  const std::tuple key(entry, placement, is_common);
+  const auto known = std::find_if(forced_troubles_.begin(), forced_troubles_.end(),
+                                  [&](const auto& one) { return one.first == key; });
+  const ForcedTrouble& forced =
+      known != forced_troubles_.end()
+          ? known->second
+          : forced_troubles_
+                .emplace_back(key, ForcedTrouble(process, placement, making.group.episodes,
+                                                 making.rarest, proposals.troubles))
+                .second;
+  troubles.push_back({stream, &forced, 1});
+}
+
+void FaultSources::add_link(const Making& making, NodeId from, NodeId to, std::size_t all_links) {
+  const world::LinkLaw law = making.probe.world.links().law(from, to);
+  const auto known = std::find_if(forced_links_.begin(), forced_links_.end(), [&](const auto& one) {
+    return is_steered_alike(one.first, law);
   });
-  if (known == links_.end()) {
-    known = links_.emplace(
-        known, law,
-        std::make_unique<ForcedLink>(law, links, probe_.push.interval, episodes_, rarest_));
-  }
-  FaultSources::Link& link =
-      sources.links.emplace_back(FaultSources::Link{from, to, known->second.get(), {}});
+  const ForcedLink& forced =
+      known != forced_links_.end()
+          ? known->second
+          : forced_links_
+                .emplace_back(law, ForcedLink(law, all_links, making.group.episodes, making.rarest))
+                .second;
+  Link& link = links.emplace_back(Link{from, to, &forced, {}});
   if (!law.bursts) return;
-  const std::string& shared = law.bursts->law.shared;
-  const world::Cluster& cluster = probe_.world.cluster;
-  const std::string stream =
-      shared.empty() ? "bursts/" + cluster.name(from) + "/" + cluster.name(to) : "shared/" + shared;
-  const auto same =
-      std::find_if(sources.troubles.begin(), sources.troubles.end(),
-                   [&](const FaultSources::RecurringFault& one) { return one.stream == stream; });
-  link.bursts = static_cast<std::size_t>(same - sources.troubles.begin());
-  if (same != sources.troubles.end()) return;
-  add_trouble(sources, stream, bursts_of(*law.bursts, link.forced),
-              link.forced->chain ? Placement::window_begin : Placement::window, false);
+  const std::string stream = stream_of_bursts(making.probe, from, to);
+  const auto same = std::find_if(troubles.begin(), troubles.end(),
+                                 [&](const RecurringFault& one) { return one.stream == stream; });
+  link.bursts = static_cast<std::size_t>(same - troubles.begin());
+  if (same != troubles.end()) return;
+  add_trouble(making, stream, &forced, bursts_of(*law.bursts),
+              forced.chain ? Placement::window_begin : Placement::window, false);
+}
+
+void FaultSources::add_attempts(const Making& making, Pair& pair) {
+  const auto link_of = [&](NodeId from, NodeId to) -> std::optional<std::size_t> {
+    for (std::size_t l = 0; l < links.size(); ++l) {
+      if (links[l].from == from && links[l].to == to) return l;
+    }
+    return std::nullopt;
+  };
+  const protocol::PushSettings& push = making.probe.scenario.push;
+  const NodeId node = push.from[sender];
+  pair.opens = push.asks ? link_of(pair.monitor, node) : link_of(node, pair.monitor);
+  if (push.asks && pair.opens) pair.closes = link_of(node, pair.monitor);
+  if (!pair.closes) return;
+  const world::LinkLaw request = making.probe.world.links().law(pair.monitor, node);
+  const world::LinkLaw reply = making.probe.world.links().law(node, pair.monitor);
+  const std::tuple<const void*, const void*, Duration> key(
+      links[*pair.opens].forced, links[*pair.closes].forced, request.shift + reply.shift);
+  const auto known = std::find_if(latenesses_.begin(), latenesses_.end(),
+                                  [&](const auto& one) { return one.first == key; });
+  const double negligible = making.rarest * push.interval.seconds() / units::kSecondsPerMonth;
+  pair.lateness =
+      known != latenesses_.end()
+          ? &known->second
+          : &latenesses_.emplace_back(key, Lateness(request, reply, making.group.wait, negligible))
+                 .second;
 }
 
 }  // namespace flatline::rare

@@ -2,24 +2,44 @@
 // The sources of false alarms about one watched node: its recurring faults and its links.
 
 #include <cstddef>
-#include <map>
-#include <memory>
+#include <cstdint>
+#include <deque>
 #include <optional>
 #include <string>
 #include <tuple>
-#include <utility>
 #include <vector>
 
 #include "flatline/sim/run.hpp"
+#include "rare/forced_trouble.hpp"
+#include "rare/groups.hpp"
 #include "rare/link_script.hpp"
-#include "rare/trouble_script.hpp"
 
 namespace flatline::rare {
 
-struct FaultSources {
+/// A short world in which a run meets every trouble and link of a sender.
+struct Probe {
+  Probe(const scenario::Scenario& steady, scenario::JudgedSetting any_setting);
+  Probe(const Probe&) = delete;
+  Probe& operator=(const Probe&) = delete;
+
+  scenario::Scenario scenario;
+  sim::PreparedWorld world;
+  scenario::JudgedSetting setting;
+};
+
+class FaultSources {
+ public:
+  /// `sender`: an index in push.from. `rarest`: a rate of false alarms per month that is
+  /// negligible. REQUIRES: `probe` outlives this.
+  FaultSources(const Probe& probe, std::size_t sender, const Group& group, double rarest);
+  FaultSources(const FaultSources&) = delete;
+  FaultSources& operator=(const FaultSources&) = delete;
+
+  /// When heartbeats or checks are due in this replication of the probe's world.
+  [[nodiscard]] BeatGrid beats_in(std::uint32_t replication) const;
+
   struct RecurringFault {
     std::string stream;
-    world::Recurring recurring;
     const ForcedTrouble* forced = nullptr;
     double share = 1;  ///< Its part of the weight of `forced`, which several faults may share.
   };
@@ -29,44 +49,35 @@ struct FaultSources {
     std::optional<std::size_t> bursts;  ///< Index of the link's loss bursts in `troubles`.
     bool acknowledges = false;          ///< It carries only the acknowledgements of tcp.
   };
-  std::size_t sender = 0;  ///< Index in push.from.
-  std::size_t monitors = 0;
+  /// The node and one of its monitors.
+  struct Pair {
+    NodeId monitor{};
+    /// Indices in `links`: of the heartbeats or requests, and of the replies.
+    std::optional<std::size_t> opens, closes;
+    const Lateness* lateness = nullptr;  ///< Null without replies.
+    /// The troubles that strike this pair, but no earlier pair and not all pairs.
+    std::vector<std::size_t> troubles;
+  };
+
+  std::size_t sender = 0;
+  bool is_connected = false;  ///< Whether the monitors ping over tcp.
   std::vector<RecurringFault> troubles;
   std::vector<Link> links;
-};
-
-/// Finds the fault sources of each sender, and owns the forced troubles and links that senders
-/// share.
-class FaultSourceIndex {
- public:
-  /// `rarest`: a rate of false alarms per month that is negligible. `setting`: any setting of the
-  /// scenario.
-  FaultSourceIndex(const scenario::Scenario& steady, const scenario::JudgedSetting& setting,
-                   const Episodes& episodes, double rarest);
-  FaultSourceIndex(const FaultSourceIndex&) = delete;
-  FaultSourceIndex& operator=(const FaultSourceIndex&) = delete;
-
-  /// The result lives as long as this object.
-  const FaultSources& of(std::size_t sender);
-  /// The weights of the proposals, which all senders share.
-  Proposals& proposals() { return proposals_; }
+  std::vector<Pair> pairs;
+  Proposals proposals;
 
  private:
-  void add_link(FaultSources& sources, NodeId from, NodeId to, std::size_t links);
-  void add_trouble(FaultSources& sources, const std::string& stream,
-                   const world::Recurring& trouble, Placement placement, bool is_own);
+  struct Making;
+  void add_trouble(const Making& making, const std::string& stream, const void* entry,
+                   const world::Process& process, Placement placement, bool is_common);
+  void add_link(const Making& making, NodeId from, NodeId to, std::size_t all_links);
+  void add_attempts(const Making& making, Pair& pair);
 
-  scenario::Scenario probe_;
-  sim::PreparedWorld world_;
-  scenario::JudgedSetting setting_;
-  Episodes episodes_;
-  double rarest_;
-  Proposals proposals_;
-  std::map<std::size_t, FaultSources> by_sender_;
-  // Both lists are short, so a linear search by key will do.
-  std::vector<std::pair<std::tuple<const void*, Placement, bool>, std::unique_ptr<ForcedTrouble>>>
-      troubles_;
-  std::vector<std::pair<world::LinkLaw, std::unique_ptr<ForcedLink>>> links_;
+  const Probe* probe_;
+  // Alike faults and links share what forces them. The lists are short, so a search will do.
+  std::deque<std::pair<std::tuple<const void*, Placement, bool>, ForcedTrouble>> forced_troubles_;
+  std::deque<std::pair<world::LinkLaw, ForcedLink>> forced_links_;
+  std::deque<std::pair<std::tuple<const void*, const void*, Duration>, Lateness>> latenesses_;
 };
 
 }  // namespace flatline::rare

@@ -2,8 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <string_view>
+#include <tuple>
 #include <utility>
 
+#include "base/time_units.hpp"
+#include "detect/ping_counter.hpp"
 #include "flatline/sim/run.hpp"
 #include "rare/tails.hpp"
 #include "world/link_rules.hpp"
@@ -85,6 +89,8 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
   const Duration interval = scenario.push.interval;
   const double past_s = memory + lead_s;
   Episodes out;
+  out.interval = interval;
+  out.is_remembered = memory > 0;
   out.lead = time_of(lead_s);
   out.slot = time_of(kSlotInLeads * lead_s);
   out.past = time_of(past_s);
@@ -134,6 +140,46 @@ bool try_silence(const Scenario& steady, std::size_t sender, std::uint32_t numbe
   return all_noticed;
 }
 
+// On a link that keeps the order, one very late heartbeat holds up many others, and they arrive at
+// once. If they fill much of a detector's window, false alarms follow for as long as it remembers.
+bool remembers_late_heartbeats(const Scenario& scenario, const JudgedSetting& judged,
+                               double negligible) {
+  constexpr std::int64_t kPartOfWindow = 3;
+  const std::int64_t samples = detect::samples_wanted(*judged.info, judged.setting);
+  if (samples == 0) return false;
+  const double interval_s = scenario.push.interval.seconds();
+  const Duration late = time_of(static_cast<double>(samples) / kPartOfWindow * interval_s);
+  bool keeps_order = has_tcp(scenario.world);
+  double share = 0;
+  for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
+    keeps_order = keeps_order || rule.order == world::Order::fifo;
+    if (rule.delay)
+      share = std::max(share, Tails(random::compile(*rule.delay).value()).above(late).share);
+  });
+  return keeps_order && share * units::kSecondsPerMonth / interval_s > negligible;
+}
+
+template <typename T>
+T value_of(const JudgedSetting& judged, std::string_view name) {
+  const std::vector<detect::ParameterInfo>& all = judged.info->parameters;
+  const auto at =
+      std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.name == name; });
+  return std::get<T>(*judged.setting[static_cast<std::size_t>(at - all.begin())]);
+}
+
+// Over a connection, each setting has a wait of its own.
+struct Wait {
+  Duration length{};
+  bool needs_runs = false;  // several checks must fail, so the steering has to know the wait
+};
+Wait wait_of(const protocol::PushSettings& push, const JudgedSetting& judged) {
+  if (detect::ping_counter_entry(*judged.info) == nullptr)
+    return {push.asks ? push.asks->timeout : Duration{}};
+  return {value_of<Duration>(judged, "timeout") + value_of<Duration>(judged, "interval") -
+              push.interval,
+          value_of<std::int64_t>(judged, "fall") > 1};
+}
+
 }  // namespace
 
 double lingering_s(const Scenario& scenario) {
@@ -154,8 +200,7 @@ std::vector<Duration> patience_of(const Scenario& steady, const std::vector<Send
     double intervals = kFirstSilence;
     for (std::uint32_t number = 0; number < kSilences;) {
       const Duration length = time_of(intervals * steady.push.interval.seconds());
-      const std::size_t sender = one.senders[number % one.senders.size()];
-      if (try_silence(steady, sender, number, length, settings, patience) ||
+      if (try_silence(steady, one.sender, number, length, settings, patience) ||
           intervals >= kLongestSilence) {
         ++number;
       } else {
@@ -166,29 +211,33 @@ std::vector<Duration> patience_of(const Scenario& steady, const std::vector<Send
   return patience;
 }
 
-std::vector<Group> groups_of(const Scenario& steady, const std::vector<SenderClass>& classes,
-                             const std::vector<JudgedSetting>& settings) {
+std::vector<Group> groups_of(const Scenario& steady, const std::vector<JudgedSetting>& settings,
+                             const std::vector<Duration>& patience, double negligible) {
   // A margin, because the few trial silences may miss the longest wait.
   constexpr double kMargin = 1.25, kMarginInIntervals = 2;
   struct Needs {
     std::vector<std::size_t> settings;
     double lead_s = 0, memory_s = 0;
+    Duration wait = kLongestTime;
   };
   const double interval_s = steady.push.interval.seconds();
   const double lingering = lingering_s(steady);
   // Over tcp, a retry may end one silence and begin the next. So the losses behind a false alarm
   // can begin a whole silence earlier.
   const double silences = has_tcp(steady.world) ? 2 : 1;
-  const std::vector<Duration> patience = patience_of(steady, classes, settings);
-  std::map<std::pair<int, int>, Needs> by_steps;
+  std::map<std::tuple<int, int, Duration>, Needs> by_steps;
   for (std::size_t s = 0; s < settings.size(); ++s) {
     const JudgedSetting& judged = settings[s];
     const Duration later =
         judged.check_every.value_or(Duration{}) + (judged.guard ? judged.guard->hold : Duration{});
-    const double lead_s = kMargin * silences * patience[s].seconds() +
-                          kMarginInIntervals * interval_s + later.seconds() + lingering;
     const double memory = memory_s(steady, judged);
-    Needs& needs = by_steps[{step_of(memory / interval_s), step_of(lead_s / interval_s)}];
+    const double lead_s = kMargin * silences * patience[s].seconds() +
+                          kMarginInIntervals * interval_s + later.seconds() + lingering +
+                          (remembers_late_heartbeats(steady, judged, negligible) ? memory : 0);
+    const Wait wait = wait_of(steady.push, judged);
+    Needs& needs = by_steps[{step_of(memory / interval_s), step_of(lead_s / interval_s),
+                             wait.needs_runs ? wait.length : Duration{}}];
+    needs.wait = std::min(needs.wait, wait.length);
     needs.settings.push_back(s);
     needs.lead_s = std::max(needs.lead_s, lead_s);
     needs.memory_s = std::max(needs.memory_s, memory);
@@ -197,7 +246,7 @@ std::vector<Group> groups_of(const Scenario& steady, const std::vector<SenderCla
   for (auto& [steps, needs] : by_steps) {
     const Episodes episodes =
         episodes_for(steady, needs.lead_s, needs.memory_s, needs.settings.size());
-    groups.push_back({std::move(needs.settings), episodes});
+    groups.push_back({std::move(needs.settings), episodes, needs.wait});
   }
   return groups;
 }

@@ -17,6 +17,7 @@ inline constexpr std::size_t kAllMistakes = std::size_t{1} << 30;
 struct Group {
   std::vector<std::size_t> settings;  ///< Indices into the list of all settings.
   Episodes episodes;
+  Duration wait{};  ///< Where monitors ask: the shortest time after which a check has failed.
 };
 
 /// How much later than a plain silence a trouble may cause its false alarm, in seconds.
@@ -28,8 +29,9 @@ std::vector<Duration> patience_of(const scenario::Scenario& steady,
                                   const std::vector<SenderClass>& classes,
                                   const std::vector<scenario::JudgedSetting>& settings);
 
+/// `patience`: by setting. `negligible`: a rate of false alarms per month.
 std::vector<Group> groups_of(const scenario::Scenario& steady,
-                             const std::vector<SenderClass>& classes,
-                             const std::vector<scenario::JudgedSetting>& settings);
+                             const std::vector<scenario::JudgedSetting>& settings,
+                             const std::vector<Duration>& patience, double negligible);
 
 }  // namespace flatline::rare

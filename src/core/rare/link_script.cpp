@@ -15,8 +15,6 @@ constexpr double kRunsForOneLink = 1.2,
 constexpr double kMostStart = 0.35;
 constexpr double kStartAfterTrouble = 0.5, kFading = 1;
 constexpr double kLateShare = 0.25;  // share of forced runs that delay, on a link with loss
-constexpr double kLogOfRun = 30;     // a mean forced run has an unforced probability of e^-30
-constexpr double kLeastStop = 0.002, kMostStop = 0.5;
 constexpr double kLateEnds = 0.25, kLateToLosing = 0.1;
 constexpr double kFewShare = 0.45, kFewEnd = 0.4;  // share of short runs, and their chance to end
 constexpr double kLikelyBurst = 0.05;
@@ -33,31 +31,14 @@ double decay(double x) {
   return out;
 }
 
-// About ln x, with straight lines between the powers of two.
-double rough_log(double x) {
-  int exponent = 0;
-  const double fraction = std::frexp(x, &exponent);
-  return 0.693 * (exponent + 2 * (fraction - 1));
-}
-
-// Correlated delays are steered through their uniform draws, not their values. So a uniform
-// distribution stands in for the real one.
-random::Sampler ranked(const world::LinkLaw& law) {
-  if (law.correlation_time.ns == 0 || law.delay.min_ns() == law.delay.max_ns()) return law.delay;
-  random::Distribution ranks;
-  ranks.family = random::Family::uniform;
-  ranks.second = kLongestTime / 2;
-  return random::compile(ranks).value();
-}
-
 }  // namespace
 
-ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration every,
-                       const Episodes& episodes, double rarest)
+ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, const Episodes& episodes,
+                       double rarest)
     : loss(law.loss),
       loss_in_burst(law.loss),
-      delays(ranked(law)),
-      interval(every),
+      delays(steered_delay(law)),
+      interval(episodes.interval),
       links(static_cast<double>(all)) {
   const double of_window = interval.seconds() / episodes.window().seconds();
   start_for_one_link = std::min(kMostStart, kRunsForOneLink / links * of_window);
@@ -66,6 +47,7 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, Duration ever
     const world::GilbertElliott& bursts = law.bursts->law;
     loss = bursts.loss_good;
     loss_in_burst = bursts.loss_bad;
+    burst_s = law.bursts->bad.mean_seconds();
     shares_bursts = !bursts.shared.empty() && all > 1;
     if (!bursts.laws && !shares_bursts) {
       const double good_s = bursts.good_mean.seconds(), bad_s = bursts.bad_mean.seconds();
@@ -119,13 +101,45 @@ bool LinkScript::is_in_burst(SimInstant t) const {
          (std::upper_bound(changes_->begin(), changes_->end(), t) - changes_->begin()) % 2 == 1;
 }
 
+double LinkScript::chance_of_burst_at(SimInstant t) const {
+  const auto [share_bad, forgets_per_s] = *link_->chain;
+  const double kept = decay(std::max(0.0, (t - last_).seconds()) * forgets_per_s);
+  return chance_of_burst_ * kept + share_bad * (1 - kept);
+}
+
 // Also moves the chance of a burst on to `sent`.
 double LinkScript::loss_at(SimInstant sent, bool in_burst) {
   if (!link_->chain) return in_burst ? link_->loss_in_burst : link_->loss;
-  const auto [share_bad, forgets_per_s] = *link_->chain;
-  const double kept = decay((sent - last_).seconds() * forgets_per_s);
-  chance_of_burst_ = chance_of_burst_ * kept + share_bad * (1 - kept);
+  chance_of_burst_ = chance_of_burst_at(sent);
   return chance_of_burst_ * link_->loss_in_burst + (1 - chance_of_burst_) * link_->loss;
+}
+
+// About what loss_at() will give for a message that is sent soon after `t`.
+double LinkScript::expected_loss(SimInstant t, std::size_t episode) const {
+  if (!link_->chain) return is_in_burst(t) ? link_->loss_in_burst : link_->loss;
+  const double in_burst = episode == episode_ ? chance_of_burst_at(t) : link_->chain->share_bad;
+  return in_burst * link_->loss_in_burst + (1 - in_burst) * link_->loss;
+}
+
+void LinkScript::take_part(AttemptScript& attempts, LinkScript* replies) {
+  attempts_ = &attempts;
+  replies_ = replies;
+  if (replies == nullptr) return;
+  replies->attempts_ = &attempts;
+  replies->carries_replies_ = true;
+}
+
+// Tells the pair's attempts of a transmission. Returns its outcome if they force it.
+std::optional<world::Transmission> LinkScript::announce(SimInstant sent, double loss) {
+  AttemptScript::Forcing forcing;
+  if (run_->forcing[episode_] == LinkForcing::failed_checks)
+    forcing.chance = link_->start_for_one_link;
+  if (const std::vector<SimInstant>& runs = run_->meeting_runs[episode_]; !runs.empty())
+    forcing.from = runs[attempts_->pair()];
+  attempts_->begin(episode_, forcing);
+  if (carries_replies_) return attempts_->close(loss);
+  return attempts_->open(sent, loss,
+                         replies_ != nullptr ? replies_->expected_loss(sent, episode_) : 0);
 }
 
 bool LinkScript::is_burst_likely() const {
@@ -193,8 +207,7 @@ LinkScript::Next LinkScript::next_from(std::size_t state, LinkForcing forcing,
   } else if (state == kLosingFew) {
     next.few = can_lose ? 1 - kFewEnd : 0;
   } else if (state == kLosing) {
-    if (can_lose)
-      next.losing = 1 - std::clamp(rough_log(moment.failure) / -kLogOfRun, kLeastStop, kMostStop);
+    if (can_lose) next.losing = chance_to_go_on(moment.failure);
     next.late = next.reach == 0 ? 0 : (1 - next.losing) / 2;
   } else {
     // A silence needs less and less delay as it goes on.
@@ -282,12 +295,15 @@ std::optional<world::Transmission> LinkScript::transmit(SimInstant sent, SimInst
   if (episode != episode_) begin(episode);
   const Moment moment = moment_at(sent, in_burst);
   const LinkForcing forcing = run_->forcing[episode];
-  if (forcing != LinkForcing::none) change_state(next_from(state_, forcing, moment));
-  world::Transmission out;
-  out.is_lost = loses(moment);
-  if (!out.is_lost)
-    out.delay =
-        state_ >= kLate ? link_->delays.draw(state_ - kLate, draws_) : link_->delays.draw(draws_);
+  if (forcing == LinkForcing::one_link || forcing == LinkForcing::all_links)
+    change_state(next_from(state_, forcing, moment));
+  const std::optional<world::Transmission> of_attempt =
+      attempts_ != nullptr ? announce(sent, moment.loss) : std::nullopt;
+  world::Transmission out = of_attempt ? *of_attempt : world::Transmission{loses(moment)};
+  if (!out.is_lost && !out.delay) {
+    const Tails& delays = link_->delays;
+    out.delay = state_ >= kLate ? delays.draw(delays[state_ - kLate], draws_) : delays.draw(draws_);
+  }
   learn(moment.loss, out.is_lost);
 
   Step& step = run_->steps.emplace_back();
@@ -295,6 +311,10 @@ std::optional<world::Transmission> LinkScript::transmit(SimInstant sent, SimInst
   step.one_link = filter(one_link_, LinkForcing::one_link, moment, out);
   if (run_->may_force_all_links)
     step.all_links = filter(all_links_, LinkForcing::all_links, moment, out);
+  if (attempts_ != nullptr) {
+    step.attempt = attempts_->weigh(out);
+    step.failed_checks = attempts_->filter(step.attempt, link_->start_for_one_link);
+  }
   // A very late message must not hold up those of the next episode.
   if (out.delay) out.delay->time = std::min(out.delay->time, run_->episodes->end(episode) - sent);
   return out;

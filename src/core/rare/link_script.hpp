@@ -16,28 +16,27 @@
 
 #include "flatline/world/link.hpp"
 #include "flatline/world/steering.hpp"
+#include "rare/attempts.hpp"
 #include "rare/episodes.hpp"
+#include "rare/proposal_weights.hpp"
 #include "rare/sequential_draws.hpp"
 #include "rare/tails.hpp"
 
 namespace flatline::rare {
 
-/// Which links an episode forces: none, about one of them, or all of them.
-enum class LinkForcing : std::uint8_t { none, one_link, all_links };
-
 /// The likelihood ratios of one transmission: its probability under each kind of forcing, divided
 /// by its unforced probability.
 struct Step {
   SimInstant sent{};
-  double one_link = 1, all_links = 1;
+  double one_link = 1, all_links = 1, failed_checks = 1;
+  AttemptStep attempt = {};
 };
 
 /// The parameters for forcing one kind of link.
 struct ForcedLink {
   /// `links`: the number of links of the watched node. `rarest`: a rate of false alarms per month
   /// that is negligible.
-  ForcedLink(const world::LinkLaw& law, std::size_t links, Duration interval,
-             const Episodes& episodes, double rarest);
+  ForcedLink(const world::LinkLaw& law, std::size_t links, const Episodes& episodes, double rarest);
 
   double loss = 0, loss_in_burst = 0;
   /// Loss bursts with exponential sojourn times that no other link shares. Within a window the
@@ -51,6 +50,7 @@ struct ForcedLink {
   Tails delays;
   Duration interval{};
   double links = 1;
+  double burst_s = 0;  ///< The mean length of a burst; 0 if there is none.
   double start_for_one_link = 0, start_for_all_links = 0;  ///< The chance that a forced run begins.
   bool shares_bursts = false;
 };
@@ -61,6 +61,8 @@ class LinkScript final : public world::LinkSteering {
   struct Run {
     const Episodes* episodes = nullptr;
     std::vector<LinkForcing> forcing;  ///< By episode.
+    /// By episode and pair: when a meeting begins a run of failed attempts. Empty: it does not.
+    std::vector<std::vector<SimInstant>> meeting_runs;
     bool may_force_all_links = false;
     std::vector<Step> steps;  ///< The transmissions of all links.
   };
@@ -81,6 +83,10 @@ class LinkScript final : public world::LinkSteering {
     messages_ = &messages;
     messages.acknowledgements_ = this;
   }
+
+  /// This link carries the heartbeats or requests of a pair, and `replies` (may be null) the
+  /// replies. REQUIRES: both outlive this.
+  void take_part(AttemptScript& attempts, LinkScript* replies);
 
   static constexpr std::size_t kMostTails = 14;
 
@@ -110,7 +116,10 @@ class LinkScript final : public world::LinkSteering {
 
   void begin(std::size_t episode);
   [[nodiscard]] bool is_in_burst(SimInstant t) const;
+  [[nodiscard]] double chance_of_burst_at(SimInstant t) const;
   double loss_at(SimInstant sent, bool in_burst);
+  [[nodiscard]] double expected_loss(SimInstant t, std::size_t episode) const;
+  std::optional<world::Transmission> announce(SimInstant sent, double loss);
   [[nodiscard]] bool is_burst_likely() const;
   double loss_of_acknowledgement(SimInstant t);
   bool loses(const Moment& moment);
@@ -125,6 +134,9 @@ class LinkScript final : public world::LinkSteering {
   const ForcedLink* link_;
   Run* run_;
   LinkScript *messages_ = nullptr, *acknowledgements_ = nullptr;
+  AttemptScript* attempts_ = nullptr;
+  LinkScript* replies_ = nullptr;
+  bool carries_replies_ = false;
   SequentialDraws draws_;
   std::shared_ptr<const std::vector<SimInstant>> changes_;
   std::size_t episode_ = SIZE_MAX;

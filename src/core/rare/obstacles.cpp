@@ -6,9 +6,8 @@
 #include "flatline/random/part.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
-#include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
-#include "world/own_cuts.hpp"
+#include "rare/timetables.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -60,31 +59,8 @@ bool has_no_rare_part(const random::Distribution& law) {
   });
 }
 
-// Steering draws the phase of each trouble independently. That is wrong if two periodic things keep
-// a fixed phase to each other.
 std::string of_periodic_faults(const scenario::Scenario& steady) {
-  const protocol::PushSettings& push = steady.push;
-  const auto is_constant = [](const random::Distribution* law) {
-    return law == nullptr || law->family == random::Family::constant;
-  };
-  const auto strikes_any = [](const world::FaultTarget& target, const std::vector<NodeId>& nodes) {
-    return std::find_first_of(nodes.begin(), nodes.end(), target.nodes.begin(),
-                              target.nodes.end()) != nodes.end();
-  };
-  std::size_t clocks = push.phase == protocol::Phase::synchronised ? 1 : 0;
-  for (const auto& fault : list_of(steady.world.faults)) {
-    const bool is_regular =
-        fault.at || (fault.variation->between && is_constant(&*fault.variation->between) &&
-                     is_constant(fault.length));
-    if (!is_regular) continue;
-    // Each node of a target has its own periodic schedule, so one fault can count twice.
-    const bool strikes_both = fault.target != nullptr && strikes_any(*fault.target, push.to) &&
-                              (push.to.size() > 1 || strikes_any(*fault.target, push.from));
-    const bool cuts_monitors = cuts_each(steady.world.faults, fault.sides) && push.to.size() > 1 &&
-                               strikes_any({fault.sides->a, {}}, push.to);
-    clocks += strikes_both || cuts_monitors ? 2 : 1;
-  }
-  if (clocks < 2) return {};
+  if (timetables_of_faults(steady) < 2) return {};
   return "a fault that repeats at set times keeps its place beside another one or beside "
          "synchronised heartbeats, and the estimate draws each place anew";
 }

@@ -7,9 +7,10 @@
 namespace flatline::rare {
 namespace {
 
-// Each proposal keeps this share of its first weight, because it may lead to false alarms that no
-// run has shown yet.
-constexpr double kKept = 0.2;
+// The share of its first weight that a proposal keeps. Chains and meetings keep more, because they
+// find false alarms seldom and may be the only way to them.
+constexpr double kKept = 0.2, kKeptOfSeldom = 0.5;
+constexpr double kLent = 0.55;  // the least weight of a tail, relative to the next within it
 
 double sum_of(const std::vector<double>& values) {
   return std::accumulate(values.begin(), values.end(), 0.0);
@@ -26,25 +27,45 @@ std::size_t ProposalWeights::add(std::size_t count, double weight) {
   return first;
 }
 
+std::size_t ProposalWeights::add_tails(std::size_t count, double weight) {
+  const std::size_t first = add(count, weight);
+  for (std::size_t tail = first + 1; tail < first + count; ++tail) inner_tails_.push_back(tail);
+  return first;
+}
+
+double ProposalWeights::chance_of(std::size_t proposal) const {
+  return weights_[proposal] / sum_of(weights_);
+}
+
 // The total variance is least if each weight is proportional to the variance that its proposal
 // adds. The geometric mean of weight and variance moves halfway towards that.
 void ProposalWeights::learn() {
   std::vector<double> wanted(weights_.size());
   for (std::size_t proposal = 0; proposal < wanted.size(); ++proposal)
     wanted[proposal] = std::sqrt(weights_[proposal] * variances_[proposal]);
+  for (auto tail = inner_tails_.rbegin(); tail != inner_tails_.rend(); ++tail)
+    wanted[*tail - 1] = std::max(wanted[*tail - 1], kLent * wanted[*tail]);
   std::fill(variances_.begin(), variances_.end(), 0);
   const double sum = sum_of(wanted), all = sum_of(first_weights_);
   if (sum <= 0 || !std::isfinite(sum)) return;
   for (std::size_t proposal = 0; proposal < wanted.size(); ++proposal)
     weights_[proposal] =
-        kKept * first_weights_[proposal] + (1 - kKept) * all * wanted[proposal] / sum;
+        kept_ * first_weights_[proposal] + (1 - kept_) * all * wanted[proposal] / sum;
 }
 
-Proposals::Proposals(bool may_force_all_links) {
+Proposals::Proposals(const Needs& needs)
+    : troubles(kKept), shapes(kKeptOfSeldom), forcing(kKept), meetings(kKeptOfSeldom) {
   troubles.add(1, 1.5);
-  forcing.add(1, 1);
-  forcing.add(1, 1.5);
-  forcing.add(1, may_force_all_links ? 1 : 0);
+  for (const double weight : {1., 0.1, 0.25, needs.has_memory ? 0.3 : 0}) shapes.add(1, weight);
+  for (const double weight :
+       {1., 1.5, needs.has_several_monitors ? 1. : 0, needs.has_checks ? 1. : 0})
+    forcing.add(1, weight);
+  meetings.add(kMeetings, needs.has_several_monitors ? 0.5 : 0);
+  meetings.add(1, 1);
+}
+
+void Proposals::learn() {
+  for (ProposalWeights* weights : {&troubles, &shapes, &forcing, &meetings}) weights->learn();
 }
 
 }  // namespace flatline::rare

@@ -4,6 +4,7 @@
 // much faster. So the weights adapt to the false alarms seen so far.
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <vector>
 
@@ -12,10 +13,19 @@ namespace flatline::rare {
 /// The weights of proposals, of which each episode chooses one. The weights need not add up to 1.
 class ProposalWeights {
  public:
+  /// Each proposal keeps the share `kept` of its first weight, because it may lead to false alarms
+  /// that no run has shown yet.
+  explicit ProposalWeights(double kept) : kept_(kept) {}
+
   /// Adds `count` proposals that share `weight`, and returns the index of the first.
   std::size_t add(std::size_t count, double weight);
+  /// The same for nested tails, each within the one before. A tail that finds false alarms lends
+  /// weight to the tail around it, whose false alarms are fewer and weigh more.
+  std::size_t add_tails(std::size_t count, double weight);
 
   [[nodiscard]] double operator[](std::size_t proposal) const { return weights_[proposal]; }
+  /// The weight of a proposal, divided by the sum of all weights.
+  [[nodiscard]] double chance_of(std::size_t proposal) const;
   [[nodiscard]] std::span<const double> of(std::size_t first, std::size_t count) const {
     return std::span(weights_).subspan(first, count);
   }
@@ -27,16 +37,52 @@ class ProposalWeights {
   void learn();
 
  private:
+  double kept_;
   std::vector<double> first_weights_, weights_, variances_;
+  std::vector<std::size_t> inner_tails_;  // the proposals that lie within the one before
 };
 
-/// Each episode chooses one proposal for its troubles and one for its links.
-struct Proposals {
-  explicit Proposals(bool may_force_all_links);
+/// What an episode makes of the trouble that it forces.
+enum class Shape : std::uint8_t {
+  single,  ///< One occurrence.
+  pair,    ///< One occurrence, and one of another trouble anywhere in the window.
+  chain,   ///< Several occurrences in a row.
+  past     ///< One occurrence that has ended before the window.
+};
+inline constexpr std::size_t kShapes = 4;
 
-  static constexpr std::size_t kNoTrouble = 0;
+/// How an episode forces the links.
+enum class LinkForcing : std::uint8_t {
+  none,
+  one_link,      ///< About one link loses or delays a run of messages.
+  all_links,     ///< Every link does, at times of its own.
+  failed_checks  ///< About one monitor has a run of failed checks.
+};
+inline constexpr std::size_t kLinkForcings = 4;
+
+/// The ways to force a meeting, in which several monitors lose the node at the same time.
+inline constexpr std::size_t kMeetings = 4;
+
+template <typename Enum>
+constexpr std::size_t index_of(Enum value) {
+  return static_cast<std::size_t>(value);
+}
+
+/// An episode either forces a meeting, or chooses a trouble, a shape and a forcing of the links.
+struct Proposals {
+  /// What the world has, so that no episode is spent on a proposal that changes nothing.
+  struct Needs {
+    bool has_memory = false, has_checks = false, has_several_monitors = false;
+  };
+  explicit Proposals(const Needs& needs);
+
+  void learn();
+
+  static constexpr std::size_t kNoTrouble = 0, kNoMeeting = kMeetings;
   ProposalWeights troubles;  ///< kNoTrouble, or one tail of the lengths of one trouble.
+  ProposalWeights shapes;    ///< Indexed by Shape.
   ProposalWeights forcing;   ///< Indexed by LinkForcing.
+  ProposalWeights meetings;  ///< One of the kMeetings ways, or kNoMeeting.
 };
 
 }  // namespace flatline::rare

@@ -1,7 +1,6 @@
 #include "rare/senders.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <cstdint>
 #include <map>
 
@@ -12,13 +11,11 @@
 namespace flatline::rare {
 namespace {
 
-constexpr std::size_t kMostClasses = 12;
-
 using Marks = std::vector<std::int64_t>;
 
-// For each node, the numbers of the node lists (of faults, links and clocks) that contain it. With
-// `in_detail`, also its zone.
-std::vector<Marks> marks_of(const world::Model& model, bool in_detail) {
+// For each node, the numbers of the node lists (of faults, links and clocks) that contain it,
+// and its zone.
+std::vector<Marks> marks_of(const world::Model& model) {
   std::vector<Marks> marks(model.cluster.size());
   std::int64_t list = 0;
   const auto add = [&](const std::vector<NodeId>& nodes) {
@@ -40,49 +37,55 @@ std::vector<Marks> marks_of(const world::Model& model, bool in_detail) {
   }
   for (const world::LinkRule& rule : model.links) add_each({&rule.from, &rule.to});
   for (const world::ClockRule& rule : model.clocks) add_each({&rule.nodes});
-  for (std::size_t i = 0; in_detail && model.zones && i < marks.size(); ++i)
+  for (std::size_t i = 0; model.zones && i < marks.size(); ++i)
     marks[i].push_back(-2 - model.zones->zone_of[i]);
   return marks;
 }
 
-// Groups the senders by their marks. With `with_monitors`, the marks of their monitors must be
-// equal too.
-std::vector<std::vector<std::size_t>> sorted_out(const scenario::Scenario& scenario, bool in_detail,
-                                                 bool with_monitors) {
+// For each fault that strikes places, the number of each node's place; 0 for a node in none.
+std::vector<std::vector<std::size_t>> places_struck(const world::Model& model) {
+  std::vector<std::vector<std::size_t>> out;
+  for (const auto& fault : list_of(model.faults)) {
+    if (fault.target == nullptr || fault.target->places.empty()) continue;
+    std::vector<std::size_t>& place_of = out.emplace_back(model.cluster.size());
+    for (std::size_t p = 0; p < fault.target->places.size(); ++p) {
+      for (const NodeId node : fault.target->places[p].nodes) place_of[node.value] = p + 1;
+    }
+  }
+  return out;
+}
+
+// Groups the senders by their marks, by those of their monitors, and by who shares a place.
+std::vector<std::vector<std::size_t>> sorted_out(const scenario::Scenario& scenario) {
+  using Role = std::vector<std::size_t>;
   std::map<Marks, std::size_t> kinds;
   std::vector<std::size_t> kind_of;
-  for (Marks& marks : marks_of(scenario.world, in_detail))
+  for (Marks& marks : marks_of(scenario.world))
     kind_of.push_back(kinds.emplace(std::move(marks), kinds.size()).first->second);
+  const std::vector<std::vector<std::size_t>> places = places_struck(scenario.world);
   const protocol::PushSettings& push = scenario.push;
-  std::map<std::vector<std::size_t>, std::vector<std::size_t>> classes;
+  std::map<std::vector<Role>, std::vector<std::size_t>> classes;
   for (std::size_t s = 0; s < push.from.size(); ++s) {
     const std::vector<NodeId> monitors = push.monitors_of(s);
     if (monitors.empty()) continue;
-    std::vector<std::size_t> key;
+    std::vector<Role> key;
     key.reserve(monitors.size() + 1);
-    for (const NodeId monitor : monitors) key.push_back(kind_of[monitor.value]);
+    for (const NodeId monitor : monitors) key.push_back({kind_of[monitor.value]});
+    for (const std::vector<std::size_t>& place_of : places) {
+      std::map<std::size_t, std::size_t> monitors_in;
+      for (const NodeId monitor : monitors) ++monitors_in[place_of[monitor.value]];
+      for (std::size_t m = 0; m < monitors.size(); ++m) {
+        const std::size_t place = place_of[monitors[m].value];
+        key[m].push_back(place == place_of[push.from[s].value] ? 0 : monitors_in[place]);
+      }
+    }
     std::sort(key.begin(), key.end());
-    if (!with_monitors) key.clear();
-    key.push_back(kind_of[push.from[s].value]);
+    key.push_back({kind_of[push.from[s].value]});
     classes[key].push_back(s);
   }
   std::vector<std::vector<std::size_t>> out;
   out.reserve(classes.size());
   for (auto& [key, senders] : classes) out.push_back(std::move(senders));
-  return out;
-}
-
-// Lists each sender in proportion to the nodes that it stands for, because the estimate draws
-// evenly from the list.
-std::vector<std::size_t> by_weight(const scenario::Scenario& scenario,
-                                   const std::vector<std::size_t>& senders) {
-  constexpr double kCopiesOfNode = 4;
-  std::vector<std::size_t> out;
-  double due = 0;
-  for (const std::size_t sender : senders) {
-    due += kCopiesOfNode * weight_of(scenario, scenario.push.from[sender]);
-    out.resize(static_cast<std::size_t>(std::llround(due)), sender);
-  }
   return out;
 }
 
@@ -92,7 +95,7 @@ std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scen
   using Watched = protocol::TeamSettings::Watched;
   std::vector<std::vector<NodeId>> out;
   if (!scenario.team) {
-    for (const std::vector<std::size_t>& senders : sorted_out(scenario, true, true)) {
+    for (const std::vector<std::size_t>& senders : sorted_out(scenario)) {
       std::vector<NodeId>& kind = out.emplace_back();
       kind.reserve(senders.size());
       for (const std::size_t sender : senders) kind.push_back(scenario.push.from[sender]);
@@ -101,7 +104,7 @@ std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scen
   }
   const Watched whom = scenario.team->whom();
   if (whom != Watched::each_other && whom != Watched::some) return out;
-  const std::vector<Marks> marks = marks_of(scenario.world, true);
+  const std::vector<Marks> marks = marks_of(scenario.world);
   std::map<Marks, std::vector<NodeId>> kinds;
   for (const NodeId node : whom == Watched::some ? scenario.team->watched : scenario.push.from)
     kinds[marks[node.value]].push_back(node);
@@ -110,25 +113,20 @@ std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scen
 }
 
 std::vector<SenderClass> classes_of(const scenario::Scenario& scenario) {
-  auto sorted = sorted_out(scenario, true, true);
-  const bool has_mixed_kinds = sorted.size() > kMostClasses;
-  if (has_mixed_kinds) sorted = sorted_out(scenario, false, true);
-  if (sorted.size() > kMostClasses) sorted = sorted_out(scenario, false, false);
-  std::vector<SenderClass> classes(std::min(sorted.size(), kMostClasses));
+  std::vector<SenderClass> classes;
   double nodes = 0, pairs = 0;
-  for (std::size_t i = 0; i < sorted.size(); ++i) {
-    for (const std::size_t sender : sorted[i]) {
-      const double weight = weight_of(scenario, scenario.push.from[sender]);
-      classes[i % classes.size()].senders.push_back(sender);
-      classes[i % classes.size()].share_of_nodes += weight;
-      nodes += weight;
-      pairs += weight * static_cast<double>(scenario.push.monitors_of(sender).size());
-    }
+  for (const std::vector<std::size_t>& senders : sorted_out(scenario)) {
+    SenderClass& one = classes.emplace_back(SenderClass{senders.front()});
+    for (const std::size_t sender : senders)
+      one.share_of_nodes += weight_of(scenario, scenario.push.from[sender]);
+    one.share_of_pairs =
+        one.share_of_nodes * static_cast<double>(scenario.push.monitors_of(one.sender).size());
+    nodes += one.share_of_nodes;
+    pairs += one.share_of_pairs;
   }
   for (SenderClass& one : classes) {
     one.share_of_nodes /= nodes;
-    one.pairs_of_each = pairs / nodes;
-    if (has_mixed_kinds && has_strata(scenario)) one.senders = by_weight(scenario, one.senders);
+    one.share_of_pairs /= pairs;
   }
   return classes;
 }

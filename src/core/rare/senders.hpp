@@ -1,6 +1,5 @@
 #pragma once
-// Classes of watched nodes with the same faults, links and clocks. A few nodes can stand for their
-// whole class.
+// Classes of watched nodes with the same faults, links and clocks. One node stands for its class.
 
 #include <cstddef>
 #include <vector>
@@ -10,13 +9,12 @@
 namespace flatline::rare {
 
 struct SenderClass {
-  std::vector<std::size_t> senders;  ///< Indices in push.from.
+  std::size_t sender = 0;  ///< The index in push.from of the node that stands for it.
   double share_of_nodes = 0;
-  double pairs_of_each = 0;  ///< The mean number of monitors per watched node, over all classes.
+  double share_of_pairs = 0;
 };
 
-/// Sorts all watched senders into a few classes. If a scenario has too many kinds of senders, a
-/// class holds several kinds.
+/// One class for each kind of watched node, however small it is.
 std::vector<SenderClass> classes_of(const scenario::Scenario& scenario);
 
 }  // namespace flatline::rare

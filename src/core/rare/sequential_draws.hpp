@@ -17,6 +17,7 @@ class SequentialDraws {
   std::uint64_t bits() { return stream_.bits(next_++); }
   /// From 0 to below 1.
   double uniform() { return static_cast<double>(bits() >> 11) * 0x1p-53; }
+  bool hits(double chance) { return uniform() < chance; }
   /// REQUIRES: count > 0.
   std::size_t below(std::size_t count) { return uniform_below(bits(), count); }
   /// From 0 to below `length`. REQUIRES: length > 0.

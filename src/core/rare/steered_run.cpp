@@ -3,61 +3,46 @@
 #include <algorithm>
 #include <cmath>
 #include <deque>
-#include <numeric>
+#include <utility>
 
 #include "base/time_units.hpp"
+#include "rare/trouble_script.hpp"
 
 namespace flatline::rare {
 namespace {
 
-// The chance that an episode forces a second trouble beside the first.
-constexpr double kSecond = 0.1;
-
-// Troubles and links are steered independently. The weight of a false alarm is the unforced
-// probability of its history, divided by the probability under the mixture of all proposals (the
-// balance heuristic of Veach and Guibas, 1995).
+// The weight of a false alarm is the unforced probability of its history, divided by the
+// probability under the mixture of all proposals (the balance heuristic of Veach and Guibas, 1995).
+// Outside meetings, troubles and links are steered independently.
 class SteeredRun final : public world::Steering {
  public:
-  SteeredRun(const FaultSources& sources, const Episodes& episodes, Proposals& proposals,
+  SteeredRun(FaultSources& sources, const Episodes& episodes, BeatGrid beats,
              const random::StreamFactory& streams)
-      : sources_(&sources), proposals_(&proposals) {
+      : sources_(&sources),
+        beats_(std::move(beats)),
+        troubles_(sources, episodes, beats_, streams),
+        meeting_(sources, episodes, troubles_.weights()),
+        chance_of_no_meeting_(sources.proposals.meetings.chance_of(Proposals::kNoMeeting)) {
     run_.episodes = &episodes;
-    const double forcing_sum = proposals.forcing[0] + proposals.forcing[1] + proposals.forcing[2];
-    for (std::size_t w = 0; w < forcing_chances_.size(); ++w)
-      forcing_chances_[w] = proposals.forcing[w] / forcing_sum;
-    run_.may_force_all_links = forcing_chances_[2] > 0;
-    for (const FaultSources::RecurringFault& trouble : sources.troubles) {
-      const std::span<const double> tails = tails_of(trouble);
-      troubles_.emplace_back(trouble.recurring, *trouble.forced, tails, episodes,
-                             streams.stream("steering/" + trouble.stream));
-      weights_.push_back(trouble.share * std::accumulate(tails.begin(), tails.end(), 0.0));
-      all_weights_ += weights_.back();
-    }
+    for (std::size_t w = 0; w < kLinkForcings; ++w)
+      forcing_chances_[w] = sources.proposals.forcing.chance_of(w);
+    run_.may_force_all_links = forcing_chances_[index_of(LinkForcing::all_links)] > 0;
     SequentialDraws draws(streams.stream("steering"));
-    for (std::size_t e = 0; e < episodes.count; ++e) {
-      run_.forcing.push_back(static_cast<LinkForcing>(draws.pick(forcing_chances_)));
-      add_troubles(draws);
-    }
-    for (const FaultSources::Link& link : sources.links) {
-      links_.emplace_back(*link.forced, run_,
-                          link.bursts ? &troubles_[*link.bursts].intervals() : nullptr,
-                          streams.stream("steering/link/" + std::to_string(links_.size())));
-    }
-    for (std::size_t l = 0; l < links_.size(); ++l) {
-      const FaultSources::Link& back = sources.links[l];
-      if (back.acknowledges) links_[l].acknowledge(*script_of(back.to, back.from));
-    }
+    for (std::size_t e = 0; e < episodes.count; ++e) add_episode(draws);
+    add_links(streams);
   }
 
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring&) override {
-    for (std::size_t t = 0; t < troubles_.size(); ++t) {
-      if (sources_->troubles[t].stream == stream) return troubles_[t].intervals();
+    for (std::size_t t = 0; t < sources_->troubles.size(); ++t) {
+      if (sources_->troubles[t].stream == stream) return troubles_.intervals(t);
     }
     return {};
   }
 
   world::LinkSteering* link(NodeId from, NodeId to) override { return script_of(from, to); }
+
+  [[nodiscard]] std::size_t occurrences() const { return troubles_.occurrences(); }
 
   // Replaces the likelihood ratios of each episode by their running products. Call it once, after
   // the run.
@@ -71,33 +56,92 @@ class SteeredRun final : public world::Steering {
       if (run_.episodes->at(steps[i].sent) != run_.episodes->at(steps[i - 1].sent)) continue;
       steps[i].one_link *= steps[i - 1].one_link;
       steps[i].all_links *= steps[i - 1].all_links;
+      steps[i].failed_checks *= steps[i - 1].failed_checks;
     }
   }
 
-  // The weight of a false alarm that begins at `t`. Messages that were sent later do not affect it.
+  // The weight of what has happened up to `t`, if meetings do not count. Messages that were sent
+  // later do not affect it.
   [[nodiscard]] double weight_at(SimInstant t) const {
+    const Episode& episode = episodes_[run_.episodes->at(t)];
+    return episode.meeting == Proposals::kNoMeeting ? inverse(t, outside_meetings(t)) : 0;
+  }
+
+  // The same if they count. REQUIRES: `t` never goes back.
+  double weight_with_meetings_at(SimInstant t) {
     const std::size_t episode = run_.episodes->at(t);
-    if (t < run_.episodes->slot_begin(episode)) return 0;
-    const auto later = std::partition_point(run_.steps.begin(), run_.steps.end(),
-                                            [t](const Step& step) { return step.sent < t; });
-    const bool has_steps =
-        later != run_.steps.begin() && (later - 1)->sent >= run_.episodes->window_begin(episode);
-    const Step so_far = has_steps ? *(later - 1) : Step{};
-    const double links = forcing_chances_[0] + forcing_chances_[1] * so_far.one_link +
-                         forcing_chances_[2] * so_far.all_links;
-    return 1 / (likelihood_ratios_[episode] * links);
+    if (chance_of_no_meeting_ == 1 || !counts(t)) return weight_at(t);
+    bool is_new = std::exchange(weighed_episode_, episode) != episode;
+    if (is_new) {
+      meeting_.weigh(episode, episodes_[episode].meeting_troubles);
+      weighed_steps_ = steps_before(run_.episodes->window_begin(episode));
+    }
+    for (; weighed_steps_ < run_.steps.size() && run_.steps[weighed_steps_].sent < t;
+         ++weighed_steps_) {
+      meeting_.add(run_.steps[weighed_steps_].sent, run_.steps[weighed_steps_].attempt);
+      is_new = true;
+    }
+    if (is_new) ratio_of_meetings_ = meeting_.likelihood_ratio();
+    return inverse(t, outside_meetings(t) + ratio_of_meetings_);
   }
 
   void add_variance(SimInstant t, double variance) {
-    const std::size_t episode = run_.episodes->at(t);
-    proposals_->troubles.add_variance(chosen_[episode], variance);
-    proposals_->forcing.add_variance(static_cast<std::size_t>(run_.forcing[episode]), variance);
+    const std::size_t number = run_.episodes->at(t);
+    const Episode& episode = episodes_[number];
+    Proposals& proposals = sources_->proposals;
+    proposals.meetings.add_variance(episode.meeting, variance);
+    if (episode.meeting != Proposals::kNoMeeting) return;
+    proposals.troubles.add_variance(episode.troubles.proposal, variance);
+    if (episode.troubles.shape)
+      proposals.shapes.add_variance(index_of(*episode.troubles.shape), variance);
+    proposals.forcing.add_variance(index_of(run_.forcing[number]), variance);
   }
 
  private:
-  struct Forced {
-    std::size_t trouble = 0, tail = 0;
+  struct Episode {
+    std::size_t meeting = Proposals::kNoMeeting;
+    TroubleScript::Steered troubles;
+    std::vector<MeetingTrouble> meeting_troubles;
   };
+
+  void add_episode(SequentialDraws& draws) {
+    const ProposalWeights& meetings = sources_->proposals.meetings;
+    std::array<double, kMeetings + 1> chances{};
+    for (std::size_t way = 0; way < chances.size(); ++way) chances[way] = meetings.chance_of(way);
+    Episode& episode = episodes_.emplace_back();
+    episode.meeting = draws.pick(chances);
+    if (episode.meeting == Proposals::kNoMeeting) {
+      episode.troubles = troubles_.add_episode();
+      run_.forcing.push_back(static_cast<LinkForcing>(draws.pick(forcing_chances_)));
+      run_.meeting_runs.emplace_back();
+    } else {
+      MeetingPlan plan = meeting_.plan(episode.meeting, episodes_.size() - 1, draws);
+      episode.troubles = troubles_.add_meeting(plan);
+      run_.forcing.push_back(LinkForcing::none);
+      run_.meeting_runs.push_back(std::move(plan.runs));
+    }
+    if (chance_of_no_meeting_ < 1) episode.meeting_troubles = troubles_.meeting_troubles();
+  }
+
+  void add_links(const random::StreamFactory& streams) {
+    for (const FaultSources::Link& link : sources_->links) {
+      links_.emplace_back(*link.forced, run_,
+                          link.bursts ? &troubles_.intervals(*link.bursts) : nullptr,
+                          streams.stream("steering/link/" + std::to_string(links_.size())));
+    }
+    for (std::size_t l = 0; l < links_.size(); ++l) {
+      const FaultSources::Link& back = sources_->links[l];
+      if (back.acknowledges) links_[l].acknowledge(*script_of(back.to, back.from));
+    }
+    for (std::size_t p = 0; p < sources_->pairs.size(); ++p) {
+      const FaultSources::Pair& pair = sources_->pairs[p];
+      if (!pair.opens) continue;
+      attempts_.emplace_back(p, pair.lateness, sources_->is_connected,
+                             streams.stream("steering/attempts/" + std::to_string(p)));
+      links_[*pair.opens].take_part(attempts_.back(),
+                                    pair.closes ? &links_[*pair.closes] : nullptr);
+    }
+  }
 
   LinkScript* script_of(NodeId from, NodeId to) {
     for (std::size_t l = 0; l < links_.size(); ++l) {
@@ -106,61 +150,85 @@ class SteeredRun final : public world::Steering {
     return nullptr;
   }
 
-  [[nodiscard]] std::span<const double> tails_of(
-      const FaultSources::RecurringFault& trouble) const {
-    return proposals_->troubles.of(trouble.forced->first_proposal, trouble.forced->lengths.size());
+  [[nodiscard]] std::size_t steps_before(SimInstant t) const {
+    const auto later = std::partition_point(run_.steps.begin(), run_.steps.end(),
+                                            [t](const Step& step) { return step.sent < t; });
+    return static_cast<std::size_t>(later - run_.steps.begin());
   }
 
-  Forced pick_forced(SequentialDraws& draws) const {
-    const std::size_t t = draws.pick(weights_, all_weights_);
-    return {t,
-            draws.pick(tails_of(sources_->troubles[t]), weights_[t] / sources_->troubles[t].share)};
+  [[nodiscard]] bool counts(SimInstant t) const {
+    const std::size_t episode = run_.episodes->at(t);
+    return t >= run_.episodes->slot_begin(episode) &&
+           episodes_[episode].troubles.likelihood_ratio.has_value();
   }
 
-  // Adds an episode to every trouble, and stores the likelihood ratio of the result.
-  void add_troubles(SequentialDraws& draws) {
-    const double any = all_weights_ / (all_weights_ + proposals_->troubles[Proposals::kNoTrouble]);
-    std::optional<Forced> first, second;
-    if (draws.uniform() < any) first = pick_forced(draws);
-    if (first && draws.uniform() < kSecond) second = pick_forced(draws);
-    double one = 0, two = 0;
-    for (std::size_t t = 0; t < troubles_.size(); ++t) {
-      std::optional<std::size_t> tail;
-      if (second && second->trouble == t) tail = second->tail;
-      if (first && first->trouble == t) tail = first->tail;
-      const double likelihood_ratio = troubles_[t].add_episode(tail);
-      if (weights_[t] == 0) continue;
-      const double own = sources_->troubles[t].share * likelihood_ratio / all_weights_;
-      // A trouble that is picked twice is forced once.
-      two += own * (2 * one + weights_[t] / all_weights_);
-      one += own;
-    }
-    likelihood_ratios_.push_back(1 - any + any * ((1 - kSecond) * one + kSecond * two));
-    chosen_.push_back(first
-                          ? sources_->troubles[first->trouble].forced->first_proposal + first->tail
-                          : Proposals::kNoTrouble);
+  // A ratio that overflows belongs to a history that is too rare to matter.
+  [[nodiscard]] double inverse(SimInstant t, double ratio) const {
+    return counts(t) && std::isfinite(ratio) ? 1 / ratio : 0;
   }
 
-  const FaultSources* sources_;
-  Proposals* proposals_;
-  std::array<double, 3> forcing_chances_{};  // by LinkForcing
-  std::vector<double> weights_;              // by trouble
-  double all_weights_ = 0;
-  std::vector<std::size_t> chosen_;  // by episode: the proposal for its troubles
+  // The likelihood ratio of all proposals but the meetings, each times its chance.
+  [[nodiscard]] double outside_meetings(SimInstant t) const {
+    if (!counts(t)) return 0;
+    const std::size_t episode = run_.episodes->at(t), steps = steps_before(t);
+    const bool has_steps =
+        steps > 0 && run_.steps[steps - 1].sent >= run_.episodes->window_begin(episode);
+    const Step so_far = has_steps ? run_.steps[steps - 1] : Step{};
+    const std::array<double, kLinkForcings> ratios{1, so_far.one_link, so_far.all_links,
+                                                   so_far.failed_checks};
+    double links = 0;
+    for (std::size_t w = 0; w < kLinkForcings; ++w)
+      links += forcing_chances_[w] > 0 ? forcing_chances_[w] * ratios[w] : 0;
+    return chance_of_no_meeting_ * *episodes_[episode].troubles.likelihood_ratio * links;
+  }
+
+  FaultSources* sources_;
+  BeatGrid beats_;
+  TroubleScript troubles_;
+  Meeting meeting_;
+  double chance_of_no_meeting_;
+  std::array<double, kLinkForcings> forcing_chances_{};
+  std::vector<Episode> episodes_;
   LinkScript::Run run_;
-  std::vector<TroubleScript> troubles_;
   std::deque<LinkScript> links_;
-  std::vector<double> likelihood_ratios_;  // by episode: of its troubles
+  std::deque<AttemptScript> attempts_;
+  // How far the meeting has been weighed.
+  std::size_t weighed_episode_ = SIZE_MAX, weighed_steps_ = 0;
+  double ratio_of_meetings_ = 0;
 };
+
+// Adds a false alarm to its pair: its weight, and the part of it that lies in slots.
+void add_suspicion(const SteeredRun& run, const Episodes& episodes, const qos::Mistake& alarm,
+                   Suspicion& of_pair) {
+  const double slots_s = episodes.slot.seconds() * static_cast<double>(episodes.count);
+  of_pair.monthly += run.weight_at(alarm.start) * units::kSecondsPerMonth / slots_s;
+  const std::size_t episode = episodes.at(alarm.start);
+  const SimInstant from = std::max(alarm.start, episodes.slot_begin(episode));
+  const SimInstant to = std::min(alarm.end, episodes.end(episode) - nanoseconds(1));
+  if (from < to) of_pair.share_of_time += run.weight_at(to) * (to - from).seconds() / slots_s;
+}
+
+std::vector<Suspicion> suspicions_of(const SteeredRun& run, const Episodes& episodes,
+                                     const FaultSources& sources,
+                                     const std::vector<qos::Mistake>& alarms) {
+  std::vector<Suspicion> out(sources.pairs.size());
+  for (const qos::Mistake& alarm : alarms) {
+    const auto pair = std::find_if(sources.pairs.begin(), sources.pairs.end(),
+                                   [&](const auto& one) { return one.monitor == alarm.monitor; });
+    add_suspicion(run, episodes, alarm,
+                  out[static_cast<std::size_t>(pair - sources.pairs.begin())]);
+  }
+  return out;
+}
 
 }  // namespace
 
 WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                             const std::vector<scenario::JudgedSetting>& settings,
-                            const FaultSources& sources, const Episodes& episodes,
-                            std::uint32_t replication, Proposals& proposals,
-                            const std::vector<double>& urgency) {
-  SteeredRun run(sources, episodes, proposals, {world.scenario().seed, replication});
+                            FaultSources& sources, const Episodes& episodes,
+                            std::uint32_t replication, const std::vector<double>& urgency) {
+  SteeredRun run(sources, episodes, sources.beats_in(replication),
+                 {world.scenario().seed, replication});
   const qos::Tally tally =
       sim::run_steered(world, settings, {replication, sources.sender, sources.sender + 1}, &run);
   run.settle();
@@ -168,21 +236,40 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
       episodes.slot.seconds() * static_cast<double>(episodes.count) / units::kSecondsPerMonth;
   WeightedAlarms out;
   out.monthly.resize(tally.rows.size());
+  out.heard.resize(tally.rows.size());
+  out.suspicions.resize(tally.pair_rows);
   out.pair_rows = tally.pair_rows;
-  for (std::size_t row = 0; row < tally.rows.size(); ++row) {
-    const double pairs = row < tally.pair_rows ? static_cast<double>(sources.monitors) : 1;
+  out.events = run.occurrences();
+  const auto pairs_of = [&](std::size_t row) {
+    return row < tally.pair_rows ? static_cast<double>(sources.pairs.size()) : 1;
+  };
+  const auto add = [&](std::size_t row, const qos::Mistake& alarm, double weight) {
+    const double monthly = weight / (months * pairs_of(row));
+    out.monthly[row][static_cast<std::size_t>(alarm.cause)] += monthly;
+    if (monthly > 0 && row < urgency.size())
+      run.add_variance(alarm.start, monthly * monthly * urgency[row]);
+  };
+  std::vector<std::pair<qos::Mistake, std::size_t>> of_meetings;  // with their rows
+  const bool several = sim::has_several_monitors(world.scenario().push);
+  for (const auto& [setting, state, row] : sim::rows_of(settings, several)) {
     // In whole runs of a pair. Rounding drops the moments before a first heartbeat.
     const double unheard = static_cast<double>(tally.rows[row].batches.front().unknown_ns) /
                            static_cast<double>(episodes.whole_run().ns);
-    out.heard.push_back(1 - std::round(unheard) / pairs);
-    for (const qos::Mistake& alarm : tally.first_mistakes.of(row)) {
-      const double monthly = run.weight_at(alarm.start) / (months * pairs);
-      out.monthly[row][static_cast<std::size_t>(alarm.cause)] += monthly;
-      if (monthly > 0 && row < urgency.size())
-        run.add_variance(alarm.start, monthly * monthly * urgency[row]);
-      ++out.alarms;
+    out.heard[row] = 1 - std::round(unheard) / pairs_of(row);
+    const std::vector<qos::Mistake> alarms = tally.first_mistakes.of(row);
+    out.events += alarms.size();
+    if (row < tally.pair_rows && sources.pairs.size() > 1)
+      out.suspicions[row] = suspicions_of(run, episodes, sources, alarms);
+    for (const qos::Mistake& alarm : alarms) {
+      if (state == State::majority || state == State::all)
+        of_meetings.emplace_back(alarm, row);
+      else
+        add(row, alarm, run.weight_at(alarm.start));
     }
   }
+  std::sort(of_meetings.begin(), of_meetings.end());
+  for (const auto& [alarm, row] : of_meetings)
+    add(row, alarm, run.weight_with_meetings_at(alarm.start));
   return out;
 }
 

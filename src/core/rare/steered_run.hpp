@@ -7,6 +7,7 @@
 
 #include "flatline/qos/cause.hpp"
 #include "flatline/sim/run.hpp"
+#include "rare/coincidence.hpp"
 #include "rare/fault_sources.hpp"
 
 namespace flatline::rare {
@@ -17,8 +18,10 @@ struct WeightedAlarms {
   std::vector<std::array<double, qos::kCauses>> monthly;
   /// By row: the share of its pairs, or of its node, that the monitors have heard from at all.
   std::vector<double> heard;
+  /// By row of pairs, and pair. Empty with a single monitor.
+  std::vector<std::vector<Suspicion>> suspicions;
   std::size_t pair_rows = 0;  ///< The first rows count per pair, the others per node.
-  std::size_t alarms = 0;     ///< The number of simulated false alarms, without weights.
+  std::size_t events = 0;     ///< The simulated false alarms and occurrences of troubles.
 };
 
 /// Also charges each false alarm to the proposals of its episode: its rate squared, times
@@ -26,8 +29,7 @@ struct WeightedAlarms {
 /// and lists all its mistakes.
 WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                             const std::vector<scenario::JudgedSetting>& settings,
-                            const FaultSources& sources, const Episodes& episodes,
-                            std::uint32_t replication, Proposals& proposals,
-                            const std::vector<double>& urgency);
+                            FaultSources& sources, const Episodes& episodes,
+                            std::uint32_t replication, const std::vector<double>& urgency);
 
 }  // namespace flatline::rare

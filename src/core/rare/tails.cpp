@@ -11,6 +11,10 @@ constexpr double kDraws = 0x1p64;
 
 }  // namespace
 
+std::uint64_t bits_below_share(double share) {
+  return share < 1 ? UINT64_MAX - static_cast<std::uint64_t>(share * kDraws) : 0;
+}
+
 Tails::Tails(const random::Sampler& law) : law_(law) {
   add_parts(law, 1);
 }
@@ -50,12 +54,24 @@ Tails::Tail Tails::with_share(double share) const {
   return above({low});
 }
 
-world::Transmission::Delay Tails::draw(std::size_t tail, SequentialDraws& draws) const {
-  const std::size_t part = draws.pick(tails_[tail].chances);
-  const double higher = draws.uniform() * std::min(1.0, tails_[tail].of_part[part]) * kDraws;
-  const std::uint64_t bits = UINT64_MAX - static_cast<std::uint64_t>(higher);
+world::Transmission::Delay Tails::draw(const Tail& tail, SequentialDraws& draws) const {
+  const std::size_t part = draws.pick(tail.chances);
+  const std::uint64_t bits = bits_below_share(draws.uniform() * tail.of_part[part]);
   // Rounding must not take the sample out of its tail.
-  return {std::max(Duration{parts_[part].law(bits)}, tails_[tail].above + nanoseconds(1)), bits};
+  return {std::max(Duration{parts_[part].law(bits)}, tail.above + nanoseconds(1)), bits};
+}
+
+world::Transmission::Delay Tails::draw(const Tail& outer, const Tail& inner,
+                                       SequentialDraws& draws) const {
+  std::vector<double> chances;
+  chances.reserve(parts_.size());
+  for (std::size_t i = 0; i < parts_.size(); ++i)
+    chances.push_back(parts_[i].weight * (outer.of_part[i] - inner.of_part[i]));
+  const std::size_t part = draws.pick(chances, outer.share - inner.share);
+  const double width = outer.of_part[part] - inner.of_part[part];
+  const std::uint64_t bits = bits_below_share(inner.of_part[part] + draws.uniform() * width);
+  return {std::clamp(Duration{parts_[part].law(bits)}, outer.above + nanoseconds(1), inner.above),
+          bits};
 }
 
 world::Transmission::Delay Tails::draw(SequentialDraws& draws) const {

@@ -35,23 +35,33 @@ class Tails {
   [[nodiscard]] std::size_t size() const { return tails_.size(); }
   [[nodiscard]] const Tail& operator[](std::size_t i) const { return tails_[i]; }
 
-  [[nodiscard]] world::Transmission::Delay draw(std::size_t tail, SequentialDraws& draws) const;
+  /// A sample of a tail of this distribution. REQUIRES: the tail is not empty.
+  [[nodiscard]] world::Transmission::Delay draw(const Tail& tail, SequentialDraws& draws) const;
+  /// A sample that lies in `outer`, but not in `inner`. REQUIRES: there is one.
+  [[nodiscard]] world::Transmission::Delay draw(const Tail& outer, const Tail& inner,
+                                                SequentialDraws& draws) const;
   /// A sample of the whole distribution.
   [[nodiscard]] world::Transmission::Delay draw(SequentialDraws& draws) const;
   /// The likelihood ratio of `length` if a tail is picked by these weights, multiplied by the sum
   /// of the weights.
   [[nodiscard]] double likelihood_ratio(Duration length, std::span<const double> weights) const;
 
- private:
+  /// A component of a mixture, or the whole of any other distribution.
   struct Part {
     double weight = 0;
     random::Sampler law;
   };
+  [[nodiscard]] const std::vector<Part>& parts() const { return parts_; }
+
+ private:
   void add_parts(const random::Sampler& law, double weight);
 
   random::Sampler law_;
   std::vector<Part> parts_;  // none is a mixture
   std::vector<Tail> tails_;
 };
+
+/// The random bits that give the sample with this share of the distribution above it.
+std::uint64_t bits_below_share(double share);
 
 }  // namespace flatline::rare

@@ -1,149 +1,179 @@
 #include "rare/trouble_script.hpp"
 
 #include <algorithm>
-#include <array>
-
-#include "base/time_units.hpp"
+#include <numeric>
+#include <utility>
 
 namespace flatline::rare {
-namespace {
 
-// The chances that a forced occurrence begins in the window, ends in it, or overlaps it anywhere.
-constexpr std::array kPlaces{0.65, 0.1, 0.25};
-
-// Each tail is this much rarer than the one before. Above the length of the lead the steps are
-// larger, because length matters less there.
-constexpr double kStep = 2, kStepBeyondLead = 8;
-// Whether a trouble is going on at one instant hardly depends on its rarest lengths.
-constexpr double kRarestAtBegin = 0.1, kWeightAtBegin = 0.4;
-// After this many cycles, even a source with regular gaps no longer depends on its start.
-constexpr double kCyclesToSettle = 8;
-
-}  // namespace
-
-ForcedTrouble::ForcedTrouble(const world::Recurring& trouble, Placement where,
-                             const Episodes& episodes, double rarest, ProposalWeights& weights)
-    : placement(where), cycle_s(trouble.cycle_s), lengths(trouble.length) {
-  const double lead_s = episodes.lead.seconds();
-  for (Tails::Tail tail = lengths.above({}); tail.share > 0;) {
-    const double step = tail.above > episodes.lead ? kStepBeyondLead : kStep;
-    Tails::Tail next = lengths.with_share(tail.share / step);
-    // A long trouble can make a false alarm again and again.
-    const double alarms = std::max(1.0, next.above.seconds() / lead_s);
-    const bool is_last = next.share >= tail.share ||
-                         tail.share * units::kSecondsPerMonth / cycle_s * alarms < rarest ||
-                         (placement == Placement::window_begin && next.share < kRarestAtBegin);
-    // A length that occurs in every window anyway need not be forced.
-    const bool is_usual = next.share * episodes.window().seconds() > cycle_s;
-    if (is_last || !is_usual) lengths.add(std::move(tail));
-    if (is_last) break;
-    tail = std::move(next);
-  }
-  first_proposal = weights.add(lengths.size(), placement == Placement::window ? 1 : kWeightAtBegin);
-}
-
-TroubleScript::TroubleScript(const world::Recurring& trouble, const ForcedTrouble& forced,
-                             std::span<const double> weights, const Episodes& episodes,
-                             const random::Stream& draws)
-    : trouble_(&trouble),
-      forced_(&forced),
-      weights_(weights),
+TroubleScript::TroubleScript(const FaultSources& sources, const Episodes& episodes,
+                             const BeatGrid& beats, const random::StreamFactory& streams)
+    : sources_(&sources),
       episodes_(&episodes),
-      draws_(draws),
-      natural_(fresh_source()),
-      next_natural_(natural_.next()),
-      neighbours_(fresh_source()),
-      last_neighbour_(neighbours_.next()) {
-  if (!next_natural_) return;
-  on_wake_ = next_natural_->on_wake;
-  // The run meets the trouble at a random moment, long after it first struck.
-  const double cycles = kCyclesToSettle * (1 + draws_.uniform());
-  const double settled_s = std::min(cycles * trouble.cycle_s, kLongestTime.seconds());
-  ahead_ = Duration{next_natural_->start.ns + static_cast<std::int64_t>(settled_s * 1e9)};
-}
-
-// The source starts at a random time of day, because its rate may follow a daily cycle.
-world::IntervalSource TroubleScript::fresh_source() {
-  const random::StreamFactory streams(draws_.bits(), 0);
-  return trouble_->source(streams, SimInstant{} - draws_.within(kLongestTime / 4));
-}
-
-TroubleScript::Cycle TroubleScript::next_cycle() {
-  std::optional<world::Interval> next = last_neighbour_ ? neighbours_.next() : std::nullopt;
-  if (!next) {
-    // The source has reached kLongestTime, so a new one takes over.
-    neighbours_ = fresh_source();
-    last_neighbour_ = neighbours_.next();
-    next = neighbours_.next();
+      beats_(&beats),
+      chain_(sources, episodes, beats),
+      draws_(streams.stream("steering/troubles")),
+      intervals_(sources.troubles.size()) {
+  for (std::size_t t = 0; t < sources.troubles.size(); ++t) {
+    const FaultSources::RecurringFault& trouble = sources.troubles[t];
+    histories_.emplace_back(trouble.forced->law, streams.stream("steering/" + trouble.stream));
+    const std::span<const double> tails = tails_of(t);
+    weights_.push_back(trouble.share * std::accumulate(tails.begin(), tails.end(), 0.0));
+    all_weights_ += weights_.back();
   }
-  Cycle cycle;
-  if (next) cycle = {next->start - last_neighbour_->end, next->end - next->start};
-  last_neighbour_ = next;
-  return cycle;
+  const Proposals& proposals = sources.proposals;
+  chance_of_any_ = all_weights_ / (all_weights_ + proposals.troubles[Proposals::kNoTrouble]);
+  for (std::size_t shape = 0; shape < kShapes; ++shape)
+    shape_chances_[shape] = proposals.shapes.chance_of(shape);
+  if (!chain_.is_possible()) {
+    shape_chances_[index_of(Shape::single)] +=
+        std::exchange(shape_chances_[index_of(Shape::chain)], 0);
+  }
 }
 
-double TroubleScript::add_episode(std::optional<std::size_t> tail) {
-  const double likelihood_ratio = tail ? add_forced(*tail) : add_natural();
+std::span<const double> TroubleScript::tails_of(std::size_t trouble) const {
+  const ForcedTrouble& forced = *sources_->troubles[trouble].forced;
+  return sources_->proposals.troubles.of(forced.first_proposal, forced.lengths.size());
+}
+
+TroubleScript::Forced TroubleScript::pick(std::size_t trouble) {
+  return {trouble,
+          draws_.pick(tails_of(trouble), weights_[trouble] / sources_->troubles[trouble].share)};
+}
+
+Duration TroubleScript::length_of(const Forced& forced) {
+  const Tails& lengths = sources_->troubles[forced.trouble].forced->lengths;
+  return lengths.draw(lengths[forced.tail], draws_).time;
+}
+
+// Each episode has a time of day of its own.
+void TroubleScript::begin_episode() {
   ++episode_;
-  return likelihood_ratio;
+  span_ = {episodes_->past_begin(episode_), episodes_->end(episode_),
+           draws_.within(kLongestTime / 4)};
+  is_drawn_.assign(histories_.size(), false);
 }
 
-double TroubleScript::add_natural() {
-  const SimInstant end = episodes_->end(episode_);
-  double likelihood_ratio = 0;
-  while (next_natural_ && next_natural_->start - ahead_ < end) {
-    likelihood_ratio +=
-        add(next_natural_->start - ahead_, next_natural_->end - next_natural_->start);
-    if (next_natural_->end - ahead_ > end) break;  // The next episode sees it, too.
-    next_natural_ = natural_.next();
-  }
-  return likelihood_ratio;
+Occurrence TroubleScript::force(const Forced& forced, Placement placement) {
+  const Duration length = length_of(forced);
+  const Occurrence occurrence{forced_start(placement, length, scene(), draws_), length};
+  histories_[forced.trouble].draw_around(span_, occurrence);
+  is_drawn_[forced.trouble] = true;
+  return occurrence;
 }
 
-// Forces one occurrence, and draws its neighbours on both sides from the unforced process (a Palm
-// sample).
-double TroubleScript::add_forced(std::size_t tail) {
-  const Duration length = forced_->lengths.draw(tail, draws_).time;
-  const SimInstant start = forced_start(length);
-  double likelihood_ratio = add(start, length);
-  for (SimInstant later = start; later > episodes_->past_begin(episode_);) {
-    const Cycle cycle = next_cycle();
-    later = later - cycle.gap - cycle.length;
-    likelihood_ratio += add(later, cycle.length);
+void TroubleScript::draw_others() {
+  for (std::size_t t = 0; t < histories_.size(); ++t) {
+    if (!is_drawn_[t] && weights_[t] > 0) histories_[t].draw_unforced(span_);
   }
-  for (SimInstant earlier = start + length; earlier < episodes_->end(episode_);) {
-    const Cycle cycle = next_cycle();
-    likelihood_ratio += add(earlier + cycle.gap, cycle.length);
-    earlier += cycle.gap + cycle.length;
-  }
-  return likelihood_ratio;
 }
 
-SimInstant TroubleScript::forced_start(Duration length) {
-  const SimInstant begin = episodes_->window_begin(episode_);
-  const Duration window = episodes_->window();
-  if (forced_->placement == Placement::window_begin) return begin - draws_.within(length);
-  const std::size_t place = draws_.pick(kPlaces);
-  if (place == 0) return begin + draws_.within(window);
-  return begin - length + draws_.within(place == 1 ? window : window + length);
+TroubleScript::Steered TroubleScript::add_episode() {
+  begin_episode();
+  Steered out;
+  if (!draws_.hits(chance_of_any_)) {
+    draw_others();
+  } else {
+    const Forced first = pick(draws_.pick(weights_, all_weights_));
+    const ForcedTrouble& forced = *sources_->troubles[first.trouble].forced;
+    out.proposal = forced.first_proposal + first.tail;
+    out.shape = static_cast<Shape>(draws_.pick(shape_chances_));
+    const Occurrence occurrence =
+        force(first, out.shape == Shape::past ? Placement::past : forced.placement);
+    if (out.shape == Shape::pair) {
+      const Forced second = pick(draws_.pick(weights_, all_weights_));
+      if (second.trouble != first.trouble)
+        force(second, sources_->troubles[second.trouble].forced->placement);
+    }
+    draw_others();
+    if (out.shape == Shape::chain &&
+        !chain_.extend(histories_, first.trouble, occurrence, episode_, draws_))
+      return out;
+  }
+  keep_intervals();
+  out.likelihood_ratio = likelihood_ratio();
+  return out;
 }
 
-// Adds the part of an occurrence that lies within the episode. Returns its forced density divided
-// by its unforced density.
-double TroubleScript::add(SimInstant start, Duration length) {
-  const SimInstant begin = episodes_->window_begin(episode_), end = episodes_->end(episode_);
-  const SimInstant over = start + length;
-  const SimInstant from = std::max(start, episodes_->past_begin(episode_));
-  const SimInstant to = std::min(over, end);
-  if (from < to) intervals_.push_back({from, to, on_wake_, intervals_.size(), {}});
-  if (over < begin || start >= end || length.ns == 0) return 0;
-  const double window_s = episodes_->window().seconds();
-  double density = start <= begin && over > begin ? 1 / length.seconds() : 0;
-  if (forced_->placement == Placement::window) {
-    density = (start >= begin ? kPlaces[0] / window_s : 0) +
-              (over < end ? kPlaces[1] / window_s : 0) + kPlaces[2] / (window_s + length.seconds());
+TroubleScript::Steered TroubleScript::add_meeting(const MeetingPlan& plan) {
+  begin_episode();
+  for (const std::size_t trouble : plan.troubles) {
+    const Forced forced = pick(trouble);
+    const Placement placement = sources_->troubles[trouble].forced->placement;
+    if (placement == Placement::window_begin) {
+      force(forced, placement);
+      continue;
+    }
+    const Duration length = length_of(forced);
+    histories_[trouble].draw_around(
+        span_, {start_for_meeting(plan.at, length, *episodes_, draws_), length});
+    is_drawn_[trouble] = true;
   }
-  return density * forced_->lengths.likelihood_ratio(length, weights_) * forced_->cycle_s;
+  draw_others();
+  keep_intervals();
+  return {likelihood_ratio(), Proposals::kNoTrouble, {}};
+}
+
+std::vector<MeetingTrouble> TroubleScript::meeting_troubles() const {
+  std::vector<MeetingTrouble> out;
+  for (std::size_t p = 0; p < sources_->pairs.size(); ++p) {
+    for (const std::size_t t : sources_->pairs[p].troubles) {
+      for (const Occurrence& one : histories_[t].occurrences()) {
+        if (one.end() + episodes_->lead < episodes_->window_begin(episode_)) continue;
+        out.push_back({p, one, sources_->troubles[t].forced->placement, ratio_of(t, one)});
+      }
+    }
+  }
+  return out;
+}
+
+// The likelihood ratio of a forced occurrence is this, times the density of its start, divided by
+// the sum of the weights of all troubles that could have been picked.
+double TroubleScript::ratio_of(std::size_t trouble, const Occurrence& occurrence) const {
+  const FaultSources::RecurringFault& source = sources_->troubles[trouble];
+  return source.share *
+         source.forced->lengths.likelihood_ratio(occurrence.length, tails_of(trouble)) /
+         histories_[trouble].rate_at(occurrence.start);
+}
+
+double TroubleScript::likelihood_ratio() const {
+  if (all_weights_ == 0) return 1;
+  std::array<double, kShapes> of_shape{};
+  double &single = of_shape[index_of(Shape::single)], &past = of_shape[index_of(Shape::past)];
+  std::vector<TroubleChain::Member> members;
+  for (std::size_t t = 0; t < histories_.size(); ++t) {
+    const Placement placement = sources_->troubles[t].forced->placement;
+    const std::vector<Occurrence>& occurrences = histories_[t].occurrences();
+    double own = 0;
+    for (std::size_t i = 0; i < occurrences.size(); ++i) {
+      const Occurrence& one = occurrences[i];
+      const double ratio = ratio_of(t, one) / all_weights_;
+      past += ratio * density_of(one, Placement::past, scene());
+      if (one.end() < episodes_->window_begin(episode_)) continue;
+      members.push_back({t, i, ratio * density_of(one, placement, scene())});
+      own += members.back().as_first;
+    }
+    // A trouble that is picked twice is forced once.
+    of_shape[index_of(Shape::pair)] += own * (2 * single + weights_[t] / all_weights_);
+    single += own;
+  }
+  if (members.size() > 1 && chain_.is_possible())
+    of_shape[index_of(Shape::chain)] = chain_.likelihood_ratio(histories_, std::move(members));
+  return 1 - chance_of_any_ +
+         chance_of_any_ *
+             std::inner_product(of_shape.begin(), of_shape.end(), shape_chances_.begin(), 0.0);
+}
+
+// Keeps the part of each occurrence that lies within the episode.
+void TroubleScript::keep_intervals() {
+  for (std::size_t t = 0; t < histories_.size(); ++t) {
+    const world::OnWake on_wake = sources_->troubles[t].forced->law.process.on_wake;
+    for (const Occurrence& one : histories_[t].occurrences()) {
+      const SimInstant from = std::max(one.start, span_.from), to = std::min(one.end(), span_.to);
+      if (from < to) intervals_[t].push_back({from, to, on_wake, intervals_[t].size(), {}});
+    }
+    occurrences_ += histories_[t].occurrences().size();
+  }
 }
 
 }  // namespace flatline::rare

@@ -1,82 +1,76 @@
 #pragma once
-// The intervals of one recurring trouble in a steered run. In most episodes the trouble comes
-// unforced. In some, one occurrence, often a very long one, is forced into the window.
+// The intervals of all recurring troubles in a steered run. In some episodes they come unforced. In
+// the others one occurrence is forced, often a very long one, or several that meet.
 
+#include <array>
 #include <cstddef>
 #include <optional>
 #include <span>
 #include <vector>
 
-#include "flatline/world/steering.hpp"
-#include "rare/episodes.hpp"
-#include "rare/proposal_weights.hpp"
-#include "rare/sequential_draws.hpp"
-#include "rare/tails.hpp"
+#include "rare/fault_sources.hpp"
+#include "rare/meeting.hpp"
+#include "rare/trouble_chain.hpp"
 
 namespace flatline::rare {
 
-/// Where a forced occurrence is put.
-enum class Placement : std::uint8_t {
-  window,       ///< It begins in the window, ends in it, or covers it.
-  window_begin  ///< It is going on when the window begins.
-};
-
-/// The parameters for forcing one trouble.
-struct ForcedTrouble {
-  /// `rarest`: a length that occurs less often than this per month is negligible.
-  ForcedTrouble(const world::Recurring& trouble, Placement placement, const Episodes& episodes,
-                double rarest, ProposalWeights& weights);
-
-  Placement placement;
-  double cycle_s;
-  Tails lengths;                   ///< Empty if the trouble never lasts.
-  std::size_t first_proposal = 0;  ///< The index of the proposal for its first tail.
-};
-
 class TroubleScript {
  public:
-  /// `weights`: one for each tail. REQUIRES: all arguments outlive this object.
-  TroubleScript(const world::Recurring& trouble, const ForcedTrouble& forced,
-                std::span<const double> weights, const Episodes& episodes,
-                const random::Stream& draws);
+  /// REQUIRES: the arguments outlive this, and the weights of the proposals do not change.
+  TroubleScript(const FaultSources& sources, const Episodes& episodes, const BeatGrid& beats,
+                const random::StreamFactory& streams);
 
-  /// Adds the next episode, and forces an occurrence from `tail` if one is given. Returns the
-  /// likelihood ratio of the episode's intervals (forced over unforced), multiplied by the sum of
-  /// the weights.
-  double add_episode(std::optional<std::size_t> tail);
+  /// What the troubles of an episode were steered by.
+  struct Steered {
+    /// The probability of the troubles under all proposals of add_episode(), divided by their
+    /// unforced probability. Empty if the episode does not count.
+    std::optional<double> likelihood_ratio;
+    std::size_t proposal = Proposals::kNoTrouble;
+    std::optional<Shape> shape;
+  };
+  /// Adds the next episode, steered by one of the proposals.
+  Steered add_episode();
+  /// Adds the next episode, with the troubles that `plan` forces.
+  Steered add_meeting(const MeetingPlan& plan);
+  /// What a meeting needs to weigh the episode that was added last.
+  [[nodiscard]] std::vector<MeetingTrouble> meeting_troubles() const;
 
-  [[nodiscard]] const std::vector<world::Interval>& intervals() const { return intervals_; }
+  [[nodiscard]] const std::vector<world::Interval>& intervals(std::size_t trouble) const {
+    return intervals_[trouble];
+  }
+  /// By trouble: the sum of the weights of its proposals.
+  [[nodiscard]] const std::vector<double>& weights() const { return weights_; }
+  /// How many occurrences all episodes have had.
+  [[nodiscard]] std::size_t occurrences() const { return occurrences_; }
 
  private:
-  // The gap after an occurrence, and the length of the next occurrence.
-  struct Cycle {
-    Duration gap = kLongestTime;
-    Duration length{};
+  struct Forced {
+    std::size_t trouble = 0, tail = 0;
   };
-  [[nodiscard]] world::IntervalSource fresh_source();
-  Cycle next_cycle();
-  double add_natural();
-  double add_forced(std::size_t tail);
-  [[nodiscard]] SimInstant forced_start(Duration length);
-  double add(SimInstant start, Duration length);
+  [[nodiscard]] std::span<const double> tails_of(std::size_t trouble) const;
+  [[nodiscard]] Scene scene() const { return {*episodes_, episode_, *beats_}; }
+  Forced pick(std::size_t trouble);
+  Duration length_of(const Forced& forced);
+  void begin_episode();
+  Occurrence force(const Forced& forced, Placement placement);
+  void draw_others();
+  [[nodiscard]] double ratio_of(std::size_t trouble, const Occurrence& occurrence) const;
+  [[nodiscard]] double likelihood_ratio() const;
+  void keep_intervals();
 
-  const world::Recurring* trouble_;
-  const ForcedTrouble* forced_;
-  std::span<const double> weights_;
+  const FaultSources* sources_;
   const Episodes* episodes_;
+  const BeatGrid* beats_;
+  TroubleChain chain_;
   SequentialDraws draws_;
-  std::size_t episode_ = 0;
-  world::OnWake on_wake_ = world::OnWake::send;
-
-  // The unforced trouble. Its clock is ahead of the run by `ahead_`.
-  world::IntervalSource natural_;
-  std::optional<world::Interval> next_natural_;
-  Duration ahead_{};
-  // A second source gives the neighbours of forced occurrences.
-  world::IntervalSource neighbours_;
-  std::optional<world::Interval> last_neighbour_;
-
-  std::vector<world::Interval> intervals_;
+  std::vector<double> weights_;  // by trouble
+  double all_weights_ = 0, chance_of_any_ = 0;
+  std::array<double, kShapes> shape_chances_{};
+  std::size_t episode_ = SIZE_MAX, occurrences_ = 0;
+  Span span_;
+  std::vector<TroubleHistory> histories_;  // by trouble, of the episode
+  std::vector<bool> is_drawn_;
+  std::vector<std::vector<world::Interval>> intervals_;
 };
 
 }  // namespace flatline::rare

@@ -93,7 +93,7 @@ std::vector<Count> count_alarms(const Scenario& clean, const std::vector<SenderC
                                 const std::vector<JudgedSetting>& settings, double heartbeats) {
   std::vector<Count> counts;
   for (const SenderClass& one : classes) {
-    const std::size_t sender = one.senders.front();
+    const std::size_t sender = one.sender;
     const auto monitors = static_cast<double>(clean.push.monitors_of(sender).size());
     const qos::Tally tally =
         run_clean(clean, settings, sender,
@@ -140,12 +140,11 @@ Rate with_count(const Rate& rate, const Count& count) {
 
 void add_unforced(const Scenario& steady, const std::vector<SenderClass>& classes,
                   const std::vector<JudgedSetting>& settings, double down_to,
-                  std::vector<Rate>& rates) {
+                  std::vector<VouchedRate>& rates) {
   const Scenario clean = clean_part(steady);
   std::vector<bool> is_marginal(settings.size());
-  for (const SenderClass& one : classes)
-    mark_marginal(clean, settings, one.senders.front(), is_marginal);
-  const std::vector<Rate> steered = rates;
+  for (const SenderClass& one : classes) mark_marginal(clean, settings, one.sender, is_marginal);
+  const std::vector<VouchedRate> steered = rates;
   for (double heartbeats = kFirstCount;;
        heartbeats = std::min(kLongestCount, heartbeats * kLongerCount)) {
     std::vector<std::size_t> open;
@@ -159,8 +158,8 @@ void add_unforced(const Scenario& steady, const std::vector<SenderClass>& classe
     for (const Subset::Row& row : some.rows) {
       const Count& count = counts[row.own];
       if (heartbeats == kFirstCount && count.alarms >= kPlenty) continue;
-      rates[row.among_all] = with_count(steered[row.among_all], count);
-      const qos::Estimate& monthly = rates[row.among_all].monthly;
+      rates[row.among_all].rate = with_count(steered[row.among_all].rate, count);
+      const qos::Estimate& monthly = rates[row.among_all].rate.monthly;
       if (monthly.hi && !is_tight(monthly, down_to) && count.alarms < kPlenty &&
           heartbeats < kLongestCount)
         is_marginal[row.setting] = true;

@@ -5,8 +5,8 @@
 
 #include <vector>
 
-#include "flatline/rare/estimate.hpp"
 #include "rare/senders.hpp"
+#include "rare/vouched.hpp"
 
 namespace flatline::rare {
 
@@ -14,6 +14,6 @@ namespace flatline::rare {
 /// uncertainty of the count.
 void add_unforced(const scenario::Scenario& steady, const std::vector<SenderClass>& classes,
                   const std::vector<scenario::JudgedSetting>& settings, double down_to,
-                  std::vector<Rate>& rates);
+                  std::vector<VouchedRate>& rates);
 
 }  // namespace flatline::rare

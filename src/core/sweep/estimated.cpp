@@ -1,13 +1,17 @@
 #include "sweep/estimated.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/time_units.hpp"
+#include "flatline/base/plain_math.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/qos/scaled.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "flatline/world/fault_list.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -22,6 +26,30 @@ std::string rate_text(double monthly) {
       return count + "/" + name;
   }
   return format_number(monthly * 365 / 30, kDigits) + "/year";
+}
+
+// Whether a run may be too short to show the steady rate, because a trouble starts it at a set time
+// or with a whole gap.
+bool starts_calm(const world::Model& model) {
+  const auto alternates = [](const world::LinkRule& rule) {
+    return rule.loss && rule.loss->bursts && rule.loss->bursts->laws;
+  };
+  const auto faults = list_of(model.faults);
+  return alternates(model.default_link) ||
+         std::any_of(model.links.begin(), model.links.end(), alternates) ||
+         std::any_of(faults.begin(), faults.end(),
+                     [](const auto& fault) { return fault.at || fault.variation->between; });
+}
+
+// Whether so many separate events are too unlikely if `expected` are expected (Chernoff's bound).
+bool is_too_many(double events, double expected) {
+  constexpr double kUnlikely = 1e-4;
+  return events > expected &&
+         events * (1 + plain_log(expected / events)) - expected < plain_log(kUnlikely);
+}
+
+const qos::Estimate& monthly_of(const std::vector<qos::Estimate>& measures) {
+  return measures[qos::measure_index("false_alarms_per_node_month")];
 }
 
 }  // namespace
@@ -41,11 +69,35 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
   Estimated out;
   out.world_ = &world;
   out.down_to_ = scenario::parse_down_to(*world.scenario.down_to).value();
-  auto rates = rare::estimate(world.scenario, settings, out.down_to_, go_on);
+  auto rates = rare::estimate_with_doubts(world.scenario, settings, out.down_to_, go_on);
   if (!rates) return std::nullopt;
   out.rates_ = *std::move(rates);
   out.tripped_by_ = rare::tripped_by(world.scenario, settings, world.warm_up);
   return out;
+}
+
+std::vector<std::string> Estimated::one_offs(std::size_t row, const qos::Tally& tally) const {
+  std::vector<std::string> faults = tripped_by_[row];
+  if (tally.rows[row].causes[static_cast<std::size_t>(qos::Cause::restart)] > 0)
+    faults.emplace_back("restart");
+  return faults;
+}
+
+// Two 95 % intervals lie apart now and then, and a sweep has many rows. So the gap must be wide,
+// and a count of a few false alarms must be very unlikely too.
+bool Estimated::disagrees(std::size_t row, const qos::Tally& tally, const qos::Estimate& counted,
+                          double months) const {
+  constexpr double kApart = 1.25;
+  const qos::Estimate& estimate = rates_[row].rate.monthly;
+  if (!estimate.hi || !counted.hi) return false;
+  if (*counted.hi * kApart < estimate.lo.value_or(0)) return !starts_calm(world_->scenario.world);
+  if (counted.lo.value_or(0) <= kApart * *estimate.hi || !one_offs(row, tally).empty())
+    return false;
+  const std::vector<qos::RowBatch>& batches = tally.rows[row].batches;
+  const auto struck = std::count_if(batches.begin(), batches.end(),
+                                    [](const qos::RowBatch& batch) { return batch.mistakes > 0; });
+  return struck >= qos::BatchPlan::kBatches / 2 ||
+         is_too_many(static_cast<double>(struck), *estimate.hi * months);
 }
 
 void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t row,
@@ -59,12 +111,20 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
     heartbeats += static_cast<double>(batch.heartbeats);
   const scenario::Scenario& scenario = world_->scenario;
   const double at_once = watched_s / (scenario.duration.seconds() * scenario.replications);
-  const qos::Estimate hourly = qos::times(rates_[row].monthly, 1 / units::kHoursPerMonth);
+  qos::Estimate monthly = rates_[row].rate.monthly;
+  if (qos::Estimate counted = monthly_of(measures);
+      !rates_[row].doubt.empty() ||
+      disagrees(row, tally, counted, watched_s / units::kSecondsPerMonth)) {
+    // Whichever of the two is wrong, the upper end must not be too low.
+    if (counted.hi) counted.hi = std::max(*counted.hi, monthly.hi.value_or(0));
+    monthly = counted;
+  }
+  const qos::Estimate hourly = qos::times(monthly, 1 / units::kHoursPerMonth);
   const auto set = [&](std::string_view name, const qos::Estimate& to) {
     measures[qos::measure_index(name)] = to;
   };
   set("mistake_rate_per_hour", hourly);
-  set("false_alarms_per_node_month", rates_[row].monthly);
+  set("false_alarms_per_node_month", monthly);
   set("false_alarms_per_cluster_week",
       at_once > 0 ? qos::times(hourly, units::kHoursPerWeek * at_once) : qos::Estimate{});
   set("mistakes_per_heartbeat",
@@ -73,20 +133,26 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
   set("mistake_recurrence_mean_s", qos::reciprocal(qos::times(hourly, 1 / units::kSecondsPerHour)));
 }
 
-std::vector<results::Cell> Estimated::cells(std::size_t row, const qos::Tally& tally) const {
-  const rare::Rate& rate = rates_[row];
+std::string Estimated::why_counted(std::size_t row,
+                                   const std::vector<qos::Estimate>& measures) const {
+  const auto& [rate, doubt] = rates_[row];
+  const qos::Estimate& shown = monthly_of(measures);
+  if (!doubt.empty() || shown.mean == rate.monthly.mean) return doubt;
+  return std::string("the ordinary run had far ") +
+         (shown.mean > rate.monthly.mean ? "more" : "fewer") + " false alarms than the estimate";
+}
 
+std::vector<results::Cell> Estimated::cells(std::size_t row, const qos::Tally& tally,
+                                            const std::vector<qos::Estimate>& measures) const {
+  const rare::Rate& rate = rates_[row].rate;
+  const std::string why = why_counted(row, measures);
+  const bool is_tight = why.empty() && rare::is_tight(rate.monthly, down_to_);
   std::vector<results::Cell> out;
-  out.emplace_back(std::string(rare::is_tight(rate.monthly, down_to_) ? kTight : kNotTight) +
-                   rate_text(down_to_));
+  out.emplace_back(std::string(is_tight ? kTight : kNotTight) + rate_text(down_to_) +
+                   (why.empty() ? "" : std::string(kCounted) + why));
   for (const double share : rate.shares)
-    out.push_back(rate.monthly.mean ? results::Cell(share) : results::Cell());
-  std::vector<std::string> faults = tripped_by_[row];
-  if (tally.rows[row].causes[static_cast<std::size_t>(qos::Cause::restart)] > 0)
-    faults.emplace_back("restart");
-  std::string text;
-  for (const std::string& fault : faults) text += (text.empty() ? "" : "; ") + fault;
-  out.emplace_back(text);
+    out.push_back(why.empty() && rate.monthly.mean ? results::Cell(share) : results::Cell());
+  out.emplace_back(joined(one_offs(row, tally), "; "));
   return out;
 }
 

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "flatline/qos/tally.hpp"
-#include "flatline/rare/estimate.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/plan.hpp"
+#include "rare/vouched.hpp"
 
 namespace flatline::sweep {
 
@@ -21,16 +21,26 @@ class Estimated {
   /// Empty if `go_on` stops the work. REQUIRES: the world's scenario has "down_to".
   static std::optional<Estimated> of(const World& world, const rare::GoOn& go_on);
 
-  /// Puts the estimate of a row in place of the rates that were counted in `tally`.
+  /// Puts the estimate of a row in place of the rates that were counted in `tally`. The counted
+  /// rates stay if the estimate cannot vouch for the row, or if the two disagree.
   void replace_rates(std::vector<qos::Estimate>& measures, std::size_t row,
                      const qos::Tally& tally) const;
+  /// Why the row has the counted rates, as a clause; empty if it has the estimate. `measures` are
+  /// what replace_rates() has left.
+  [[nodiscard]] std::string why_counted(std::size_t row,
+                                        const std::vector<qos::Estimate>& measures) const;
   /// The row's cells of estimate_columns().
-  [[nodiscard]] std::vector<results::Cell> cells(std::size_t row, const qos::Tally& tally) const;
+  [[nodiscard]] std::vector<results::Cell> cells(std::size_t row, const qos::Tally& tally,
+                                                 const std::vector<qos::Estimate>& measures) const;
 
  private:
+  [[nodiscard]] std::vector<std::string> one_offs(std::size_t row, const qos::Tally& tally) const;
+  [[nodiscard]] bool disagrees(std::size_t row, const qos::Tally& tally,
+                               const qos::Estimate& counted, double months) const;
+
   const World* world_ = nullptr;
   double down_to_ = 0;
-  std::vector<rare::Rate> rates_;
+  std::vector<rare::VouchedRate> rates_;
   std::vector<std::vector<std::string>> tripped_by_;
 };
 

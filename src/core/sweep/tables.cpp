@@ -115,7 +115,8 @@ void add_measures(std::vector<results::Cell>& row, const std::vector<qos::Estima
   }
   row.emplace_back(evidence_of(world, estimates[kRate]));
   if (!estimated) return;
-  for (results::Cell& cell : estimated->cells(tallied, tally)) row.push_back(std::move(cell));
+  for (results::Cell& cell : estimated->cells(tallied, tally, estimates))
+    row.push_back(std::move(cell));
 }
 
 // What names a row in the tables beside cells.csv.

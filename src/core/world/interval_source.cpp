@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "flatline/world/timeline.hpp"
+#include "world/process.hpp"
 
 namespace flatline::world {
 namespace {
@@ -20,6 +21,8 @@ double plain_cos_of_turns(double x) {
   return far ? -sum : sum;
 }
 
+}  // namespace
+
 double share_of_peak(const Diurnal& law, SimInstant t) {
   const std::int64_t period = law.period.ns;
   std::int64_t phase = (t.ns - law.peak.ns) % period;
@@ -28,8 +31,6 @@ double share_of_peak(const Diurnal& law, SimInstant t) {
   const double turns = static_cast<double>(phase) / static_cast<double>(period);
   return (1 + law.amplitude * plain_cos_of_turns(turns)) / (1 + law.amplitude);
 }
-
-}  // namespace
 
 IntervalSource::IntervalSource(std::vector<Interval> scheduled) : scheduled_(std::move(scheduled)) {
   std::sort(scheduled_.begin(), scheduled_.end(), [](const Interval& x, const Interval& y) {

@@ -32,6 +32,9 @@ Process random_process(Duration mean_time_between, const Variation& variation,
 Process scheduled_process(Duration at, const Repeat& repeat, const random::Distribution& length);
 Process process_of(const Strikes& strikes, const random::Distribution& length);
 
+/// The rate at `t`, divided by the rate at the peak.
+double share_of_peak(const Diurnal& law, SimInstant t);
+
 /// The truth's streams and where its time starts.
 struct Origin {
   const random::StreamFactory& streams;

@@ -162,7 +162,8 @@ IntervalSource Truth::source_of(const Process& process, const std::string& strea
   const auto source = [process, stream](const random::StreamFactory& streams, SimInstant begin) {
     return world::source_of(process, {streams, begin}, stream);
   };
-  return IntervalSource(steering_->intervals(stream, {&process, process.length, *cycle_s, source}));
+  return IntervalSource(steering_->intervals(
+      stream, {&process, process.length, *cycle_s, source, std::make_shared<Process>(process)}));
 }
 
 IntervalSource Truth::source_of(const void* entry, const std::string& stream, const Periodic& when,
@@ -170,11 +171,13 @@ IntervalSource Truth::source_of(const void* entry, const std::string& stream, co
   const Duration at{when.first.ns};
   IntervalSource plain = scheduled(at, length, when.repeat, on_wake);
   if (steering_ == nullptr) return plain;
-  const Process process = scheduled_process(at, when.repeat, Distribution::constant(length));
+  Process process = scheduled_process(at, when.repeat, Distribution::constant(length));
+  process.on_wake = on_wake;
   const std::optional<double> cycle_s = process.cycle_s();
   if (!cycle_s) return plain;
   const auto source = [plain](const random::StreamFactory&, SimInstant) { return plain; };
-  return IntervalSource(steering_->intervals(stream, {entry, process.length, *cycle_s, source}));
+  return IntervalSource(steering_->intervals(
+      stream, {entry, process.length, *cycle_s, source, std::make_shared<Process>(process)}));
 }
 
 SimInstant Truth::last_stall() const {

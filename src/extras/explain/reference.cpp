@@ -92,7 +92,9 @@ report::PageTable other_columns() {
                  "and the time between them, are estimated. " +
                      code("down to RATE") + " if the interval is tight, " + code("short of RATE") +
                      " if the estimate reached its limit of work before, or no heartbeat arrives. "
-                     "Columns that count, and "
+                     "If it goes on with " +
+                     code("; counted, because") +
+                     ", the rates are those of the ordinary run. Columns that count, and "
                      "all others, come from the ordinary run"},
                 {code("share_by_CAUSE"),
                  "only with --down-to: the share of each cause in the estimated false alarms"},

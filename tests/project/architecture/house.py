@@ -70,9 +70,11 @@ OWNERS = {
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"world/link_rules.hpp",
           "base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "detect/ping_counter.hpp",
+          "rare/vouched.hpp",
           "report/situation.hpp", "scenario/node_sample.hpp", "scenario/time_range.hpp", "study/add_ons.hpp",
           "study/loading.hpp", "study/older_folder.hpp", "tune/advice_json.hpp", "tune/set_values.hpp",
-          "tune/spare_sentences.hpp", "world/connection.hpp", "world/own_cuts.hpp", "world/wire.hpp"}
+          "tune/spare_sentences.hpp", "world/connection.hpp", "world/own_cuts.hpp", "world/process.hpp",
+          "world/wire.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

@@ -1,0 +1,146 @@
+#include "rare/attempts.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace flatline::rare {
+namespace {
+
+// About ln x, with straight lines between the powers of two.
+double rough_log(double x) {
+  int exponent = 0;
+  const double fraction = std::frexp(x, &exponent);
+  return 0.693 * (exponent + 2 * (fraction - 1));
+}
+
+// The tail of `steered` that stands for the delays of `law` above a length.
+Tails::Tail steered_tail(const world::LinkLaw& law, const Tails& steered, Duration length) {
+  if (law.correlation_time.ns == 0) return steered.above(length);
+  const double share = Tails(law.delay).above(length).share;
+  if (share <= 0) return steered.above(kLongestTime);
+  return share >= 1 ? steered.above(nanoseconds(-1)) : steered.with_share(share);
+}
+
+}  // namespace
+
+double chance_to_go_on(double failure) {
+  constexpr double kLogOfRun = 30;  // a mean forced run has an unforced probability of e^-30
+  constexpr double kLeastStop = 0.002, kMostStop = 0.5, kWhileNoneFails = 0.9;
+  if (failure <= 0) return kWhileNoneFails;
+  return 1 - std::clamp(rough_log(failure) / -kLogOfRun, kLeastStop, kMostStop);
+}
+
+random::Sampler steered_delay(const world::LinkLaw& law) {
+  if (law.correlation_time.ns == 0 || law.delay.min_ns() == law.delay.max_ns()) return law.delay;
+  random::Distribution ranks;
+  ranks.family = random::Family::uniform;
+  ranks.second = kLongestTime / 2;
+  return random::compile(ranks).value();
+}
+
+Lateness::Lateness(const world::LinkLaw& request, const world::LinkLaw& reply, Duration wait,
+                   double negligible)
+    : requests(steered_delay(request)), replies(steered_delay(reply)) {
+  constexpr std::int64_t kBands = 48;
+  const Duration left = wait - request.shift - reply.shift;
+  // A request below `least` is never late, and one above `most` always is.
+  const Duration least =
+      std::max(Duration{request.delay.min_ns()}, left - Duration{reply.delay.max_ns()});
+  const Duration most = std::max(
+      least, std::min(Duration{request.delay.max_ns()}, left - Duration{reply.delay.min_ns()}));
+  edges.push_back(requests.above(nanoseconds(-1)));
+  for (std::int64_t band = 0; band <= kBands + 1; ++band) {
+    const Duration top = band > kBands    ? kLongestTime
+                         : band == kBands ? most
+                                          : least + (most - least) / kBands * band;
+    edges.push_back(steered_tail(request, requests, top));
+    too_late.push_back(steered_tail(reply, replies, std::max(left - top, nanoseconds(-1))));
+    const double in_band = edges[edges.size() - 2].share - edges.back().share;
+    share += chances.emplace_back(in_band * too_late.back().share);
+  }
+  if (share < negligible) share = 0;
+}
+
+std::size_t Lateness::band_of(Duration request) const {
+  const auto lies_in = [&](const Tails::Tail& edge) { return request > edge.above; };
+  return static_cast<std::size_t>(std::partition_point(edges.begin(), edges.end(), lies_in) -
+                                  edges.begin()) -
+         1;
+}
+
+void AttemptScript::begin(std::size_t episode, const Forcing& forcing) {
+  if (std::exchange(episode_, episode) == episode) return;
+  forcing_ = forcing;
+  is_in_run_ = awaits_reply_ = awaits_acknowledgement_ = false;
+  chance_of_run_ = 0;
+}
+
+std::optional<world::Transmission> AttemptScript::open(SimInstant sent, double loss,
+                                                       double loss_of_reply) {
+  turn_ = std::exchange(awaits_acknowledgement_, false) ? Turn::other : Turn::request;
+  if (turn_ == Turn::other) return std::nullopt;
+  loss_ = loss;
+  loss_of_reply_ = loss_of_reply;
+  failure_ = loss + (1 - loss) * (loss_of_reply + (1 - loss_of_reply) * late());
+  if (is_in_run_) {
+    is_in_run_ = draws_.hits(chance_to_go_on(failure_));
+  } else if (sent >= forcing_.from) {
+    is_in_run_ = true;
+    forcing_.from = SimInstant::never();
+  } else if (forcing_.chance > 0) {
+    is_in_run_ = draws_.hits(forcing_.chance);
+  }
+  if (!is_in_run_ || failure_ <= 0) return std::nullopt;
+  return failing_request();
+}
+
+world::Transmission AttemptScript::failing_request() {
+  if (lateness_ == nullptr || draws_.hits(loss_ / failure_)) return {true};
+  const Tails& requests = lateness_->requests;
+  if (draws_.hits(loss_of_reply_ / (loss_of_reply_ + (1 - loss_of_reply_) * late())))
+    return {false, requests.draw(draws_)};
+  const std::size_t band = draws_.pick(lateness_->chances, late());
+  return {false, requests.draw(lateness_->edges[band], lateness_->edges[band + 1], draws_)};
+}
+
+double AttemptScript::failure_of_reply(double loss) const {
+  return loss + (late() > 0 ? (1 - loss) * lateness_->too_late[band_].share : 0);
+}
+
+std::optional<world::Transmission> AttemptScript::close(double loss) {
+  turn_ = std::exchange(awaits_reply_, false) ? Turn::reply : Turn::other;
+  if (turn_ == Turn::other) return std::nullopt;
+  failure_ = failure_of_reply(loss);
+  if (!is_in_run_ || failure_ <= 0) return std::nullopt;
+  if (draws_.hits(loss / failure_)) return world::Transmission{true};
+  return world::Transmission{false, lateness_->replies.draw(lateness_->too_late[band_], draws_)};
+}
+
+AttemptStep AttemptScript::weigh(const world::Transmission& outcome) {
+  AttemptStep step{pair_};
+  if (turn_ == Turn::other) return step;
+  double failure_now = outcome.is_lost ? 1 : 0;  // the chance that the attempt fails
+  if (turn_ == Turn::request) {
+    step.begins = true;
+    step.goes_on = chance_to_go_on(failure_);
+    awaits_reply_ = lateness_ != nullptr && !outcome.is_lost;
+    if (awaits_reply_ && late() > 0) band_ = lateness_->band_of(outcome.delay->time);
+    if (awaits_reply_) failure_now = failure_of_reply(loss_of_reply_);
+  } else if (!outcome.is_lost) {
+    // Over a connection, the next packet of the monitor only acknowledges the reply.
+    awaits_acknowledgement_ = is_connected_;
+    if (late() > 0 && outcome.delay->time > lateness_->too_late[band_].above) failure_now = 1;
+  }
+  if (failure_ > 0) step.ratio = failure_now / failure_;
+  return step;
+}
+
+double AttemptScript::filter(const AttemptStep& step, double chance) {
+  if (step.begins) chance_of_run_ = chance_of_run_ * step.goes_on + (1 - chance_of_run_) * chance;
+  const double ratio = 1 - chance_of_run_ + chance_of_run_ * step.ratio;
+  chance_of_run_ = ratio > 0 ? chance_of_run_ * step.ratio / ratio : 0;
+  return ratio;
+}
+
+}  // namespace flatline::rare

@@ -1,0 +1,76 @@
+#include "rare/doubts.hpp"
+
+#include <algorithm>
+
+#include "base/time_units.hpp"
+#include "flatline/world/fault_list.hpp"
+#include "rare/tails.hpp"
+#include "rare/timetables.hpp"
+
+namespace flatline::rare {
+namespace {
+
+using AnyFault = world::FaultIn<const world::Faults>;
+
+constexpr std::size_t kMostKinds = 1000;
+
+random::Sampler lengths_of(const AnyFault& fault) {
+  return random::compile(fault.length != nullptr
+                             ? *fault.length
+                             : random::Distribution::constant(*fault.set_length))
+      .value();
+}
+
+double mean_gap_s(const AnyFault& fault) {
+  if (fault.at) return fault.repeat->every.seconds();
+  const std::optional<random::Distribution>& between = fault.variation->between;
+  return between ? random::compile(*between).value().mean_seconds()
+                 : fault.mean_time_between->seconds();
+}
+
+// The episodes give each hour an equilibrium of its own. That is wrong for a fault that is often
+// still going on when its rate has changed.
+bool outlasts_its_hour(const AnyFault& fault) {
+  constexpr double kOften = 0.1, kPartOfPeriod = 0.05;
+  if (fault.at || !fault.variation->diurnal || fault.kind == world::FaultKind::clock_step)
+    return false;
+  const double length_s = lengths_of(fault).mean_seconds();
+  return length_s > kOften * mean_gap_s(fault) &&
+         length_s > kPartOfPeriod * fault.variation->diurnal->period.seconds();
+}
+
+}  // namespace
+
+std::string doubt_about_world(const scenario::Scenario& steady, std::size_t classes) {
+  if (classes > kMostKinds)
+    return "the scenario has more than " + std::to_string(kMostKinds) + " kinds of watched node";
+  const std::vector<AnyFault> faults = list_of(steady.world.faults);
+  if (std::any_of(faults.begin(), faults.end(), outlasts_its_hour))
+    return "a fault that follows the hour lasts for much of its period";
+  if (timetables_of_links(steady) + timetables_of_faults(steady) > 1)
+    return "bursts of loss keep a fixed timetable beside another one, and the estimate draws each "
+           "phase anew";
+  return {};
+}
+
+// The time of a reconnection is drawn, and never forced. So the episodes show only its common
+// values.
+std::string doubt_about_setting(const scenario::Scenario& steady, Duration patience,
+                                double tolerated) {
+  constexpr double kUnseen = 1e-3;
+  const std::optional<world::Reconnect>& reconnect = steady.world.reconnect;
+  if (!reconnect) return {};
+  const Tails takes(random::compile(reconnect->takes).value());
+  const double too_long = takes.above(patience / 2).share;
+  if (takes.with_share(kUnseen).share > kUnseen || too_long == 0) return {};
+  double monthly = 0;
+  for (const AnyFault& fault : list_of(steady.world.faults)) {
+    if (fault.kind != world::FaultKind::stall) continue;
+    monthly += units::kSecondsPerMonth / mean_gap_s(fault) *
+               Tails(lengths_of(fault)).above(reconnect->after).share;
+  }
+  if (monthly * std::min(kUnseen, too_long) <= tolerated) return {};
+  return "a reconnection can take rarely long, and that cannot be forced";
+}
+
+}  // namespace flatline::rare

@@ -1,0 +1,20 @@
+#pragma once
+// What a scenario can say that the episodes only approximate. Unlike an obstacle, a doubt refuses
+// nothing: its rows get the rates of the ordinary run. Each doubt is a clause, or empty.
+
+#include <cstddef>
+#include <string>
+
+#include "flatline/scenario/scenario.hpp"
+
+namespace flatline::rare {
+
+/// A doubt about all rows of a scenario with so many classes of senders.
+std::string doubt_about_world(const scenario::Scenario& steady, std::size_t classes);
+
+/// A doubt about a setting with this patience. `tolerated`: the false alarms a month that the
+/// estimate may miss.
+std::string doubt_about_setting(const scenario::Scenario& steady, Duration patience,
+                                double tolerated);
+
+}  // namespace flatline::rare

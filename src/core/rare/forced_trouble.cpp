@@ -1,0 +1,110 @@
+#include "rare/forced_trouble.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/time_units.hpp"
+
+namespace flatline::rare {
+namespace {
+
+// The chances that a forced occurrence begins in the window, ends in it, or overlaps it anywhere.
+constexpr std::array kPlaces{0.65, 0.1, 0.25};
+// The chance that a short occurrence is aimed at a heartbeat instead, if it lasts for no time.
+constexpr double kAimed = 0.8;
+
+// Each tail is this much rarer than the one before. Above the length of the lead the steps are
+// larger, because length matters less there.
+constexpr double kStep = 2, kStepBeyondLead = 8;
+// Whether a trouble is going on at one instant hardly depends on its rarest lengths.
+constexpr double kRarestAtBegin = 0.1, kWeightAtBegin = 0.4;
+
+double chance_to_aim(Duration length, const Scene& scene) {
+  if (!scene.beats.aims(length)) return 0;
+  return kAimed * (1 - length.seconds() / scene.episodes.interval.seconds());
+}
+
+std::int64_t beats_in_window(const Episodes& episodes) {
+  return episodes.window().ns / episodes.interval.ns;
+}
+
+// The density of an occurrence that covers a random heartbeat of the window.
+double aimed_density(const Occurrence& occurrence, const Scene& scene) {
+  const SimInstant begin = scene.episodes.window_begin(scene.episode);
+  const std::int64_t beats = beats_in_window(scene.episodes);
+  double covered = 0;
+  for (std::size_t sender = 0; sender < scene.beats.senders(); ++sender) {
+    const SimInstant beat = scene.beats.next(sender, std::max(begin, occurrence.start));
+    if (beat < occurrence.end() && beat < begin + scene.episodes.interval * beats) covered += 1;
+  }
+  return covered / static_cast<double>(scene.beats.senders()) / static_cast<double>(beats) /
+         occurrence.length.seconds();
+}
+
+}  // namespace
+
+ForcedTrouble::ForcedTrouble(const world::Process& process, Placement where,
+                             const Episodes& episodes, double rarest, ProposalWeights& weights)
+    : law(process), placement(where), lengths(process.length) {
+  const double lead_s = episodes.lead.seconds();
+  for (Tails::Tail tail = lengths.above({}); tail.share > 0;) {
+    const double step = tail.above > episodes.lead ? kStepBeyondLead : kStep;
+    Tails::Tail next = lengths.with_share(tail.share / step);
+    // A long trouble can make a false alarm again and again, and so can the memory of it.
+    const double alarms =
+        std::max(1.0, next.above.seconds() /
+                          (episodes.is_remembered ? episodes.interval.seconds() : lead_s));
+    const bool is_last = next.share >= tail.share ||
+                         tail.share * units::kSecondsPerMonth / law.cycle_s * alarms < rarest ||
+                         (placement == Placement::window_begin && next.share < kRarestAtBegin);
+    // A length that occurs in every window anyway need not be forced.
+    const bool is_usual = next.share * episodes.window().seconds() > law.cycle_s;
+    if (is_last || !is_usual) lengths.add(std::move(tail));
+    if (is_last) break;
+    tail = std::move(next);
+  }
+  first_proposal =
+      weights.add_tails(lengths.size(), placement == Placement::window ? 1 : kWeightAtBegin);
+}
+
+SimInstant forced_start(Placement placement, Duration length, const Scene& scene,
+                        SequentialDraws& draws) {
+  const auto& [episodes, episode, beats] = scene;
+  const SimInstant begin = episodes.window_begin(episode);
+  if (placement == Placement::window_begin) return begin - draws.within(length);
+  if (placement == Placement::past)
+    return episodes.past_begin(episode) + draws.within(episodes.past) - length;
+  if (draws.hits(chance_to_aim(length, scene))) {
+    const SimInstant first = beats.next(draws.below(beats.senders()), begin);
+    const auto number = draws.below(static_cast<std::size_t>(beats_in_window(episodes)));
+    return first + episodes.interval * static_cast<std::int64_t>(number) - draws.within(length);
+  }
+  const Duration window = episodes.window();
+  const std::size_t place = draws.pick(kPlaces);
+  if (place == 0) return begin + draws.within(window);
+  return begin - length + draws.within(place == 1 ? window : window + length);
+}
+
+double density_at_begin(const Occurrence& occurrence, SimInstant window_begin) {
+  const bool covers = occurrence.start <= window_begin && occurrence.end() > window_begin;
+  return covers ? 1 / occurrence.length.seconds() : 0;
+}
+
+double density_of(const Occurrence& occurrence, Placement placement, const Scene& scene) {
+  const auto& [episodes, episode, beats] = scene;
+  const SimInstant begin = episodes.window_begin(episode), end = episodes.end(episode);
+  const SimInstant start = occurrence.start, over = occurrence.end();
+  if (placement == Placement::window_begin) return density_at_begin(occurrence, begin);
+  if (placement == Placement::past)
+    return over < begin && over >= episodes.past_begin(episode) ? 1 / episodes.past.seconds() : 0;
+  if (over < begin || start >= end) return 0;
+  const double window_s = episodes.window().seconds();
+  const double anywhere = (start >= begin ? kPlaces[0] / window_s : 0) +
+                          (over < end ? kPlaces[1] / window_s : 0) +
+                          kPlaces[2] / (window_s + occurrence.length.seconds());
+  const double aimed = chance_to_aim(occurrence.length, scene);
+  return aimed > 0 ? (1 - aimed) * anywhere + aimed * aimed_density(occurrence, scene) : anywhere;
+}
+
+}  // namespace flatline::rare

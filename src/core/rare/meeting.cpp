@@ -1,0 +1,133 @@
+#include "rare/meeting.hpp"
+
+#include <algorithm>
+
+namespace flatline::rare {
+namespace {
+
+// By way: the chance that a pair is struck, which suits a majority or all. Then the chance that a
+// run of failed attempts strikes it without a trouble.
+constexpr std::array<double, kMeetings> kStruck{0.58, 0.58, 0.94, 0.94};
+constexpr std::array<double, kMeetings> kRunAlone{0.05, 0.95, 0.05, 0.95};
+// A burst of loss may let heartbeats through, so a trouble often needs a run beside it.
+constexpr double kRunBeside = 0.35;
+// The last pair to fall silent does so at the meeting, and the others earlier.
+constexpr double kBeginsAtMeeting = 0.55;
+
+// A trouble that begins at the meeting does so up to this much before it.
+Duration nearness(const Episodes& episodes) {
+  return std::max(episodes.interval, episodes.window() / std::int64_t{Meeting::kInstants});
+}
+
+}  // namespace
+
+SimInstant start_for_meeting(SimInstant at, Duration length, const Episodes& episodes,
+                             SequentialDraws& draws) {
+  return at - draws.within(draws.hits(kBeginsAtMeeting) ? nearness(episodes) : length);
+}
+
+Meeting::Meeting(const FaultSources& sources, const Episodes& episodes,
+                 std::span<const double> weights)
+    : sources_(&sources), episodes_(&episodes), weights_(weights) {
+  for (const FaultSources::Pair& source : sources.pairs) {
+    Pair& pair = pairs_.emplace_back();
+    for (const std::size_t trouble : source.troubles) pair.weight += weights[trouble];
+    pair.can_fail = source.lateness != nullptr && source.lateness->share > 0;
+    pair.spread = nearness(episodes) * 2;
+    for (const std::optional<std::size_t>& place : {source.opens, source.closes}) {
+      if (!place) continue;
+      const ForcedLink& link = *sources.links[*place].forced;
+      pair.can_fail = pair.can_fail || link.loss > 0 || link.loss_in_burst > 0;
+      if (link.chain)
+        pair.spread = std::max(pair.spread, std::min(episodes.lead, time_of(2 * link.burst_s)));
+    }
+  }
+}
+
+SimInstant Meeting::instant(std::size_t number, std::size_t episode) const {
+  return episodes_->window_begin(episode) + episodes_->window() / std::int64_t{2 * kInstants} *
+                                                static_cast<std::int64_t>(2 * number + 1);
+}
+
+double Meeting::chance_of_run_alone(const Pair& pair, std::size_t way) {
+  if (pair.weight == 0) return 1;
+  return pair.can_fail ? kRunAlone[way] : 0;
+}
+
+MeetingPlan Meeting::plan(std::size_t way, std::size_t episode, SequentialDraws& draws) const {
+  MeetingPlan out{instant(draws.below(kInstants), episode), {}, {}};
+  out.runs.assign(pairs_.size(), SimInstant::never());
+  for (std::size_t p = 0; p < pairs_.size(); ++p) {
+    const Pair& pair = pairs_[p];
+    if (!draws.hits(kStruck[way])) continue;
+    const bool is_alone = draws.hits(chance_of_run_alone(pair, way));
+    if (is_alone || draws.hits(kRunBeside))
+      out.runs[p] = draws.hits(kBeginsAtMeeting) ? out.at : out.at - draws.within(pair.spread);
+    if (is_alone) continue;
+    const std::vector<std::size_t>& troubles = sources_->pairs[p].troubles;
+    std::vector<double> chances;
+    chances.reserve(troubles.size());
+    for (const std::size_t trouble : troubles) chances.push_back(weights_[trouble]);
+    out.troubles.push_back(troubles[draws.pick(chances, pair.weight)]);
+  }
+  return out;
+}
+
+void Meeting::weigh(std::size_t episode, std::span<const MeetingTrouble> troubles) {
+  for (std::size_t i = 0; i < kInstants; ++i) instants_[i] = instant(i, episode);
+  for (Pair& pair : pairs_) {
+    pair.of_troubles = pair.in_run = pair.ended = {};
+    pair.not_begun.fill(1);
+  }
+  const Duration near = nearness(*episodes_);
+  for (const auto& [place, occurrence, placement, ratio] : troubles) {
+    Pair& pair = pairs_[place];
+    for (std::size_t i = 0; i < kInstants; ++i) {
+      const Duration before = instants_[i] - occurrence.start;
+      double density = 0;
+      if (placement == Placement::window_begin) {
+        density = density_at_begin(occurrence, episodes_->window_begin(episode));
+      } else if (before.ns >= 0) {
+        density =
+            (before < near ? kBeginsAtMeeting / near.seconds() : 0) +
+            (before < occurrence.length ? (1 - kBeginsAtMeeting) / occurrence.length.seconds() : 0);
+      }
+      pair.of_troubles[i] += density * ratio / pair.weight;
+    }
+  }
+}
+
+void Meeting::add(SimInstant sent, const AttemptStep& step) {
+  Pair& pair = pairs_[step.pair];
+  const double per_ns = 1 / static_cast<double>(pair.spread.ns);
+  for (std::size_t i = 0; i < kInstants && step.begins; ++i) {
+    const auto left = static_cast<double>((instants_[i] - sent).ns);
+    const double later =
+        left > 0 ? kBeginsAtMeeting + (1 - kBeginsAtMeeting) * std::min(1.0, left * per_ns) : 0;
+    pair.ended[i] += pair.in_run[i] * (1 - step.goes_on);
+    pair.in_run[i] = pair.in_run[i] * step.goes_on + std::max(0.0, pair.not_begun[i] - later);
+    pair.not_begun[i] = std::min(pair.not_begun[i], later);
+  }
+  for (double& ratio : pair.in_run) ratio *= step.ratio;
+}
+
+double Meeting::likelihood_ratio() const {
+  double sum = 0;
+  for (std::size_t way = 0; way < kMeetings; ++way) {
+    ByInstant product;
+    product.fill(sources_->proposals.meetings.chance_of(way) / kInstants);
+    for (const Pair& pair : pairs_) {
+      const double alone = chance_of_run_alone(pair, way);
+      for (std::size_t i = 0; i < kInstants; ++i) {
+        const double run = pair.not_begun[i] + pair.in_run[i] + pair.ended[i];
+        const double struck =
+            alone * run + (1 - alone) * pair.of_troubles[i] * (1 - kRunBeside + kRunBeside * run);
+        product[i] *= 1 - kStruck[way] + kStruck[way] * struck;
+      }
+    }
+    for (const double ratio : product) sum += ratio;
+  }
+  return sum;
+}
+
+}  // namespace flatline::rare

@@ -1,0 +1,105 @@
+#include "rare/recurrence.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "flatline/base/plain_math.hpp"
+
+namespace flatline::rare {
+namespace {
+
+// The mean of f(sample in seconds), from evenly spaced quantiles. REQUIRES: f is bounded.
+template <typename Function>
+double mean_over(const random::Sampler& law, const Function& f) {
+  constexpr int kQuantiles = 512;
+  const Tails tails(law);
+  double sum = 0;
+  for (const Tails::Part& part : tails.parts()) {
+    for (int i = 0; i < kQuantiles; ++i)
+      sum += part.weight * f(Duration{part.law(bits_below_share((i + 0.5) / kQuantiles))});
+  }
+  return sum / kQuantiles;
+}
+
+// A repetition that would overlap the one before is left out.
+Duration gap_to_repetition(Duration length, Duration every) {
+  return length.ns == 0 ? every : Duration{(every.ns - length.ns % every.ns) % every.ns};
+}
+
+}  // namespace
+
+Recurrence::Recurrence(world::Process of)
+    : process(std::move(of)),
+      length_met(process.length),
+      cycle_s(process.length.mean_seconds() + process.mean_gap_s),
+      gaps_(process.gap),
+      gap_met_(process.gap) {
+  using Kind = random::Sampler::Table::Kind;
+  has_fixed_gaps_ = std::any_of(gaps_.parts().begin(), gaps_.parts().end(), [](const auto& part) {
+    return part.law.table().kind == Kind::constant || part.law.table().kind == Kind::empirical;
+  });
+  if (process.bursty) solve_bursty(*process.bursty);
+  if (!process.at) return;
+  cycle_s += mean_over(process.length, [&](Duration length) {
+    return gap_to_repetition(length, process.repeat.every).seconds();
+  });
+}
+
+// The states at the starts of the occurrences form a Markov chain, and this is its equilibrium.
+// Busy times have fewer occurrences than their rate suggests, because none begins during another.
+void Recurrence::solve_bursty(const world::Bursty& bursty) {
+  const double to_busy = 1 / bursty.calm_mean.seconds(), to_calm = 1 / bursty.busy_mean.seconds();
+  const double busy_rate = highest_hazard(), calm_rate = busy_rate / bursty.factor;
+  // The chance that the next occurrence begins in busy times, by the state when its gap begins.
+  const double all = calm_rate * busy_rate + calm_rate * to_calm + to_busy * busy_rate;
+  const double from_calm = to_busy * busy_rate / all;
+  const double from_busy = (calm_rate + to_busy) * busy_rate / all;
+  // The same chance by the state at the start of the occurrence before.
+  const auto after = [&](bool is_busy) {
+    const double at_end =
+        mean_over(process.length, [&](Duration length) { return busy_after(is_busy, length); });
+    return from_calm + at_end * (from_busy - from_calm);
+  };
+  busy_at_start = after(false) / (1 - after(true) + after(false));
+  const double gap_s = busy_at_start / busy_rate + (1 - busy_at_start) / calm_rate;
+  busy_in_gap = busy_at_start / busy_rate / gap_s;
+  cycle_s = process.length.mean_seconds() + gap_s;
+}
+
+// The hour changes slowly, so each hour has an equilibrium of its own.
+double Recurrence::rate_at(SimInstant hour) const {
+  if (!process.diurnal) return 1 / cycle_s;
+  const double hazard = highest_hazard() * world::share_of_peak(*process.diurnal, hour);
+  return hazard / (1 + hazard * process.length.mean_seconds());
+}
+
+double Recurrence::hazard_after(Duration gap) const {
+  constexpr std::int64_t kSteps = 32;
+  const Duration step = gap / kSteps + microseconds(1);
+  const double before = gaps_.above(gap - step).share, after = gaps_.above(gap + step).share;
+  return before > after ? (before - after) / (step.seconds() * (before + after)) : 0;
+}
+
+Duration Recurrence::gap_after(Duration length, SequentialDraws& draws) const {
+  if (process.at) return gap_to_repetition(length, process.repeat.every);
+  // As in an ordinary run, time goes on even if there is neither a gap nor a length.
+  return {std::max<std::int64_t>(process.gap(draws.bits()), length.ns == 0 ? 1 : 0)};
+}
+
+Duration Recurrence::gap_met(SequentialDraws& draws) const {
+  if (!process.at) return gap_met_.draw(draws);
+  for (;;) {
+    const Duration gap = gap_after({process.length(draws.bits())}, draws);
+    if (draws.within(process.repeat.every) < gap) return gap;
+  }
+}
+
+double Recurrence::busy_after(bool is_busy, Duration later) const {
+  const double calm_s = process.bursty->calm_mean.seconds();
+  const double busy_s = process.bursty->busy_mean.seconds();
+  const double share = busy_s / (calm_s + busy_s);
+  const double kept = plain_exp(-later.seconds() * (1 / calm_s + 1 / busy_s));
+  return share + ((is_busy ? 1 : 0) - share) * kept;
+}
+
+}  // namespace flatline::rare

@@ -1,0 +1,169 @@
+#include "rare/trouble_chain.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace flatline::rare {
+namespace {
+
+constexpr double kGoesOn = 0.65;    // the chance that a third, fourth ... occurrence follows
+constexpr double kSameAgain = 0.3;  // the chance to take the same trouble without a draw
+constexpr double kUsualLength = 0.5;
+constexpr double kAimedAtNext =
+    0.65;  // the chance that a short occurrence covers the next heartbeat
+// More frequent troubles follow each other often enough by themselves.
+constexpr double kMostInWindow = 30;
+
+// Where the next occurrence may begin, counted from the end of the last.
+struct Range {
+  Duration from{}, to{};
+};
+constexpr std::array kRangeChances{0.3, 0.3, 0.15, 0.25};
+
+// Most gaps are too short for a heartbeat. The widest range serves retries and checks that come
+// seldom. A short trouble comes about an interval after the last. No trouble overlaps itself.
+std::array<Range, kRangeChances.size()> ranges_after(const Occurrence& last, bool is_same,
+                                                     const Episodes& episodes) {
+  const Duration interval = episodes.interval, overlap = is_same ? Duration{} : last.length;
+  const bool is_short = last.length.ns > 0 && last.length < interval / 2;
+  return {{is_short ? Range{interval - last.length * 2, interval} : Range{{}, interval / 2},
+           {{}, interval + interval / 5},
+           {Duration{} - std::min(overlap, interval), interval / 8},
+           {Duration{} - std::min(overlap, episodes.lead), episodes.lead / 2}}};
+}
+
+// Each occurrence of a chain needs a long length less than a single one does. So the weight of a
+// tail falls with its rank.
+std::vector<double> tail_chances(const Tails& lengths) {
+  std::vector<double> chances;
+  double sum = 0;
+  for (std::size_t i = 0; i < lengths.size(); ++i)
+    sum += chances.emplace_back(1 / static_cast<double>(i + 1));
+  for (double& chance : chances) chance /= sum;
+  return chances;
+}
+
+}  // namespace
+
+TroubleChain::TroubleChain(const FaultSources& sources, const Episodes& episodes,
+                           const BeatGrid& beats)
+    : sources_(&sources), episodes_(&episodes), beats_(&beats) {
+  for (const FaultSources::RecurringFault& trouble : sources.troubles) {
+    const ForcedTrouble& forced = *trouble.forced;
+    const double in_window = episodes.window().seconds() / forced.law.cycle_s / trouble.share;
+    const bool can_follow = forced.placement == Placement::window && forced.law.has_hazard() &&
+                            forced.lengths.size() > 0 && in_window <= kMostInWindow;
+    shares_.push_back(can_follow ? trouble.share : 0);
+    all_shares_ += shares_.back();
+  }
+}
+
+double TroubleChain::chance_of(std::size_t next, std::size_t last) const {
+  const double again = shares_[last] > 0 ? kSameAgain : 0;
+  return (next == last ? again : 0) + (1 - again) * shares_[next] / all_shares_;
+}
+
+// The next instants of the senders that `last` has struck; of all senders if it has struck none.
+std::vector<SimInstant> TroubleChain::aims_after(const Occurrence& last) const {
+  std::vector<SimInstant> aims;
+  for (const bool takes_all : {false, true}) {
+    for (std::size_t sender = 0; sender < beats_->senders(); ++sender) {
+      if (takes_all || beats_->next(sender, last.start) < last.end())
+        aims.push_back(beats_->next(sender, last.end()));
+    }
+    if (!aims.empty()) break;
+  }
+  return aims;
+}
+
+SimInstant TroubleChain::start_after(const Occurrence& last, bool is_same, Duration length,
+                                     SequentialDraws& draws) const {
+  if (beats_->aims(length) && draws.hits(kAimedAtNext)) {
+    const std::vector<SimInstant> aims = aims_after(last);
+    const SimInstant aim = aims[draws.below(aims.size())];
+    return aim - draws.within(length);
+  }
+  const Range range = ranges_after(last, is_same, *episodes_)[draws.pick(kRangeChances)];
+  return last.end() + range.from + draws.within(range.to - range.from) + nanoseconds(1);
+}
+
+double TroubleChain::density_after(const Occurrence& last, bool is_same,
+                                   const Occurrence& next) const {
+  const Duration gap = next.start - last.end();
+  if (gap > episodes_->lead || next.start <= last.start) return 0;
+  const auto ranges = ranges_after(last, is_same, *episodes_);
+  double density = 0;
+  for (std::size_t r = 0; r < ranges.size(); ++r) {
+    if (gap > ranges[r].from && gap <= ranges[r].to)
+      density += kRangeChances[r] / (ranges[r].to - ranges[r].from).seconds();
+  }
+  if (!beats_->aims(next.length)) return density;
+  density *= 1 - kAimedAtNext;
+  if (gap >= episodes_->interval) return density;
+  const std::vector<SimInstant> aims = aims_after(last);
+  for (const SimInstant aim : aims) {
+    if (next.start <= aim && aim < next.end())
+      density += kAimedAtNext / static_cast<double>(aims.size()) / next.length.seconds();
+  }
+  return density;
+}
+
+bool TroubleChain::extend(std::span<TroubleHistory> histories, std::size_t trouble,
+                          Occurrence first, std::size_t episode, SequentialDraws& draws) const {
+  Occurrence last = first;
+  do {
+    const bool is_again = shares_[trouble] > 0 && draws.hits(kSameAgain);
+    const std::size_t next = is_again ? trouble : draws.pick(shares_, all_shares_);
+    const Tails& lengths = sources_->troubles[next].forced->lengths;
+    const Duration length =
+        draws.hits(kUsualLength)
+            ? lengths.draw(draws).time
+            : lengths.draw(lengths[draws.pick(tail_chances(lengths))], draws).time;
+    const Occurrence more{start_after(last, next == trouble, length, draws), length};
+    // The members of a chain begin one after the other, and each reaches into the window.
+    if (more.start <= last.start || more.start >= episodes_->end(episode) ||
+        more.end() < episodes_->window_begin(episode) || !histories[next].insert(more))
+      return false;
+    last = more;
+    trouble = next;
+  } while (draws.hits(kGoesOn));
+  return true;
+}
+
+// Dynamic programming over the members, in the order of their starts.
+double TroubleChain::likelihood_ratio(std::span<const TroubleHistory> histories,
+                                      std::vector<Member> members) const {
+  const auto occurrence_of = [&](const Member& member) -> const Occurrence& {
+    return histories[member.trouble].occurrences()[member.number];
+  };
+  std::stable_sort(members.begin(), members.end(), [&](const Member& a, const Member& b) {
+    return occurrence_of(a).start < occurrence_of(b).start;
+  });
+  std::vector<double> goes_on;  // by member: the chains that go on after it
+  goes_on.reserve(members.size());
+  double all = 0;
+  for (const Member& member : members) {
+    const Occurrence& own = occurrence_of(member);
+    double density = 0;
+    for (std::size_t j = 0; j < goes_on.size() && shares_[member.trouble] > 0; ++j) {
+      if (goes_on[j] == 0) continue;
+      density +=
+          goes_on[j] * chance_of(member.trouble, members[j].trouble) *
+          density_after(occurrence_of(members[j]), members[j].trouble == member.trouble, own);
+    }
+    double as_further = 0;
+    if (density > 0) {
+      const Tails& lengths = sources_->troubles[member.trouble].forced->lengths;
+      const double of_length =
+          kUsualLength +
+          (1 - kUsualLength) * lengths.likelihood_ratio(own.length, tail_chances(lengths));
+      as_further = density * of_length /
+                   std::max(kLeastRate, histories[member.trouble].hazard_of(member.number));
+    }
+    goes_on.push_back(member.as_first + kGoesOn * as_further);
+    all += (1 - kGoesOn) * as_further;
+  }
+  return all;
+}
+
+}  // namespace flatline::rare
