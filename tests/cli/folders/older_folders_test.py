@@ -133,5 +133,28 @@ class Third(ProgramTest):
         self.succeed("report", "half-done/earlier-3")
 
 
+class Fourth(ProgramTest):
+    """Folders of edition 4, whose estimates of rare false alarms missed some ways to them."""
+
+    def setUp(self):
+        super().setUp()
+        with tarfile.open(DATA / "folders-edition-4.tar.gz") as left:
+            left.extractall(self.folder)
+
+    def test_a_finished_sweep_opens_as_it_is(self):
+        shown = self.succeed("sweep", "rare.json", "--out", "finished", "--format", "csv")
+        self.assertEqual(shown.out, (self.folder / "finished/cells.csv").read_text())
+        self.assertIn(EARLIER, self.succeed("report", "finished").err)
+
+    def test_a_half_done_sweep_mixes_no_estimates_of_two_editions(self):
+        for folder in ("new", "half-done"):
+            self.succeed("sweep", "rare.json", "--out", folder)
+        self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
+        before, kept, now = ((self.folder / folder / "cells.csv").read_text().splitlines()
+                             for folder in ("finished", "half-done/earlier-4", "new"))
+        self.assertEqual(kept, before[:2])
+        self.assertNotEqual(now[1], before[1])
+
+
 if __name__ == "__main__":
     main()
