@@ -1,57 +1,20 @@
 #include "cli/core/down_to.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/rare/one_offs.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
 
 namespace po = boost::program_options;
-
-namespace {
-
-// Heartbeats of one world. Only the search for rare false alarms needs more than kFarTooMany.
-// kEnoughHeartbeats give detection times to the third digit.
-constexpr double kFarTooMany = 1e9, kEnoughHeartbeats = 2.5e7;
-
-// Rounded up to whole days, hours or minutes.
-Duration rounded_up(Duration time) {
-  const Duration unit = time > days(2) ? days(1) : time > hours(2) ? hours(1) : minutes(1);
-  return unit * ((time.ns + unit.ns - 1) / unit.ns);
-}
-
-std::optional<Duration> shorter_duration(const sweep::Plan& plan) {
-  const scenario::Scenario& scenario = plan.base;
-  // A scenario that sets "detection_times" keeps its duration.
-  if (!scenario.down_to || scenario.times_all) return std::nullopt;
-  const auto is_length = [](const std::string& axis) { return axis.ends_with("duration"); };
-  if (std::any_of(plan.world_axes.begin(), plan.world_axes.end(), is_length)) return std::nullopt;
-  double most = 0;
-  for (const sweep::WorldOutline& world : plan.worlds) most = std::max(most, world.heartbeats);
-  if (most <= kFarTooMany) return std::nullopt;
-  const auto enough = static_cast<std::int64_t>(static_cast<double>(scenario.duration.ns) *
-                                                kEnoughHeartbeats / most);
-  // Faults at set times stay in the run. An axis may move them.
-  Duration last{};
-  for (std::size_t w = 0; w < plan.worlds.size(); ++w)
-    last = std::max(last, rare::last_set_time(plan.world(w).scenario));
-  const Duration shorter =
-      rounded_up(std::max(Duration{enough}, last + last / 10 + nanoseconds(1)));
-  // A run that was shortened once stays as it is.
-  if (shorter * 2 > scenario.duration) return std::nullopt;
-  return shorter;
-}
-
-}  // namespace
 
 void add_down_to_option(po::options_description& options) {
   options.add_options()(kDownTo, takes("RATE"),
@@ -70,7 +33,7 @@ sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet) {
     fail(kInvalid, refusal->text() + ". To count false alarms in an ordinary run, use --down-to " +
                        std::string(scenario::kNoEstimate) + " and a long duration");
   }
-  const std::optional<Duration> shorter = shorter_duration(plan);
+  const std::optional<Duration> shorter = sweep::shorter_duration(plan);
   if (!shorter) return plan;
   if (!quiet) {
     print_remark("The run lasts " + format_duration(*shorter) + ", not " +
