@@ -222,6 +222,11 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
 
 }  // namespace
 
+std::string cell_lines(const Plan& plan, const World& world, const qos::Tally& tally,
+                       const std::optional<Estimated>& estimated) {
+  return piece_of(plan, world, tally, estimated).front();
+}
+
 results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
   const WorldMeasurer measurer(world, tally);
   const std::vector<sim::JudgedRow> judged = judged_rows(world);

@@ -17,6 +17,10 @@ inline constexpr const char* kTimelineHeader = "time_s,monitored,monitor,label,s
 std::optional<std::uint64_t> stored_part(const results::ResultsFolder& folder, const Plan& plan,
                                          std::size_t w);
 
+/// The lines of one world in cells.csv.
+std::string cell_lines(const Plan& plan, const World& world, const qos::Tally& tally,
+                       const std::optional<Estimated>& estimated);
+
 /// Measures the rows of world `w` and keeps them. REQUIRES: `world` is number `w`, or was made from
 /// it.
 Result<std::monostate> store_part(const results::ResultsFolder& folder, const Plan& plan,
