@@ -72,7 +72,8 @@ SHARED = {"world/link_rules.hpp",
           "base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "detect/ping_counter.hpp",
           "report/situation.hpp", "scenario/node_sample.hpp", "scenario/time_range.hpp", "study/add_ons.hpp",
           "study/loading.hpp", "study/older_folder.hpp", "tune/advice_json.hpp", "tune/set_values.hpp",
-          "tune/spare_sentences.hpp", "world/connection.hpp", "world/own_cuts.hpp", "world/wire.hpp"}
+          "tune/spare_sentences.hpp", "world/connection.hpp", "world/own_cuts.hpp", "world/wire.hpp",
+          "conclusion/lot_judge.hpp", "sweep/cells_in_memory.hpp", "sweep/estimated_plan.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

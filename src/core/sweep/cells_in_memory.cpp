@@ -1,0 +1,97 @@
+#include "sweep/cells_in_memory.hpp"
+
+#include <mutex>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "flatline/sweep/rows.hpp"
+#include "sweep/executor.hpp"
+#include "sweep/tables.hpp"
+
+namespace flatline::sweep {
+namespace {
+
+// The lines of cells.csv, world by world.
+class CellLines {
+ public:
+  CellLines(const Plan& plan, const ExecuteOptions& options)
+      : plan_(plan),
+        options_(options),
+        header_(results::write_csv({cell_columns(plan), {}})),
+        round_(options.together == nullptr ? 0 : options.together->rounds++),
+        lines_(plan.worlds.size()) {}
+
+  // Gets the lines of these worlds from other processes, or else simulates them. Returns false if
+  // the work is stopped.
+  bool fill(std::vector<Portion> worlds) {
+    std::erase_if(worlds, [&](const Portion& portion) { return take_shared(portion.world); });
+    if (worlds.empty()) return true;
+    Store store{[&](const Portion& portion, const World& world, const Sum& sum) {
+                  return keep(portion.world, cell_lines(plan_, world, sum.tally, std::nullopt));
+                },
+                {},
+                {},
+                {}};
+    store.keep_estimated = [&](const Portion& portion, const World& world, const Sum& sum,
+                               Estimated estimated) {
+      return keep(portion.world, cell_lines(plan_, world, sum.tally, std::move(estimated)));
+    };
+    // Nothing is written, so nothing can go wrong.
+    return run_portions(std::span(&plan_, 1), std::move(worlds), std::move(store), options_, true)
+               .value()
+               .outcome == Outcome::finished;
+  }
+
+  [[nodiscard]] results::Table table() const {
+    std::string all = header_;
+    for (const std::string& lines : lines_) all += lines;
+    return results::read_csv(all).value();
+  }
+
+ private:
+  [[nodiscard]] std::string piece_name(std::size_t world) const {
+    return "round-" + std::to_string(round_) + "-piece-" + std::to_string(world + 1);
+  }
+
+  bool take_shared(std::size_t world) {
+    if (options_.together == nullptr) return false;
+    auto lines = options_.together->read(piece_name(world));
+    if (!lines) return false;
+    const auto read = results::read_csv(header_ + *lines);
+    if (!read || read.value().rows.size() != plan_.worlds[world].rows) return false;
+    lines_[world] = *std::move(lines);
+    return true;
+  }
+
+  Result<std::monostate> keep(std::size_t world, std::string lines) {
+    const std::lock_guard lock(one_at_a_time_);
+    if (options_.together != nullptr) options_.together->write(piece_name(world), lines);
+    lines_[world] = std::move(lines);
+    return std::monostate{};
+  }
+
+  const Plan& plan_;
+  const ExecuteOptions& options_;
+  std::string header_;
+  std::size_t round_;
+  std::vector<std::string> lines_;
+  std::mutex one_at_a_time_;
+};
+
+}  // namespace
+
+std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& options) {
+  plan.with_detection = false;
+  const results::Shard shard =
+      options.together == nullptr ? results::Shard{} : options.together->shard;
+  std::vector<Portion> own, others;
+  for (const Portion& world : all_portions(plan))
+    (world.world % shard.of + 1 == shard.number ? own : others).push_back(world);
+  CellLines lines(plan, options);
+  if (!lines.fill(std::move(own)) || !lines.fill(std::move(others))) return std::nullopt;
+  return lines.table();
+}
+
+}  // namespace flatline::sweep
