@@ -102,6 +102,7 @@ struct TuneRequest {
   /// False alarms are counted there in place of being simulated, wherever it can tell them.
   std::shared_ptr<const Record> record = {};
   bool is_explained = false;  ///< The user has asked why: the steps after a crash are simulated.
+  bool search_between = false;  ///< A dial may also take values that its axis does not list.
 
   /// What all plans have in common stands in the first.
   [[nodiscard]] const scenario::Scenario& base() const { return plans.front().base; }

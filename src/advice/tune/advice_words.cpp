@@ -126,6 +126,9 @@ RateWords::RateWords(const Advice& advice)
                                                               : nullptr;
   const systems::System* system = advice.system();
   if (system != nullptr) alarms_ = system->alarms_name();
+  if (system == nullptr && advice.basis == Basis::scenario && unit != nullptr &&
+      !unit->state.empty())
+    alarms_ += " (" + unit->state + ")";
   const auto nodes = static_cast<double>(advice.nodes);
   const bool is_of_all =
       unit != nullptr ? unit->of_cluster() : system != nullptr && advice.axis != "nodes";

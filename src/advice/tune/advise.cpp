@@ -16,8 +16,10 @@
 #include "tune/ladders.hpp"
 #include "tune/offer.hpp"
 #include "tune/pace.hpp"
+#include "tune/scenario_remarks.hpp"
 #include "tune/seen.hpp"
 #include "tune/space.hpp"
+#include "tune/swept_grid.hpp"
 #include "tune/tuner.hpp"
 
 namespace flatline::study {
@@ -42,6 +44,7 @@ TuneRequest prepared(TuneRequest request) {
       request.cluster =
           std::max(request.cluster.value_or(0), watched_in_all(plan.world(w).scenario));
   }
+  plan_with_estimate(request);
   return request;
 }
 
@@ -106,6 +109,8 @@ class Adviser {
   // Scales the faults of a scenario or a fitted model to the count that the user gave.
   TrialOptions scaled_options() {
     TrialOptions out = options_for(request_, question_);
+    show_states_of_targets(request_, out);
+    use_estimate(request_, out);
     if (!request_.seen || (request_.system && !request_.evidence())) return out;
     out.troubles = frequency_of(request_, out);
     request_.times = out.troubles.times;
@@ -260,36 +265,19 @@ class Adviser {
     take(best->first, best->second);
   }
 
-  // Where no setting meets all targets, the most patient one that is quick enough is named.
-  [[nodiscard]] const Option& quick_end(const Verdict& verdict) const {
-    const auto is_quick = [&](const Option& one) {
-      return !one.figures.always_suspects &&
-             question_.standing(one.figures, 1, false) == Standing::met;
-    };
-    if (verdict.standing != Standing::missed || is_quick(verdict.option())) return verdict.option();
-    const auto last = std::find_if(verdict.all.rbegin(), verdict.all.rend(), is_quick);
-    return last == verdict.all.rend() ? verdict.option() : *last;
-  }
-
   // The table has the nearest settings that notice crashes notably sooner or later.
-  void take(const Verdict& verdict) {
+  void take(const Selection& selection) {
     constexpr double kNotable = 1.15;
-    const auto site = std::make_shared<const Site>(verdict.site);
-    const Option& taken = quick_end(verdict);
-    for (const Option& option : verdict.all) {
-      const auto is_it = [&](const Option& other) {
-        return other.setting.setting == option.setting.setting;
-      };
-      const SettingEvaluator::Id id =
-          evaluator_.add(step_of(request_, site, verdict.line, option.setting), option.figures);
-      if (is_it(taken)) chosen_ = id;
+    const Shown& taken = selection.all[selection.chosen];
+    for (const Shown& one : selection.all) {
+      const SettingEvaluator::Id id = evaluator_.add(one.step, one.figures);
+      if (&one == &taken) chosen_ = id;
       if (!other_end_ && chosen_ && id != chosen_ && !question_.is_beyond() &&
           question_.standing(taken.figures, 1, true) != Standing::met &&
-          question_.standing(option.figures, 1, true) == Standing::met)
+          question_.standing(one.figures, 1, true) == Standing::met)
         other_end_ = id;
-      const bool is_beside = std::ranges::any_of(verdict.options, is_it);
       rows_.emplace_back(id, id == chosen_ || id == other_end_ ? 0
-                             : is_beside                       ? Candidate::kAside
+                             : one.is_beside                   ? Candidate::kAside
                                                                : Candidate::kOnPageOnly);
     }
     const auto at = std::ranges::find(rows_, *chosen_, &Row::first) - rows_.begin();
@@ -308,8 +296,9 @@ class Adviser {
       }
     }
     advice_.ends_list =
-        verdict.line.given && verdict.all.size() > 1 && rows_.back().first == chosen_;
-    if (const std::string chen = chen_sentence(request_, verdict.option().setting); !chen.empty())
+        selection.is_listed && selection.all.size() > 1 && rows_.back().first == chosen_;
+    searched_ = selection;
+    if (const std::string chen = chen_sentence(request_, taken.step.line->judged); !chen.empty())
       advice_.asides.push_back(chen);
   }
 
@@ -384,6 +373,8 @@ class Adviser {
         [&] { return evaluator_.tolerance(*chosen_, Interruption::cut); },
         request_.system && request_.system->lacks_jvm());
     advice_.cautions = evaluator_.cautions(*chosen_);
+    if (!request_.system && !request_.record)
+      add_scenario_remarks(request_, evaluator_.figures(*chosen_), searched_, advice_);
     if (!advice_.keeps() && !outlasts_own_silence(evaluator_, *chosen_))
       advice_.given_up_silence = request_.system->own_silence();
     if (const auto& majority = evaluator_.figures(*chosen_).majority;
@@ -399,6 +390,7 @@ class Adviser {
   std::vector<Row> rows_;
   std::vector<SettingEvaluator::Id> asked_;
   std::optional<SettingEvaluator::Id> chosen_, base_, other_end_;
+  Selection searched_;  // empty unless a scenario was searched
   Advice advice_;
 };
 

@@ -32,17 +32,6 @@ Duration in_three_digits(double time_s) {
   return Duration{std::llround(std::ceil(time_s / step) * step * 1e9)};
 }
 
-// The time within which crashes shall be noticed, as a value of a dial that is a time: where
-// waiting longer is better, it is what people set.
-std::optional<detect::Value> time_asked(const Question& question, const detect::Value& like) {
-  constexpr double kThreeYears = 1e8;
-  for (const Asked& asked : question.asked) {
-    const bool is_time = !asked.target.is_rate() && std::holds_alternative<Duration>(like);
-    if (is_time && asked.wished < kThreeYears) return Duration{std::llround(asked.wished * 1e9)};
-  }
-  return std::nullopt;
-}
-
 // What one would type between what runs now and a value that is far beyond it.
 std::optional<detect::Value> halfway(const detect::ParameterInfo& parameter,
                                      const std::optional<detect::Value>& now,

@@ -20,11 +20,8 @@ void OccurrenceTally::add(const qos::Tally& tally, std::uint32_t worlds) {
     Row& row = rows_[r];
     const qos::RowTally& counts = tally.rows[r];
     row.alarms.resize(std::max(row.alarms.size(), counts.batches.size()));
-    for (std::size_t b = 0; b < counts.batches.size(); ++b) {
+    for (std::size_t b = 0; b < counts.batches.size(); ++b)
       row.alarms[b] += counts.batches[b].mistakes;
-      row.ended += counts.batches[b].ended;
-      row.ended_ns += counts.batches[b].ended_ns;
-    }
     for (std::size_t c = 0; c < qos::kCauses; ++c) row.by_cause[c] += counts.causes[c];
   }
 }
@@ -52,8 +49,6 @@ Addend OccurrenceTally::addend(std::size_t r, double seconds, double monthly,
   for (std::size_t c = 0; c < qos::kCauses; ++c)
     out.by_cause[c] = static_cast<double>(row.by_cause[c]) * weight;
   for (const std::int64_t alarms : row.alarms) out.seen += alarms;
-  out.ended = static_cast<double>(row.ended) * weight;
-  out.lasted_s = static_cast<double>(row.ended_ns) * 1e-9 * weight;
   return out;
 }
 

@@ -28,8 +28,6 @@ class OccurrenceTally {
   struct Row {
     std::vector<std::int64_t> alarms;  // by batch
     std::array<std::int64_t, qos::kCauses> by_cause{};
-    std::int64_t ended = 0;
-    qos::Wide ended_ns = 0;
   };
   std::vector<Row> rows_;
   std::vector<qos::Wide> pairs_ns_, nodes_ns_;  // watched time, by batch

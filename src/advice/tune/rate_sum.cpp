@@ -14,17 +14,13 @@ const std::vector<qos::CommonBatch>& common_of(const qos::Tally& tally, std::siz
   return row >= tally.pair_rows ? tally.of_nodes : tally.common;
 }
 
-// The causes and lengths of a row's false alarms. `monthly` scales the tally to one month.
+// The causes of a row's false alarms. `monthly` scales the tally to one month.
 Addend scaled_to_month(const qos::Tally& tally, std::size_t row, double monthly) {
   Addend out;
   const qos::RowTally& counts = tally.rows[row];
   for (std::size_t c = 0; c < qos::kCauses; ++c)
     out.by_cause[c] = static_cast<double>(counts.causes[c]) * monthly;
-  for (const qos::RowBatch& batch : counts.batches) {
-    out.seen += batch.mistakes;
-    out.ended += static_cast<double>(batch.ended) * monthly;
-    out.lasted_s += static_cast<double>(batch.ended_ns) * 1e-9 * monthly;
-  }
+  for (const qos::RowBatch& batch : counts.batches) out.seen += batch.mistakes;
   return out;
 }
 
@@ -50,8 +46,6 @@ Addend sum_of(const std::vector<Addend>& parts) {
     below += std::pow(own - part.alarms.lo.value_or(own), 2);
     above += std::pow(part.alarms.hi.value_or(own) - own, 2);
     for (std::size_t c = 0; c < qos::kCauses; ++c) out.by_cause[c] += part.by_cause[c];
-    out.ended += part.ended;
-    out.lasted_s += part.lasted_s;
     out.seen += part.seen;
   }
   out.alarms.hi = std::max(kSurelyLess, mean + std::sqrt(above));

@@ -15,8 +15,6 @@ namespace flatline::study {
 struct Addend {
   qos::Estimate alarms;
   std::array<double, qos::kCauses> by_cause{};
-  double ended = 0,
-         lasted_s = 0;    ///< The number and total length of the alarms that ended.
   std::int64_t seen = 0;  ///< False alarms that were simulated.
 };
 

@@ -7,6 +7,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "scenario/node_sample.hpp"
+#include "tune/estimated_trial.hpp"
 #include "tune/pace.hpp"
 #include "tune/trial_worlds.hpp"
 
@@ -111,9 +112,11 @@ void SettingEvaluator::simulate(const std::vector<Id>& ids) {
     }
   }
   TrialOptions options = options_;
-  // Where the record gives the rate, the simulation only has to time the crashes.
+  if (has_stops_apart_) options.down_to.clear();
+  // Where the record or network() gives the rate, the simulation only has to time the crashes.
   constexpr double kAnyRate = 1e9;
-  if (basis_ == Basis::alarms || (basis_ == Basis::recording && !needs_network(wanted.front())))
+  if (basis_ == Basis::alarms || (basis_ == Basis::recording && !needs_network(wanted.front())) ||
+      estimates_network(wanted.front()))
     options.monthly = options.rarest = kAnyRate;
   auto all = try_out(sites, lines, seconds_to_tell(question_), 0, options);
   for (std::size_t i = 0; i < wanted.size(); ++i) entries_[wanted[i]].figures = all[i].front();
@@ -122,6 +125,21 @@ void SettingEvaluator::simulate(const std::vector<Id>& ids) {
 const Figures& SettingEvaluator::figures(Id id) {
   simulate({id});
   return *entries_[id].figures;
+}
+
+bool SettingEvaluator::estimates_network(Id id) const {
+  return has_stops_apart_ && !options_.down_to.empty() && can_estimate(*step(id).site);
+}
+
+// The false alarms of everything but stops. An estimate takes far longer than the detection times,
+// so it is made only when its rate is read.
+const Figures& SettingEvaluator::network(Id id) {
+  if (!estimates_network(id)) return figures(id);
+  std::optional<Figures>& known = entries_[id].network;
+  if (known) return *known;
+  auto [site, line] = step(id).placed();
+  for (Met& met : site.worlds) remove_stops(met.world.scenario);
+  return known.emplace(try_out({site}, {line}, seconds_to_tell(question_), 0, options_)[0][0]);
 }
 
 const scenario::Scenario& SettingEvaluator::scenario(Id id) {
@@ -167,11 +185,11 @@ qos::Estimate SettingEvaluator::assumed(Id id, const std::string& state,
   const double stopped = tolerance(id, Interruption::stop, state).monthly(stops);
   qos::Estimate rest;
   if (needs_network(id)) {
-    rest = figures(id).monthly;
+    rest = network(id).monthly;
     for (std::size_t t = 0; t < request_.targets.size() && !state.empty(); ++t) {
       const scenario::Target& target = request_.targets[t];
       if (target.is_rate() && target.state == state)
-        rest = times(figures(id).asked[t], monthly_per(target, request_.nodes()));
+        rest = times(network(id).asked[t], monthly_per(target, request_.nodes()));
     }
   }
   return {stopped + rest.mean.value_or(0), stopped * (1 - kCurveError) + rest.lo.value_or(0),

@@ -69,6 +69,7 @@ class SettingEvaluator {
   struct Entry {
     Step step;
     std::optional<Figures> figures = {};
+    std::optional<Figures> network = {};
     std::optional<scenario::Scenario> scenario = {};
     std::map<std::pair<Interruption, std::string>, Tolerance> tolerances = {};
     std::optional<Count> count = {};
@@ -79,6 +80,8 @@ class SettingEvaluator {
   const scenario::Scenario& scenario(Id id);
   const Tried& tried(Id id);
   bool needs_network(Id id);
+  [[nodiscard]] bool estimates_network(Id id) const;
+  const Figures& network(Id id);
   qos::Estimate assumed(Id id, const std::string& state, const scenario::Scenario& stops);
   const ByMachines& assumed_on_machines(Id id, const systems::System& system);
   std::optional<ByMachines> on_machines(Id id);

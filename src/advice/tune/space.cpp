@@ -87,9 +87,19 @@ std::vector<Line> given_lines(const TuneRequest& request, const Site& site, std:
     if (dial && cell.judged.setting[*dial]) line->values.push_back(*cell.judged.setting[*dial]);
   }
   for (Line& line : lines) {
-    line.values = ascending(line.values);
-    line.given =
-        line.values.size() > 1 || (line.dial && has_axis_of_dial(request, line.judged, *line.dial));
+    line.listed = line.values = ascending(line.values);
+    if (!line.dial) continue;
+    // Each value of the protocol's own `fall` or wait has a site, so nothing lies between them.
+    const auto is_of_site = [&](const std::string& key) {
+      return site.scenario().detectors[line.detector].by_protocol &&
+             std::ranges::any_of(site.chosen,
+                                 [&](const auto& axis) { return names_key(axis.first, key); });
+    };
+    const bool is_listed = line.values.size() > 1 ||
+                           (site.scenario().push.asks && is_of_site("timeout")) ||
+                           has_axis_of_dial(request, line.judged, *line.dial);
+    line.given = is_of_site(line.judged.info->parameters[*line.dial].name) ||
+                 (is_listed && !request.search_between);
   }
   return lines;
 }
@@ -127,6 +137,12 @@ void add_detectors(std::vector<Line>& lines, const Site& site, std::size_t numbe
   }
 }
 
+Site at_interval(Site site, Duration interval) {
+  for (Met& met : site.worlds) met.world.scenario.push.interval = interval;
+  site.chosen.emplace_back("interval", format_duration(interval));
+  return site;
+}
+
 // The same sites at other intervals, the longest first: to find the cheapest one, in small steps.
 void add_intervals(std::vector<Site>& sites, bool is_cheap, Duration longest) {
   const std::vector<Site> own = sites;
@@ -141,19 +157,8 @@ void add_intervals(std::vector<Site>& sites, bool is_cheap, Duration longest) {
   };
   const std::vector<detect::Value> values = around(own.front());
   for (auto value = values.rbegin(); value != values.rend(); ++value) {
-    for (Site site : own) {
-      const Duration eta = std::get<Duration>(*value);
-      for (Met& met : site.worlds) met.world.scenario.push.interval = eta;
-      site.chosen.emplace_back("interval", format_duration(eta));
-      sites.push_back(std::move(site));
-    }
+    for (const Site& site : own) sites.push_back(at_interval(site, std::get<Duration>(*value)));
   }
-}
-
-// Whether the scenario itself says which intervals there are to choose from.
-bool sweeps_interval(const std::vector<Site>& sites) {
-  return std::any_of(sites.begin(), sites.end(),
-                     [&](const Site& site) { return site.interval() != sites.front().interval(); });
 }
 
 // One world for each combination of the world axes. A plan cuts a combination with very many cells
@@ -172,46 +177,9 @@ std::vector<sweep::World> worlds_of(const sweep::Plan& plan) {
   return out;
 }
 
-}  // namespace
-
-std::vector<detect::Value> ascending(std::vector<detect::Value> values) {
-  std::sort(values.begin(), values.end());
-  values.erase(std::unique(values.begin(), values.end()), values.end());
-  return values;
-}
-
-std::vector<Site> sites_of(const TuneRequest& request) {
-  std::vector<Site> sites;
-  std::map<std::vector<std::pair<std::string, std::string>>, std::size_t> place;
-  const auto evidence = request.evidence();
-  for (const sweep::Plan& plan : request.plans) {
-    const bool is_host = request.plans.size() > 1;
-    const double share =
-        is_host ? plan.base.evidence->record.seconds() / evidence->record.seconds() : 1;
-    std::vector<std::size_t> conditions(sites.size(), 0);  // of this plan so far, by site
-    for (sweep::World& world : worlds_of(plan)) {
-      std::vector<std::pair<std::string, std::string>> chosen;
-      for (std::size_t a = 0; a < plan.world_axes.size(); ++a) {
-        if (plan.settings[a]) chosen.emplace_back(plan.world_axes[a], world.values[a]);
-      }
-      const auto [at, is_new] = place.emplace(chosen, sites.size());
-      if (is_new) sites.push_back({{}, chosen});
-      conditions.resize(sites.size(), 0);
-      sample_in_proportion(world.scenario);
-      world.scenario.evidence = evidence;
-      come_more_often(world.scenario.world, request.times, request.more_often);
-      sites[at->second].worlds.push_back({std::move(world), conditions[at->second]++, share});
-    }
-  }
-  return sites;
-}
-
-Space space_of(const TuneRequest& request, Duration longest, Duration longest_interval) {
-  Space space;
-  space.sites = sites_of(request);
-  if (request.search_interval && !sweeps_interval(space.sites)) {
-    add_intervals(space.sites, request.prefer == Preference::cheap, longest_interval);
-  }
+// Puts the lines on the sites, with the values that are worth a try.
+Space with_lines(const TuneRequest& request, std::vector<Site> sites, Duration longest) {
+  Space space{std::move(sites), {}};
   for (std::size_t s = 0; s < space.sites.size(); ++s) {
     std::vector<Line> lines = given_lines(request, space.sites[s], s);
     if (request.search_detector) add_detectors(lines, space.sites[s], s);
@@ -240,6 +208,67 @@ Space space_of(const TuneRequest& request, Duration longest, Duration longest_in
     for (Met& met : one.worlds) met.world.cells.clear();
   }
   return space;
+}
+
+}  // namespace
+
+std::vector<detect::Value> ascending(std::vector<detect::Value> values) {
+  std::sort(values.begin(), values.end());
+  values.erase(std::unique(values.begin(), values.end()), values.end());
+  return values;
+}
+
+bool sweeps_interval(const std::vector<Site>& sites) {
+  return std::any_of(sites.begin(), sites.end(),
+                     [&](const Site& site) { return site.interval() != sites.front().interval(); });
+}
+
+bool names_key(const std::string& axis, const std::string& key) {
+  return axis == key || axis.ends_with("." + key) || axis.ends_with("/" + key);
+}
+
+Chosen chosen_in(const sweep::Plan& plan, const std::vector<std::string>& values) {
+  Chosen chosen;
+  for (std::size_t a = 0; a < plan.world_axes.size(); ++a) {
+    if (plan.settings[a]) chosen.emplace_back(plan.world_axes[a], values[a]);
+  }
+  return chosen;
+}
+
+std::vector<Site> sites_of(const TuneRequest& request) {
+  std::vector<Site> sites;
+  std::map<Chosen, std::size_t> place;
+  const auto evidence = request.evidence();
+  for (const sweep::Plan& plan : request.plans) {
+    const bool is_host = request.plans.size() > 1;
+    const double share =
+        is_host ? plan.base.evidence->record.seconds() / evidence->record.seconds() : 1;
+    std::vector<std::size_t> conditions(sites.size(), 0);  // of this plan so far, by site
+    for (sweep::World& world : worlds_of(plan)) {
+      const Chosen chosen = chosen_in(plan, world.values);
+      const auto [at, is_new] = place.emplace(chosen, sites.size());
+      if (is_new) sites.push_back({{}, chosen});
+      conditions.resize(sites.size(), 0);
+      sample_in_proportion(world.scenario);
+      world.scenario.evidence = evidence;
+      come_more_often(world.scenario.world, request.times, request.more_often);
+      sites[at->second].worlds.push_back({std::move(world), conditions[at->second]++, share});
+    }
+  }
+  return sites;
+}
+
+Space space_of(const TuneRequest& request, Duration longest, Duration longest_interval) {
+  std::vector<Site> sites = sites_of(request);
+  if (request.search_interval && !sweeps_interval(sites))
+    add_intervals(sites, request.prefer == Preference::cheap, longest_interval);
+  return with_lines(request, std::move(sites), longest);
+}
+
+Space space_at(const TuneRequest& request, Duration longest, Duration interval) {
+  std::vector<Site> sites = sites_of(request);
+  for (Site& site : sites) site = at_interval(std::move(site), interval);
+  return with_lines(request, std::move(sites), longest);
 }
 
 }  // namespace flatline::study

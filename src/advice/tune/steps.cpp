@@ -63,7 +63,7 @@ std::string set_time(Duration time) {
 
 bool is_swept(const TuneRequest& request, const std::string& name) {
   return std::ranges::any_of(request.base().sweep.axes, [&](const scenario::Axis& axis) {
-    return axis.name == name || axis.name.ends_with("." + name) || axis.name.ends_with("/" + name);
+    return names_key(axis.name, name);
   });
 }
 
@@ -182,7 +182,7 @@ std::shared_ptr<const Site> site_of_product(const TuneRequest& request) {
   std::vector<Site> sites = sites_of(request);
   // What else is chosen of a product would be missing in what its user pastes.
   if (request.search_interval || request.search_detector || request.search_window ||
-      sites.size() > 1 ||
+      request.search_between || sites.size() > 1 ||
       sites.front().worlds.front().world.cells.size() >
           std::max<std::size_t>(1, dial_values_in(request).size()))
     fail(kUsage, fmt::format("for {} tune searches {} only; expected one run for each value of its "
@@ -271,6 +271,9 @@ Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const
     }
   }
   if (out.dial) out.values.push_back(plainly(info.parameters[*line.dial].name, said(*out.dial)));
+  // An axis of the protocol may also set a parameter of its detector.
+  for (auto one = out.values.begin(); one != out.values.end();)
+    one = std::count(one, out.values.end(), *one) > 1 ? out.values.erase(one) : one + 1;
   if (judged.dead_after)
     out.setting.emplace_back("dead_after", format_duration(*judged.dead_after));
   if (judged.check_every)

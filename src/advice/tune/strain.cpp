@@ -95,6 +95,7 @@ std::vector<Strain> strains_of(const Site& site, const Line& line, double node_s
     if (!changes) continue;
     // What was recorded lasts longer, too.
     TrialOptions own = options;
+    own.grid = nullptr;
     if (worse.apply == lengthen_troubles && options.silences != nullptr) own.silences = &longer;
     const auto figures = try_out({strained}, {line}, node_seconds, number, own);
     out.push_back({worse.what, figures.front().front()});

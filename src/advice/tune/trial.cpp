@@ -6,6 +6,7 @@
 
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
+#include "tune/estimated_trial.hpp"
 #include "tune/occurrence_tally.hpp"
 #include "tune/trial_results.hpp"
 #include "tune/trial_worlds.hpp"
@@ -127,10 +128,7 @@ class Trial {
     };
     const sweep::Executed done =
         sweep::execute_in_memory(std::span(&plan, 1), use, options_.execute);
-    if (done.outcome == sweep::Outcome::interrupted)
-      fail(kInterrupted, options_.execute.together == nullptr
-                             ? "interrupted; nothing was saved, the same command starts again"
-                             : "interrupted; the same command continues from what is done");
+    if (done.outcome == sweep::Outcome::interrupted) fail_as_interrupted(options_);
     for (auto& [whose, condition] : conditions_)
       condition.simulated += runs[condition.lasting.front()].length *
                              static_cast<std::int64_t>(runs[condition.lasting.front()].times);
@@ -207,6 +205,17 @@ class Trial {
 
 }  // namespace
 
+void fail_as_interrupted(const TrialOptions& options) {
+  fail(kInterrupted, options.execute.together == nullptr
+                         ? "interrupted; nothing was saved, the same command starts again"
+                         : "interrupted; the same command continues from what is done");
+}
+
+void fail_without_state(const scenario::Target& target) {
+  fail(kInvalid, "\"" + target.text + "\": no setting has that state here; expected " +
+                     (target.state == "dead" ? "detectors with dead_after" : "several monitors"));
+}
+
 double worth_of(const qos::Estimate& monthly) {
   if (!monthly.hi || *monthly.hi <= 0) return 0;
   if (!monthly.mean || *monthly.mean <= 0 || !monthly.lo || *monthly.hi <= *monthly.lo)
@@ -234,6 +243,8 @@ bool is_one_line(const scenario::JudgedSetting& judged, std::size_t dial,
 std::vector<std::vector<Figures>> try_out(const std::vector<Site>& sites,
                                           const std::vector<Line>& lines, double node_seconds,
                                           std::uint64_t number, const TrialOptions& options) {
+  if (!options.down_to.empty() && std::ranges::all_of(sites, can_estimate))
+    return estimate_lines(sites, lines, number, options);
   return Trial(sites, lines, node_seconds, number, options).figures();
 }
 

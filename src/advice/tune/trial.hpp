@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -24,11 +25,14 @@ struct Met {
   double share = 1;           ///< Of the time simulated for its condition.
 };
 
+/// Values of the axes that an operator sets: name, value.
+using Chosen = std::vector<std::pair<std::string, std::string>>;
+
 /// Everything that an operator sets besides the detector, and the worlds there: one; or one for
 /// each condition that the scenario sweeps (loss 0 %, loss 1 %), all of which a setting must stand.
 struct Site {
   std::vector<Met> worlds;
-  std::vector<std::pair<std::string, std::string>> chosen;  ///< Axes of the sweep: name, value.
+  Chosen chosen;
 
   [[nodiscard]] const scenario::Scenario& scenario() const { return worlds.front().world.scenario; }
   [[nodiscard]] Duration interval() const { return scenario().push.interval; }
@@ -43,6 +47,7 @@ struct Line {
   std::vector<detect::Value> values;  ///< Of the dial, ascending: each later and quieter.
   bool given = false;                 ///< By the scenario's sweep: no others are tried.
   bool each_costs = false;            ///< Many values take longer than one.
+  std::vector<detect::Value> listed = {};  ///< The values that the scenario has, ascending.
 
   [[nodiscard]] std::size_t size() const { return dial ? values.size() : 1; }
   /// REQUIRES: i < size().
@@ -65,10 +70,26 @@ struct Figures : Sight {
   /// Nobody should run it: it suspects at more than one heartbeat in ten. Or, where members judge
   /// by themselves, it is so slow that crashes are over before.
   bool always_suspects = false;
-  std::array<std::int64_t, qos::kCauses> by_cause{};  ///< False alarms that were seen.
-  qos::Estimate alarm_length;                         ///< Of these, in seconds.
-  std::optional<Sight> majority;  ///< If most of several monitors have to agree.
+  std::array<std::int64_t, qos::kCauses> by_cause{};  ///< In proportion to the false alarms.
+  std::optional<Sight> majority;       ///< If most of several monitors have to agree.
+  std::string time_state, rate_state;  ///< Of the times and of `monthly`.
+
+  // Only with the estimate of `rare`.
+  bool is_swept = false;        ///< These are the figures that a sweep of the scenario has.
+  int estimates = 1;            ///< How many independent ones are pooled.
+  std::string counted_because;  ///< Why the rate is that of the ordinary run; empty if it is not.
+  std::string tripped_by;       ///< Faults without a rate that make a false alarm.
 };
+
+/// Calls `use` with each rate of `figures`, and the same rate of `other`.
+template <typename Own, typename Use>
+void for_each_rate(Own& figures, const Figures& other, const std::vector<scenario::Target>& targets,
+                   Use use) {
+  use(figures.monthly, other.monthly);
+  for (std::size_t t = 0; t < targets.size(); ++t) {
+    if (targets[t].is_rate()) use(figures.asked[t], other.asked[t]);
+  }
+}
 
 /// How long one node would have to be simulated as it is, in seconds, for an interval as narrow as
 /// this.
@@ -84,13 +105,17 @@ struct Frequency {
   double mean = 1, lo = 1, hi = 1;
 };
 
+class SweptGrid;
+
 struct TrialOptions {
   const std::vector<scenario::Target>* targets = nullptr;
   Frequency troubles;
   double nodes = 1;                                 ///< That are watched, over all hosts.
   const std::vector<Duration>* silences = nullptr;  ///< Of a record, the longest first; or null.
   double record_s = 0;                              ///< Its length, with silences.
-  std::string state;  ///< The row that counts if a target does not say; empty: as everywhere.
+  std::string state;  ///< The row that gives the figures; empty: as everywhere.
+  /// Targets of a scenario may name states. `state` then gives only the times, and this the rate.
+  std::optional<std::string> rate_state;
   /// The rate of false alarms per node that must be told from others; 0: that of each setting.
   double monthly = 0;
   double precision = 0.03;  ///< To which it has to be known, as far as rare trouble causes it.
@@ -99,7 +124,25 @@ struct TrialOptions {
   double crashes = 100;   ///< Of members that judge each other: they tell how soon one is noticed.
   bool is_final = false;  ///< What is said of a setting, not what it is chosen by.
   sweep::ExecuteOptions execute;
+  /// Rates come from the estimate of `rare` wherever it serves, down to this rate. Empty: they are
+  /// counted by occurrence.
+  std::string down_to;
+  bool wants_fastest = false;       ///< Values far slower than a quiet one get only an upper bound.
+  bool is_of_product = false;       ///< The length of its scenario's run is no wish of the user.
+  std::shared_ptr<SweptGrid> grid;  ///< Has the figures of the scenario's own settings; or null.
+
+  [[nodiscard]] const std::string& state_of_rates() const {
+    return rate_state ? *rate_state : state;
+  }
+  /// The state that a target judges. A product's own state is the default for its targets.
+  [[nodiscard]] const std::string& state_of(const scenario::Target& target) const {
+    return target.state.empty() && !rate_state ? state : target.state;
+  }
 };
+
+/// Throw Failure(kInterrupted) and Failure(kInvalid).
+[[noreturn]] void fail_as_interrupted(const TrialOptions& options);
+[[noreturn]] void fail_without_state(const scenario::Target& target);
 
 /// Whether any number of values are judged as quickly as one.
 bool is_one_line(const scenario::JudgedSetting& judged, std::size_t dial,
@@ -111,9 +154,10 @@ std::vector<sweep::World> worlds_of(const Site& site, std::size_t place,
                                     const std::vector<Line>& lines, double node_seconds,
                                     std::uint64_t number);
 
-/// Tries all settings of the lines for `node_seconds` of one watched node, which all of them share
-/// out. Trials with another `number` meet other worlds. Gives figures by line and setting; throws
-/// Failure(kInterrupted).
+/// Tries all settings of the lines, with the estimate if the options ask for it and it serves.
+/// Otherwise they share `node_seconds` of one watched node, and rare faults are counted by
+/// occurrence. Trials with another `number` meet other worlds. Gives figures by line and setting;
+/// throws Failure(kInterrupted).
 std::vector<std::vector<Figures>> try_out(const std::vector<Site>& sites,
                                           const std::vector<Line>& lines, double node_seconds,
                                           std::uint64_t number, const TrialOptions& options);

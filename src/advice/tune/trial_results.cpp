@@ -7,7 +7,6 @@
 
 #include "flatline/qos/scaled.hpp"
 #include "flatline/sim/knowledge.hpp"
-#include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/tune/judging.hpp"
 
@@ -29,8 +28,7 @@ std::size_t judged_row(const std::vector<sim::JudgedRow>& rows, std::size_t cell
     places.push_back(r);
   }
   if (const auto state = judged_state(target, states)) return places[*state];
-  fail(kInvalid, "\"" + target.text + "\": no setting has that state here; expected " +
-                     (target.state == "dead" ? "detectors with dead_after" : "several monitors"));
+  fail_without_state(target);
 }
 
 std::size_t first_cause() {
@@ -44,9 +42,12 @@ void take_worst(Estimate& worst, const Estimate& other) {
   const auto larger = [](std::optional<double>& a, const std::optional<double>& b) {
     if (b && (!a || *b > *a)) a = b;
   };
-  // A measure without an interval is exact.
-  if (worst.mean && !worst.hi) worst.hi = worst.mean;
-  larger(worst.hi, other.hi ? other.hi : other.mean);
+  // Without an upper end under one condition, there is none under both.
+  if (worst.hi && other.hi) {
+    larger(worst.hi, other.hi);
+  } else {
+    worst.hi.reset();
+  }
   larger(worst.lo, other.lo);
   larger(worst.mean, other.mean);
 }
@@ -55,14 +56,6 @@ void take_worst(Sight& worst, const Sight& other) {
   take_worst(worst.detection_mean, other.detection_mean);
   take_worst(worst.detection_p99, other.detection_p99);
   take_worst(worst.monthly, other.monthly);
-}
-
-// Scales a simulated rate to the user's count, and widens the interval by the count's uncertainty.
-Estimate as_counted(Estimate alarms, const Frequency& by) {
-  if (alarms.mean) *alarms.mean *= by.mean;
-  if (alarms.lo) *alarms.lo *= by.lo;
-  if (alarms.hi) *alarms.hi *= by.hi;
-  return alarms;
 }
 
 // The elasticity of the rate: by how many per cent it falls if detection takes 1 % longer.
@@ -94,26 +87,33 @@ TrialResults::TrialResults(const TrialWorld& lasting, const qos::Tally& tally, D
 }
 
 std::size_t TrialResults::row_that_counts(std::size_t cell) const {
-  scenario::Target usual;
-  usual.state = options_.state;
-  return judged_row(rows_, cell, usual);
+  return row_in_state(cell, options_.state_of_rates());
+}
+
+std::size_t TrialResults::row_in_state(std::size_t cell, const std::string& state) const {
+  const auto named = std::ranges::find(*options_.targets, state, &scenario::Target::state);
+  scenario::Target target = named == options_.targets->end() ? scenario::Target{} : *named;
+  target.state = state;
+  return judged_row(rows_, cell, target);
 }
 
 Figures TrialResults::figures(std::size_t cell) const {
   const std::size_t counts = row_that_counts(cell);
   const std::vector<Estimate> main = row(counts);
   Figures out;
-  static_cast<Sight&>(out) = sight(main);
+  const std::size_t timed = row_in_state(cell, options_.state);
+  static_cast<Sight&>(out) = sight(timed == counts ? main : row(timed));
+  out.monthly = sight(main).monthly;
+  out.time_state = name_of(rows_[timed].state);
+  out.rate_state = name_of(rows_[counts].state);
   for (const scenario::Target& target : *options_.targets) {
-    const std::vector<Estimate> all =
-        target.state.empty() ? main : row(judged_row(rows_, cell, target));
-    out.asked.push_back(of(all, target.measure));
+    const std::size_t judged = row_in_state(cell, options_.state_of(target));
+    out.asked.push_back(of(judged == counts ? main : row(judged), target.measure));
   }
   out.always_suspects = of(main, "mistakes_per_heartbeat").mean.value_or(0) > kUseless ||
                         is_too_late(rows_[counts].tallied);
   for (std::size_t c = 0; c < qos::kCauses; ++c)
     out.by_cause[c] = std::llround(main[first_cause() + c].mean.value_or(0));
-  out.alarm_length = of(main, "mistake_duration_mean_s");
   for (std::size_t r = 0; r < rows_.size(); ++r) {
     const bool may_agree = options_.state.empty() && r != counts;
     if (rows_[r].setting == cell && may_agree && rows_[r].state == State::majority)
@@ -125,7 +125,7 @@ Figures TrialResults::figures(std::size_t cell) const {
 // Whether too many crashes in a team ended before anybody noticed them. The detection times of the
 // other crashes are then biased.
 bool TrialResults::is_too_late(std::size_t row) const {
-  if (!world_.scenario.team || options_.state.empty()) return false;
+  if (!world_.scenario.team || options_.state.empty() || options_.rate_state) return false;
   qos::Wide crashes = 0, unseen = 0;
   for (std::size_t b = 0; b < tally_.of_nodes.size(); ++b) {
     crashes += tally_.of_nodes[b].span_ns;
@@ -227,8 +227,6 @@ std::vector<Estimate> TrialResults::row(std::size_t r) const {
   const Addend sum = sum_of(parts);
   all[qos::measure_index("false_alarms_per_node_month")] =
       options_.troubles.more_often.empty() ? sum.alarms : partly_as_counted(parts);
-  if (sum.ended > 0)
-    all[qos::measure_index("mistake_duration_mean_s")] = {sum.lasted_s / sum.ended, {}, {}};
   const double caused = std::accumulate(sum.by_cause.begin(), sum.by_cause.end(), 0.0);
   for (std::size_t c = 0; c < qos::kCauses && caused > 0; ++c)
     all[first_cause() + c].mean = static_cast<double>(sum.seen) * sum.by_cause[c] / caused;
@@ -319,10 +317,18 @@ Estimate TrialResults::held_against_record(const std::vector<Estimate>& all) con
   return {monthly, bounds.lo, bounds.hi};
 }
 
+Estimate as_counted(Estimate alarms, const Frequency& by) {
+  if (alarms.mean) *alarms.mean *= by.mean;
+  if (alarms.lo) *alarms.lo *= by.lo;
+  if (alarms.hi) *alarms.hi *= by.hi;
+  return alarms;
+}
+
 void take_worst(Figures& worst, const Figures& other) {
   for (std::size_t t = 0; t < worst.asked.size(); ++t) take_worst(worst.asked[t], other.asked[t]);
   take_worst(static_cast<Sight&>(worst), static_cast<const Sight&>(other));
-  take_worst(worst.alarm_length, other.alarm_length);
+  if (worst.counted_because.empty()) worst.counted_because = other.counted_because;
+  if (worst.tripped_by.empty()) worst.tripped_by = other.tripped_by;
   worst.always_suspects = worst.always_suspects || other.always_suspects;
   for (std::size_t c = 0; c < qos::kCauses; ++c) worst.by_cause[c] += other.by_cause[c];
   if (worst.majority && other.majority) take_worst(*worst.majority, *other.majority);

@@ -44,6 +44,7 @@ class TrialResults {
  private:
   [[nodiscard]] std::optional<double> chance_of(const TrialWorld& rare, double silence) const;
   [[nodiscard]] std::size_t row_that_counts(std::size_t cell) const;
+  [[nodiscard]] std::size_t row_in_state(std::size_t cell, const std::string& state) const;
   [[nodiscard]] bool is_too_late(std::size_t row) const;
   [[nodiscard]] std::optional<double> silence_of(const std::vector<qos::Estimate>& all) const;
   [[nodiscard]] std::vector<Addend> parts_of_row(std::size_t tallied) const;
@@ -66,6 +67,9 @@ class TrialResults {
   std::vector<sim::JudgedRow> rows_;
   std::vector<std::vector<qos::Estimate>> measures_;  ///< Of the frequent part, by tallied row.
 };
+
+/// Scales a simulated rate to the user's count, and widens the interval by the count's uncertainty.
+qos::Estimate as_counted(qos::Estimate alarms, const Frequency& by);
 
 /// Keeps the larger of each value, so that the result holds under both conditions.
 void take_worst(Figures& worst, const Figures& other);

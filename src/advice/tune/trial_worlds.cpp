@@ -10,7 +10,6 @@
 #include "tune/analytic_bound.hpp"
 #include "tune/occurrences.hpp"
 #include "tune/random_faults.hpp"
-#include "world/link_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -20,9 +19,7 @@ using scenario::Scenario;
 // Several runs keep all threads busy; few, because each has its warm-up.
 constexpr std::uint32_t kRuns = 4;
 constexpr std::int64_t kFewestIntervals = 200;
-constexpr std::int64_t kApart = 1'000'000;
 constexpr double kWarmIntervals = 400;  // the longest warm-up before an occurrence
-constexpr std::uint64_t kOtherSeed = 0x9e3779b97f4a7c15ULL;
 constexpr double kOfValue = 5;          // the cost of each setting that is judged separately
 constexpr double kMostDays = 30;        // the most repetitions of a scenario with scheduled faults
 constexpr double kCalmIntervals = 1e5;  // the first length of the frequent part
@@ -193,15 +190,19 @@ Duration TrialWorld::longer(double times) const {
 }
 
 double TrialWorld::cost() const {
-  constexpr double kBegin = 200, kOfSetting = 40, kOfMember = 20, kOverTcp = 10;
+  constexpr double kBegin = 200, kOfSetting = 40, kOfMember = 20;
   const scenario::Scenario& scenario = world.scenario;
   const double beats = (world.warm_up + lasts).seconds() / scenario.push.interval.seconds();
-  // Over tcp no calm time is skipped, and each heartbeat has an acknowledgement.
-  const double of_beat = has_tcp(scenario.world) ? kOverTcp : 1;
-  const double each = scenario.team ? kOfMember * static_cast<double>(scenario.team->members.size())
-                                    : of_beat * static_cast<double>(watched_at_once(scenario) *
-                                                                    scenario.push.most_monitors());
+  const double each =
+      scenario.team
+          ? kOfMember * static_cast<double>(scenario.team->members.size())
+          : static_cast<double>(watched_at_once(scenario) * scenario.push.most_monitors());
   return kBegin + kOfSetting * static_cast<double>(world.cells.size()) + beats * each * weight;
+}
+
+void break_ties(Scenario& scenario) {
+  constexpr std::int64_t kApart = 1'000'000;
+  scenario.push.interval += std::max(nanoseconds(1), scenario.push.interval / kApart);
 }
 
 bool may_err_by_itself(const Scenario& scenario) {
@@ -255,10 +256,7 @@ std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
     weight +=
         line.site == place && line.each_costs ? kOfValue * static_cast<double>(line.size()) : 0;
   for (sweep::World& world : worlds_of(site, place, lines, node_seconds, number)) {
-    // Stretch the interval slightly, so that a heartbeat that is due exactly at a deadline is late.
-    // No setting is then chosen because of a tie.
-    Duration& interval = world.scenario.push.interval;
-    interval += std::max(nanoseconds(1), interval / kApart);
+    break_ties(world.scenario);
     const double most = node_seconds * met->share;
     if (world.scenario.team)
       outlast(world.scenario.world.faults, split_options_of(world, most, options).patience);

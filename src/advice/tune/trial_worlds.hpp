@@ -42,6 +42,13 @@ struct TrialWorld {
   [[nodiscard]] Duration longer(double times) const;
 };
 
+/// Multiples of this tell the seeds of trials apart.
+inline constexpr std::uint64_t kOtherSeed = 0x9e3779b97f4a7c15ULL;
+
+/// Stretches the interval slightly, so that a heartbeat that is due exactly at a deadline is late.
+/// No setting is then chosen because of a tie.
+void break_ties(scenario::Scenario& scenario);
+
 /// Whether the network or a fault can make a false alarm. Crashes cannot.
 bool may_err_by_itself(const scenario::Scenario& scenario);
 

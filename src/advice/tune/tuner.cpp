@@ -2,8 +2,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <memory>
 
 #include "flatline/study/failure.hpp"
+#include "tune/estimated_search.hpp"
 #include "tune/fresh_look.hpp"
 
 namespace flatline::study {
@@ -118,6 +121,34 @@ class Tuner {
   Found found_;
 };
 
+Selection selection_in(const TuneRequest& request, const Verdict& verdict) {
+  const auto site = std::make_shared<const Site>(verdict.site);
+  Selection out;
+  out.is_listed = verdict.line.given;
+  for (const Option& option : verdict.all) {
+    const auto is_it = [&](const Option& other) {
+      return other.setting.setting == option.setting.setting;
+    };
+    if (is_it(verdict.option())) out.chosen = out.all.size();
+    out.all.push_back({step_of(request, site, verdict.line, option.setting), option.figures,
+                       std::ranges::any_of(verdict.options, is_it)});
+  }
+  return out;
+}
+
+// Where no setting meets all targets, the most patient one that is quick enough is named.
+void take_quick_end(const Question& question, Selection& selection) {
+  const auto is_quick = [&](const Figures& one) {
+    return !one.always_suspects && question.standing(one, 1, false) == Standing::met;
+  };
+  const Figures& own = selection.all[selection.chosen].figures;
+  if (question.standing(own) != Standing::missed && !question.is_refuted(own)) return;
+  if (is_quick(own)) return;
+  for (std::size_t i = 0; i < selection.all.size(); ++i) {
+    if (is_quick(selection.all[i].figures)) selection.chosen = i;
+  }
+}
+
 }  // namespace
 
 Duration longest_time(const TuneRequest& request, const Question& question) {
@@ -131,15 +162,28 @@ Duration longest_time(const TuneRequest& request, const Question& question) {
   return std::min(kLongestTime / 8, std::max(request.base().push.interval * 1000, minutes(10)));
 }
 
+std::optional<detect::Value> time_asked(const Question& question, const detect::Value& like) {
+  constexpr double kThreeYears = 1e8;
+  for (const Asked& asked : question.asked) {
+    const bool is_time = !asked.target.is_rate() && std::holds_alternative<Duration>(like);
+    if (is_time && asked.wished < kThreeYears) return Duration{std::llround(asked.wished * 1e9)};
+  }
+  return std::nullopt;
+}
+
 void fail_as_useless() {
   fail(kInvalid,
        "every setting that was tried suspects healthy nodes all the time; expected a link that "
        "lets more heartbeats through, or longer times allowed by --within");
 }
 
-Verdict best_setting(const TuneRequest& request, const Question& question,
-                     const TrialOptions& options) {
-  return Tuner(request, question, options).decide();
+Selection best_setting(const TuneRequest& request, const Question& question,
+                       const TrialOptions& options) {
+  Selection out = options.down_to.empty()
+                      ? selection_in(request, Tuner(request, question, options).decide())
+                      : search_with_estimate(request, question, options);
+  if (!out.is_concluded) take_quick_end(question, out);
+  return out;
 }
 
 }  // namespace flatline::study

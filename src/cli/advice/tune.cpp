@@ -34,7 +34,7 @@ namespace {
 using Texts = std::vector<std::string>;
 
 constexpr const char* kPreferences = "fast|quiet|cheap";
-constexpr const char* kSearches = "interval|detector|window";
+constexpr const char* kSearches = "interval|detector|window|between";
 
 void add_options(po::options_description& options) {
   add_targets(options);
@@ -43,7 +43,8 @@ void add_options(po::options_description& options) {
                         "which of the suitable settings to recommend: fast (notices crashes "
                         "soonest), quiet (fewest false alarms) or cheap (longest interval)")(
       "search", takes_many(kSearches),
-      "what may change besides timeouts, thresholds and margins; separate several with commas")(
+      "what may change besides timeouts, thresholds and margins; between: also values that an "
+      "axis does not list; separate several with commas")(
       "false-alarm-costs", takes("TIME"), "time lost by one false alarm; with --crashes")(
       "crashes", takes("RATE"),
       "how often one node crashes (1/90d): recommends the setting that loses the least time")(
@@ -83,7 +84,8 @@ void read_search(const po::variables_map& values, study::TuneRequest& request) {
   for (const std::string& word : words_of(values, "search", kSearches)) {
     bool& wanted = word == "interval"   ? request.search_interval
                    : word == "detector" ? request.search_detector
-                                        : request.search_window;
+                   : word == "window"   ? request.search_window
+                                        : request.search_between;
     wanted = true;
   }
 }
