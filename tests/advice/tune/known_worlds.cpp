@@ -68,8 +68,8 @@ std::vector<World> bad_hours() {
   };
 }
 
-// Timeouts that are whole multiples of the interval, so that heartbeats come at their deadline. The
-// limit would be exceeded even if half of those heartbeats were in time.
+// Timeouts that are whole multiples of the interval, so that heartbeats come at their deadline. A
+// search must not rely on that.
 std::vector<World> ties() {
   return {
       asked("1 % lost, whole seconds", 1, 1, steady(0.01), {}, "20/month", multiples(1, 2, 10)),
@@ -132,7 +132,8 @@ std::vector<World> many_nodes() {
 
 double World::monthly(double timeout) const {
   constexpr double kSpread = 1e-6;
-  const double surely = timeout - kSpread;
+  // Listed timeouts have the figures of a sweep, in which a heartbeat at its deadline is in time.
+  const double surely = timeouts.empty() ? timeout - kSpread : timeout + kSpread;
   if (surely < interval) return std::numeric_limits<double>::infinity();
   double sum = link.monthly(interval, surely);
   for (const KnownFault& trouble : troubles) sum += trouble.monthly({interval, link.loss}, surely);

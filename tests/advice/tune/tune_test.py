@@ -197,6 +197,7 @@ class Tune(ProgramTest):
                     "no trouble of the scenario makes a node silent for")
         self.refuse(2, ["tune", path, "--at-most", "5/month", "--seen", "40/month: soon", *now], "soon")
 
+    @slow
     def test_a_scenario_and_a_trace_may_come_from_a_pipe(self):
         scenario = json.dumps(lossy())
         piped = self.run_piped(scenario, "--at-most", "3000/month")
@@ -223,12 +224,14 @@ class Tune(ProgramTest):
         self.assertLess(seconds[0], seconds[1])
         self.assertNotIn("Say what you need", " ".join(dear["sentences"]))
 
+    @slow
     def test_who_sets_what_is_searched_is_told(self):
         path = self.write("s.json", lossy())
         for setting, is_searched in (("timeout=9s", True), ("loss=0.05", False)):
             said = self.succeed("tune", path, "--at-most", "3000/month", "--set", setting).err
             self.assertEqual("tune searches timeout itself" in said, is_searched, said)
 
+    @slow
     def test_a_count_says_whose_it_is(self):
         path = self.write("s.json", lossy(link={"delay": "1ms"}, faults=[STALLS], nodes={"worker": 30, "monitor": 1}))
         for count, is_asked in (("360/month", True), ("360/month per node", False), ("360/month per cluster", False)):

@@ -9,6 +9,7 @@ import subprocess
 
 import program
 from program import ProgramTest, flowing, main, small
+from tiers import slow
 
 GRACE = "node-monitor-grace-period"
 
@@ -38,6 +39,7 @@ class Told(ProgramTest):
         self.assertRegex(told, r"Only timeout 2\d s is quiet enough if your count was a lucky one")
         self.assertAlmostEqual(answer["now"]["false_alarms_per_node_month"]["hi"], 30 * 13.06, delta=1)
 
+    @slow
     def test_a_price_far_above_that_of_today_is_said(self):
         # From 6 a month to 0.06: 23 s later.
         dear = self.tuned("--seen", "600/3000d", "--now", "timeout=10s", "--at-most", "0.06/month",
@@ -49,6 +51,7 @@ class Told(ProgramTest):
         near = self.tuned("--seen", "600/100d", "--now", "timeout=10s", "--at-most", "90/month", code=10)["sentences"]
         self.assertNotIn("The price", " ".join(near))
 
+    @slow
     def test_rates_are_said_as_they_were_asked(self):
         path = self.write("s.json", stalling(3))
         for wish, unit in (("140/week per cluster", "a week on all 3 nodes"), ("600/month", "a month per node")):
@@ -58,6 +61,7 @@ class Told(ProgramTest):
             self.assertTrue(said and 0.7 * limit < int(said[1]) <= limit, told)
             self.assertIn(f"false alarms {unit}", told)
 
+    @slow
     def test_troubles_of_another_kind_are_told(self):
         # 585 a month are expected with 10 s.
         for count, is_strange in (("600/month", False), ("30000/month", True), ("12/month", True)):
