@@ -175,12 +175,12 @@ class EstimatedSearch {
 
   [[nodiscard]] Selection selection_of(Narrower narrower) const {
     narrower.narrow(Narrower::kAllLooks);
-    if (const std::optional<Place> best = narrower.best()) return around(narrower, *best);
-    const std::optional<Place> nearest = narrower.nearest();
-    if (!nearest) fail_as_useless();
+    const std::optional<Place> best = narrower.best(), chosen = best ? best : narrower.nearest();
+    if (!chosen) fail_as_useless();
     // Then people ask how slow a setting would have to be.
-    narrower.extend(nearest->line);
-    return around(narrower, *nearest);
+    if (!best) narrower.extend(chosen->line);
+    const Place place = request_.in_detail ? narrower.add_stops(*chosen) : *chosen;
+    return around(narrower, place);
   }
 
   [[nodiscard]] Shown shown(const Narrower& narrower, Place place,

@@ -20,11 +20,6 @@ constexpr std::size_t kNeighbours = 8;
 constexpr std::size_t kCostlyNeighbours = 5;
 constexpr double kReach = 1.7;
 constexpr double kWideReach = 6;
-// A page has a slider as well, from what is too fast to what is slower than anyone would take.
-constexpr std::size_t kStops = 150;
-constexpr std::size_t kCostlyStops = 24;
-
-constexpr double kSliderReach = 2.5;
 constexpr double kManySeconds = 20;  // from there on nobody types parts of one
 
 Duration in_three_digits(double time_s) {
@@ -133,10 +128,7 @@ FreshLook::Values FreshLook::values_with(const Candidate& candidate) const {
     out.all = ascending(out.all);
   }
   if (!request_.in_detail) return out;
-  const std::vector<detect::Value> far = values_around(parameter, value, kSliderReach, 2);
-  const std::size_t stops = line.each_costs ? kCostlyStops : kStops;
-  for (const detect::Value& stop : even_values(parameter, far.front(), far.back(), stops))
-    out.all.push_back(stop);
+  for (const detect::Value& stop : slider_stops(line, value)) out.all.push_back(stop);
   out.all = ascending(out.all);
   return out;
 }

@@ -201,6 +201,17 @@ void Narrower::extend(std::size_t number) {
   if (!line.values.empty()) look_at({number}, {line});
 }
 
+Place Narrower::add_stops(Place place) {
+  Line line = found_.lines[place.line];
+  if (!line.dial || line.given) return place;
+  const detect::Value value = line.values[place.value];
+  line.values = slider_stops(line, value);
+  const std::vector<detect::Value>& known = found_.lines[place.line].values;
+  std::erase_if(line.values, [&](const detect::Value& stop) { return holds(known, stop); });
+  if (!line.values.empty()) look_at({place.line}, {line});
+  return {place.line, static_cast<std::size_t>(std::ranges::find(known, value) - known.begin())};
+}
+
 Place Narrower::rounded(Place place) const {
   const Line& line = found_.lines[place.line];
   if (!line.dial || line.given) return place;

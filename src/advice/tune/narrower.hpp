@@ -25,6 +25,8 @@ class Narrower {
   bool narrow(int looks);
   /// Tries slower values too, unless the line lists its values or has one that is quiet enough.
   void extend(std::size_t line);
+  /// Tries the round values of a page's slider around this setting. Returns its new place.
+  Place add_stops(Place place);
 
   /// The best setting that surely meets the targets, or a rounder one that is as good.
   [[nodiscard]] std::optional<Place> best() const;

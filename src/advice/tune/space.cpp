@@ -223,6 +223,14 @@ bool sweeps_interval(const std::vector<Site>& sites) {
                      [&](const Site& site) { return site.interval() != sites.front().interval(); });
 }
 
+std::vector<detect::Value> slider_stops(const Line& line, const detect::Value& value) {
+  constexpr std::size_t kStops = 150, kCostlyStops = 24;
+  constexpr double kSliderReach = 2.5;
+  const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
+  const std::vector<detect::Value> far = values_around(dial, value, kSliderReach, 2);
+  return even_values(dial, far.front(), far.back(), line.each_costs ? kCostlyStops : kStops);
+}
+
 bool names_key(const std::string& axis, const std::string& key) {
   return axis == key || axis.ends_with("." + key) || axis.ends_with("/" + key);
 }

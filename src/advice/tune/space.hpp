@@ -16,6 +16,10 @@ struct Space {
 /// Each value once.
 std::vector<detect::Value> ascending(std::vector<detect::Value> values);
 
+/// The values of a page's slider around one value of the line's dial, from what is too fast to what
+/// is slower than anyone would take.
+std::vector<detect::Value> slider_stops(const Line& line, const detect::Value& value);
+
 /// Whether an axis has this key as its name, or as the last part of it.
 bool names_key(const std::string& axis, const std::string& key);
 

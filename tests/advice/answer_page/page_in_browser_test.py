@@ -52,7 +52,7 @@ class Page(ProgramTest):
                 self.assertAlmostEqual(seconds(shown["within"]) / p99, 1, **close)
                 mean = re.search(r"; (.*) on average", shown["within-more"])[1]
                 self.assertAlmostEqual(seconds(mean) / row["detection_time_mean_s"], 1, **close)
-                # tune counts rare trouble by occurrence and run in whole worlds, so their intervals must overlap.
+                # The two estimates are independent, so their intervals must overlap.
                 low, high = (number(end) for end in shown["alarms-more"].split(" to "))
                 self.assertLessEqual(low, 720 * row["mistake_rate_per_hour_hi"])
                 self.assertGreaterEqual(high, 720 * row["mistake_rate_per_hour_lo"])
