@@ -20,27 +20,11 @@ constexpr std::size_t kNeighbours = 8;
 constexpr std::size_t kCostlyNeighbours = 5;
 constexpr double kReach = 1.7;
 constexpr double kWideReach = 6;
-// A page has a slider as well, from what is too fast to what is slower than anyone would take.
-constexpr std::size_t kStops = 150;
-constexpr std::size_t kCostlyStops = 24;
-
-constexpr double kSliderReach = 2.5;
 constexpr double kManySeconds = 20;  // from there on nobody types parts of one
 
 Duration in_three_digits(double time_s) {
   const double step = std::pow(10, std::floor(std::log10(time_s)) - 2);
   return Duration{std::llround(std::ceil(time_s / step) * step * 1e9)};
-}
-
-// The time within which crashes shall be noticed, as a value of a dial that is a time: where
-// waiting longer is better, it is what people set.
-std::optional<detect::Value> time_asked(const Question& question, const detect::Value& like) {
-  constexpr double kThreeYears = 1e8;
-  for (const Asked& asked : question.asked) {
-    const bool is_time = !asked.target.is_rate() && std::holds_alternative<Duration>(like);
-    if (is_time && asked.wished < kThreeYears) return Duration{std::llround(asked.wished * 1e9)};
-  }
-  return std::nullopt;
 }
 
 // What one would type between what runs now and a value that is far beyond it.
@@ -144,10 +128,7 @@ FreshLook::Values FreshLook::values_with(const Candidate& candidate) const {
     out.all = ascending(out.all);
   }
   if (!request_.in_detail) return out;
-  const std::vector<detect::Value> far = values_around(parameter, value, kSliderReach, 2);
-  const std::size_t stops = line.each_costs ? kCostlyStops : kStops;
-  for (const detect::Value& stop : even_values(parameter, far.front(), far.back(), stops))
-    out.all.push_back(stop);
+  for (const detect::Value& stop : slider_stops(line, value)) out.all.push_back(stop);
   out.all = ascending(out.all);
   return out;
 }
