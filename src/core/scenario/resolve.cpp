@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "scenario/shapes_scenario.hpp"
+#include "scenario/target_period.hpp"
 #include "scenario/watch.hpp"
 
 namespace flatline::scenario {
@@ -63,7 +64,7 @@ Node node_of(const Writer&, const KeyInfo&, const world::Loss& value) {
 
 Node node_of(const Writer&, const KeyInfo&, const std::vector<Target>& targets) {
   Node node = list_node();
-  for (const Target& target : targets) add(node, "", text_node(target.text));
+  for (const Target& target : targets) add(node, "", text_node(text_as_typed(target)));
   return node;
 }
 

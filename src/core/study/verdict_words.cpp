@@ -3,8 +3,11 @@
 #include <array>
 #include <cmath>
 
+#include "flatline/base/text.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/study/months.hpp"
+#include "scenario/target_period.hpp"
 
 namespace flatline::study {
 
@@ -126,8 +129,18 @@ std::string watched_for(double nodes, double seconds) {
 
 std::string limit_text(const scenario::Target& target) {
   if (!target.is_rate()) return report::readable_time(target.most);
-  return target.of_cluster() ? often_in_cluster(target.most) + " in the cluster"
-                             : often(target.most);
+  const scenario::TargetPeriod period = scenario::period_of(target);
+  const bool is_whole = period.count == std::floor(period.count);
+  const std::string whose = target.of_cluster() ? " in the cluster" : "";
+  // Nobody types 0.0821918 a month. That is how older results folders store once a year.
+  constexpr int kTypedDigits = 4;
+  const std::string count =
+      is_whole ? report::readable_count(period.count) : format_number(period.count);
+  if (!is_whole && count != format_number(period.count, kTypedDigits)) {
+    const double once = target.of_cluster() ? report::kOnceAWeek : report::kOnceAMonth;
+    return report::limit_said(target.most * once) + whose;
+  }
+  return (count == "2" ? "twice" : times(count)) + " " + period.said + whose;
 }
 
 std::string quantile_digits(const scenario::Target& target) {

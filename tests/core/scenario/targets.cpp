@@ -143,7 +143,7 @@ TEST_CASE("a scenario has its targets written out, and none decides a result") {
   REQUIRE(scenario.targets.size() == 2);
   const std::string resolved = resolved_json(scenario);
   CHECK(resolved.find("\"detection_time p99 <= 30s\"") != std::string::npos);
-  CHECK(resolved.find("\"false_alarms <= 30 per node-month of first\"") != std::string::npos);
+  CHECK(resolved.find("\"false_alarms <= 1 per node-day of first\"") != std::string::npos);
   CHECK(resolved_json(scenario_of(resolved)) == resolved);
   CHECK(resolved_without_texts(scenario) == resolved_without_texts(scenario_of(kSmall)));
 }
