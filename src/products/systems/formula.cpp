@@ -95,13 +95,14 @@ class FormulaParser {
   }
 
   void operand() {
-    const Operation of_two = word_ == "min"   ? Operation::min
-                             : word_ == "max" ? Operation::max
-                                              : Operation::floor;
+    const Operation of_two = word_ == "min"    ? Operation::min
+                             : word_ == "max"  ? Operation::max
+                             : word_ == "ceil" ? Operation::ceil
+                                               : Operation::floor;
     if (takes("(")) {
       sum();
       expect(")");
-    } else if (takes("min") || takes("max") || takes("floor")) {
+    } else if (takes("min") || takes("max") || takes("floor") || takes("ceil")) {
       expect("(");
       sum();
       expect(",");
@@ -155,6 +156,11 @@ Result<Formula> Formula::parse(std::string_view text, const std::vector<Name>& n
   return FormulaParser(text, names).parse();
 }
 
+bool Formula::is_rounded() const {
+  const Operation last = terms_.back().operation;
+  return last == Operation::floor || last == Operation::ceil;
+}
+
 double Formula::value(const ValueOf& value_of) const {
   constexpr double kRounding = 1e-9;
   std::vector<double> stack;
@@ -181,6 +187,7 @@ double Formula::value(const ValueOf& value_of) const {
     if (term.operation == Operation::min) left = std::min(left, right);
     if (term.operation == Operation::max) left = std::max(left, right);
     if (term.operation == Operation::floor) left = std::floor(left / right + kRounding) * right;
+    if (term.operation == Operation::ceil) left = std::ceil(left / right - kRounding) * right;
   }
   constexpr double kMost = 1e18;  // fits into 64 bits as nanoseconds
   return std::isnan(stack.back()) ? 0 : std::clamp(stack.back(), 0.0, kMost);

@@ -13,8 +13,8 @@
 namespace flatline::systems {
 
 /// A formula has numbers, times and names of settings, with + - * /, brackets, min, max, floor,
-/// asked(NAME) and if(X, A, B), which is A if X is above 0. Names may contain dashes, so operators
-/// need blanks around them. Times are computed in nanoseconds.
+/// ceil, asked(NAME) and if(X, A, B), which is A if X is above 0. Names may contain dashes, so
+/// operators need blanks around them. Times are computed in nanoseconds.
 class Formula {
  public:
   struct Name {
@@ -29,6 +29,8 @@ class Formula {
   /// The result is never negative, and is finite even after a division by zero.
   [[nodiscard]] double value(const ValueOf& value_of) const;
   [[nodiscard]] bool is_time() const { return is_time_; }
+  /// Whether its last step is floor or ceil. A text must then not round its value again.
+  [[nodiscard]] bool is_rounded() const;
 
  private:
   friend class FormulaParser;
@@ -43,6 +45,7 @@ class Formula {
     min,
     max,
     floor,
+    ceil,
     choose
   };
   struct Term {

@@ -176,7 +176,9 @@ std::string Meeting::render(const Wording& wording, config::Given& at) const {
     if (phrase.formula) {
       Doubts doubts;
       const double amount = value(*phrase.formula, doubts);
-      out += phrase.formula->is_time() ? seconds_text(amount) : format_number(amount, 3);
+      out += !phrase.formula->is_time()     ? format_number(amount, 3)
+             : phrase.formula->is_rounded() ? format_number(amount / kSecond, 10) + " s"
+                                            : seconds_text(amount);
     } else if (phrase.term) {
       out += value_with_origin(*phrase.term, at);
     } else if (phrase.role && phrase.is_place && layers_[*phrase.role] != nullptr) {
