@@ -26,6 +26,7 @@ struct Parameter {
   std::string meaning;  ///< A sentence.
   bool is_setting = true;  ///< It has a line to paste; else it describes the cluster.
   std::string asked = {};  ///< As it was set; `value` is what the product makes of that.
+  std::optional<Duration> time = {};  ///< `value`, if the setting is a time.
 };
 
 /// What `tune` turns: the product's setting behind a parameter of the detector, or behind a key of
@@ -39,6 +40,9 @@ struct Dial {
   /// Lives as long as the product.
   const detect::DetectorInfo* judge = nullptr;
   std::string state;  ///< Of a protocol: the row of its results that is the verdict, "replaced".
+  /// If the product watches nothing until the dial is set, a sentence that says so.
+  std::string off = {};
+  double round_trips = 0;  ///< Its makers want the dial to span at least so many round trips.
 };
 
 /// A step on the way from a crash to what the product does about it.

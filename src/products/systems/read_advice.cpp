@@ -47,6 +47,18 @@ void read_pace(Reader& reader, const Spot& spot, Product& out) {
                "the name of the time between two heartbeats, unless that is the dial");
 }
 
+void read_round_trips(Reader& reader, const Spot& spot, Product& out) {
+  if (!spot) return;
+  const auto count = parse_number(spot.node->text);
+  if (!count.ok() || count.value() <= 0) {
+    reader.add(spot, scenario::describe(*spot.node) + " stands here", "a number above 0");
+  } else if (!is_time(out.facts[out.dial_place].unit)) {
+    reader.add(spot, out.dial.name + " is no time", "a dial that is one, or no \"round_trips\"");
+  } else {
+    out.dial.round_trips = count.value();
+  }
+}
+
 // Reads an object that maps settings to amounts, or a list of such objects.
 std::vector<Turn> turns_of(Reader& reader, const Spot& list, const Product& product) {
   std::vector<Turn> out;
@@ -73,6 +85,8 @@ void read_advice(Reader& reader, const Spot& whole, Product& out) {
   if (!reader.problems().empty()) return;  // The dial and the parameters may be missing.
   read_shipped(reader, reader.get(whole, "shipped"), out);
   read_pace(reader, reader.get(whole, "pace"), out);
+  read_round_trips(reader, reader.get(whole, "round_trips"), out);
+  out.dial.off = reader.text(whole, "off");
   if (const Spot stand_in = reader.get(whole, "stand_in")) {
     out.stand_in = out.place_of(reader.text(stand_in));
     if (!out.stand_in || out.stand_in == out.dial_place ||

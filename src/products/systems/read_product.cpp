@@ -32,7 +32,7 @@ class ProductReader {
              "formerly",      "fixed",       "cure",       "false_alarm", "rollout", "config",
              "known_by",      "metrics",     "back_after", "machines",    "shipped", "turns",
              "stand_in",      "alarms",      "shared_log", "near",        "caution", "pace",
-             "variants"}))
+             "variants",      "off",         "round_trips"}))
       return;
     out.name = reader_.text(whole_, "system", true);
     out.also = reader_.texts(whole_, "also");

@@ -279,6 +279,7 @@ std::vector<Parameter> System::parameters() const {
     out.push_back({fact.name, format_amount(fact, settings.granted(i)),
                    format_amount(fact, settings.usual(i)), settings.range(i), fact.meaning,
                    has_line, format_amount(fact, settings.asked(i))});
+    if (is_time(fact.unit)) out.back().time = Duration{std::llround(settings.granted(i))};
     if (const Place* range = range_of(fact, world_))
       out.back().value = out.back().asked = range->value;
   }
