@@ -230,7 +230,7 @@ TEST_CASE("the words for a survived pause round down and name the silences aroun
   };
   CHECK(said(0.8, 0) ==
         "That is enough for a vMotion (0.5 s), but not for a snapshot of the machine (4 s).");
-  CHECK(said(0.1, 0) == "That is not enough even for a young Java collection (0.2 s).");
+  CHECK(said(0.1, 0) == "That is not enough even for a young Java garbage collection (0.2 s).");
   CHECK(cuts_asked == 0);
   CHECK(said(100, 100).starts_with("That is enough even for "));
   CHECK(said(46, 40).ends_with("(30 s), but not for a stalled cloud disk (60 s)."));
