@@ -105,6 +105,8 @@ struct Stop {
   /// The pause that it survives, and p99_s, in the words of the page's table. Empty: not shown, and
   /// p99_s with three digits.
   std::string survives = {}, within = {};
+  std::string on_average = {};  ///< mean_s in the same words. Empty: with three digits.
+  double estimate = kAbsent;    ///< False alarms per node, as the tail of a record suggests.
 };
 
 /// All settings that differ in one number, for a reader to slide through.

@@ -6,7 +6,7 @@ type Unit = [name: string, seconds: number, least: number];
 /** One setting of the slider. stops_json() in slider.cpp writes it. The rates are false alarms per month. */
 type Stop = [
   value: number, name: string, meanSeconds: number | null, p99Seconds: number | null,
-  rate: number, leastRate: number, mostRate: number, survives?: string, within?: string,
+  rate: number, leastRate: number, mostRate: number, survives?: string, within?: string, onAverage?: string,
 ];
 
 /** The slider's input. The browser converts its value from and to text, and the script ignores other keys. */

@@ -51,6 +51,10 @@ bool can_be_drawn(const Stop& stop) {
   return std::isfinite(stop.p99_s) && stop.p99_s > 0 && drawn_rate(stop) > 0;
 }
 
+bool has_estimate(const Stop& stop) {
+  return can_be_drawn(stop) && stop.estimate > 0;
+}
+
 struct SliderAxes {
   Scale x;
   Scale y;
@@ -68,6 +72,9 @@ SliderAxes axes_of(const Slider& slider, const Frame& f) {
     least = least == 0 ? drawn_rate(stop) : std::min(least, drawn_rate(stop));
   }
   ys.push_back(least * kLeast);
+  for (const Stop& stop : slider.stops) {
+    if (has_estimate(stop)) ys.push_back(stop.estimate);
+  }
   if (slider.within_s > 0) xs.push_back(slider.within_s);
   if (slider.monthly > 0) ys.push_back(slider.monthly);
   return {log_scale_over(xs, f.left, f.right), log_scale_over(ys, f.bottom, f.top)};
@@ -99,6 +106,19 @@ void draw_curve(Svg& svg, const Slider& slider, const SliderAxes& axes, const Fr
   band.insert(band.end(), lower.rbegin(), lower.rend());
   if (slider.spread != Slider::Spread::assumed) svg.area(band, "band");
   if (line.size() > 1) svg.polyline(line, "s0 curve");
+}
+
+void draw_estimate(Svg& svg, const Slider& slider, const SliderAxes& axes) {
+  std::vector<Pixel> line;
+  for (const Stop& stop : slider.stops) {
+    if (!has_estimate(stop)) continue;
+    line.push_back({axes.x.at(stop.p99_s), axes.y.at(stop.estimate)});
+    if (&stop == &slider.stops[slider.chosen])
+      svg.marker(line.back(), 1, "s1", "the estimate for " + stop.name);
+  }
+  if (line.size() < 2) return;
+  svg.polyline(line, "s1 curve dash1");
+  svg.text({line.back().x - 6, line.back().y + 16}, "estimate", "label", Anchor::end);
 }
 
 // Names stand beside their points, none on top of another.
@@ -136,6 +156,8 @@ std::string caption_of(const Slider& slider) {
   if (slider.spread == Slider::Spread::machines)
     return out + ". The rates are assumed. The band reaches from calm to rough machines.";
   out += ". The band is the 95 % interval of the rate.";
+  if (std::ranges::any_of(slider.stops, has_estimate))
+    out += " The dashed line is a cautious estimate from the longest silences.";
   return none ? out +
                     " A hollow point: no false alarm was seen, and the true rate is there or below."
               : out;
@@ -150,6 +172,7 @@ Svg draw(const Slider& given, const Paper& paper) {
   draw_axes(svg, f, axes.x, TickText::seconds, "99 % of crashes noticed within", axes.y,
             TickText::number, rate_name(slider));
   draw_curve(svg, slider, axes, f);
+  draw_estimate(svg, slider, axes);
   draw_names(svg, slider, axes, f);
   return svg;
 }
@@ -160,7 +183,7 @@ std::string short_json(double value) {
 }
 
 // What the script shows, by stop: [value, name, mean, p99, alarms, least, most], and
-// then the texts for the pause that it survives and for p99, if it has them.
+// then the texts for the pause that it survives, for p99 and for the mean, if it has them.
 std::string stops_json(const Slider& slider) {
   std::string out = "[";
   for (const Stop& stop : slider.stops) {
@@ -169,10 +192,12 @@ std::string stops_json(const Slider& slider) {
     for (const double number :
          {stop.mean_s, stop.p99_s, stop.monthly.mean, stop.monthly.lo, stop.monthly.hi})
       out += "," + short_json(number);
-    out += (stop.survives.empty() && stop.within.empty()
-                ? ""
-                : "," + script_text(stop.survives) + "," + script_text(stop.within)) +
-           "]";
+    out +=
+        (stop.survives.empty() && stop.within.empty()
+             ? ""
+             : "," + script_text(stop.survives) + "," + script_text(stop.within)) +
+        (stop.within.empty() || stop.on_average.empty() ? "" : "," + script_text(stop.on_average)) +
+        "]";
   }
   return out + "]";
 }
@@ -239,7 +264,9 @@ std::string slider_html(const Slider& slider) {
          "\"></div>\n<div class=\"cards\" aria-live=\"polite\">\n";
   out += card("a crash is noticed within", "within",
               stop.within.empty() ? readable_time(stop.p99_s) : stop.within,
-              "in 99 % of cases; " + readable_time(stop.mean_s) + " on average");
+              "in 99 % of cases; " +
+                  (stop.on_average.empty() ? readable_time(stop.mean_s) : stop.on_average) +
+                  " on average");
   if (!stop.survives.empty())
     out += card("it survives a pause of", "survives", stop.survives, "in 99 % of cases");
   out += rate_card(escaped(rate_name(slider)), "alarms", stop.monthly, slider.spread);

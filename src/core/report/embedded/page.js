@@ -157,7 +157,7 @@ function move() {
   byId("setting").textContent = stop[1];
   dial.setAttribute("aria-valuetext", stop[1]);
   byId("within").textContent = stop[8] || time(stop[3]);
-  byId("within-more").textContent = "in 99 % of cases; " + time(stop[2]) + " on average";
+  byId("within-more").textContent = "in 99 % of cases; " + (stop[9] || time(stop[2])) + " on average";
   alarms("alarms", stop, 1);
   if (byId("survives")) byId("survives").textContent = stop[7] || "unknown";
   if (nodes) alarms("cluster", stop, Math.max(0, +nodes.value));
