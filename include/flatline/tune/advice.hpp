@@ -41,6 +41,15 @@ struct NamedValue {
 struct JudgedFigure {
   qos::Estimate found;
   Standing standing = Standing::undecided;
+  bool is_by_allowance = false;  ///< The time is met only because `tune` allows 1 % more.
+};
+
+/// What makes a setting broken, whatever the targets are.
+enum class Defect : std::uint8_t {
+  none,
+  no_pause,  ///< It survives no pause at all.
+  daily,     ///< More than one false alarm a day on each node.
+  hourly     ///< More than one false alarm an hour on all nodes together.
 };
 
 /// A setting, and what it does.
@@ -76,7 +85,11 @@ struct Candidate {
 
   std::vector<JudgedFigure> targets;  ///< As Advice::targets, then as Advice::survives.
   Standing standing = Standing::met;
+  Defect defect = Defect::none;
+  /// Seconds per node and month that false alarms and unnoticed crashes cost, if losses are given.
+  std::optional<double> time_lost_s;
 
+  [[nodiscard]] bool is_broken() const { return defect != Defect::none; }
   /// The kind of machines that `monthly` assumes; nothing if it rests on other pauses.
   [[nodiscard]] std::optional<systems::Machines> machines() const {
     return on_machines ? system->machines() : std::nullopt;
@@ -152,10 +165,13 @@ struct Advice {
   /// What the chosen setting would do to usual neighbours that have their defaults.
   std::vector<systems::Conflict> conflicts;
   std::optional<Traffic> traffic;  ///< Of the chosen setting, if its product says what it sends.
+  std::vector<std::string> reasons;  ///< What is wrong with a setting, and what held the search.
 
   /// REQUIRES: chosen.
   [[nodiscard]] const Candidate& choice() const { return candidates[*chosen]; }
   [[nodiscard]] bool keeps() const { return chosen && chosen == base; }
+  /// Whether the user has said which false alarms are acceptable, by a limit or by their cost.
+  [[nodiscard]] bool judges_alarms() const;
   /// Null unless it is known what runs today.
   [[nodiscard]] const Candidate* now() const;
   /// Null for a scenario.

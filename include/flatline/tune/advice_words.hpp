@@ -8,7 +8,7 @@
 
 namespace flatline::study {
 
-/// Rates as the user counts them: of one node or of all together, in a month or in a week.
+/// Rates as the user counts them: of one node or of all together, in the user's own period.
 class RateWords {
  public:
   /// Takes the unit of the limit, else that of the user's count, else all nodes in a month.
@@ -23,7 +23,7 @@ class RateWords {
   [[nodiscard]] std::string bound(double monthly) const;
   /// "0.3 to 0.74"
   [[nodiscard]] std::string interval(const qos::Estimate& monthly) const;
-  /// "a month"
+  /// "a month", "in 90 days"
   [[nodiscard]] std::string period() const;
   /// "a month", "a month per node", "a week on all 300 nodes"
   [[nodiscard]] std::string unit() const;
@@ -35,9 +35,9 @@ class RateWords {
   [[nodiscard]] const std::string& alarms() const { return alarms_; }
 
  private:
-  std::string alarms_ = "false alarms", whose_;
+  std::string alarms_ = "false alarms", period_ = "a month", whose_;
   double times_ = 1, limit_ = 0, rarest_ = 0;
-  bool is_weekly_ = false, is_assumed_ = false;
+  bool is_assumed_ = false;
 };
 
 /// False alarms in a record: "none", "0.4", "1,234".
@@ -60,6 +60,9 @@ std::string time_text(const Advice& advice, const std::optional<double>& seconds
 
 /// "notices 99 % of crashes within 1.8 s and survives a pause of 0.8 s"
 std::string facts_of(const Advice& advice, const Candidate& candidate);
+
+/// Compares the chosen setting with the longest silence of the record, or else with known silences.
+std::string comparison_with_silences(const Advice& advice);
 
 /// "1000 to 5000", "9000". REQUIRES: the product has shipped().
 std::string shipped_text(const systems::System& system);

@@ -90,9 +90,10 @@ class Screen {
     if (!finding_.now.advice) return;
     const Advice& advice = *finding_.now.advice;
     const Candidate& one = advice.choice();
-    page_.summary.push_back(
-        fmt::format("This setting {}.{}", facts_of(advice, one),
-                    one.survives_s ? " " + survival_sentence(advice.survival) : ""));
+    const std::string compared = comparison_with_silences(advice);
+    page_.summary.push_back(fmt::format("This setting {}.{}{}", facts_of(advice, one),
+                                        compared.empty() ? "" : " ", compared));
+    for (const std::string& reason : advice.reasons) say(reason, Need::always, true);
     std::vector<std::string> cases;
     for (const auto& [title, seconds] : finding_.now.by_case)
       cases.push_back(fmt::format("{} if {}", time_text(advice, seconds), title));

@@ -64,14 +64,12 @@ void AdviceWriter::close_on_recording() {
   const bool is_refuted = advice_.standing == Standing::missed &&
                           advice_.choice().count->least > 0 &&
                           is_above_limit(advice_.choice().monthly.lo);
-  if (const auto longest = advice_.record->longest_silence())
+  // The lead has compared a chosen setting with the longest silence.
+  if (const auto longest = advice_.record->longest_silence(); longest && !advice_.chosen)
     say(out_.closing,
-        fmt::format("{} longest {} was {}.{}",
-                    advice_.chosen ? "The" : fmt::format("In {}, the", watched_text()),
-                    advice_.record->kind() == trace::Kind::pauses ? "pause" : "silence",
-                    rounded_time(*longest),
-                    is_refuted ? " Allow more time, or mend its cause." : ""),
-        is_refuted || !advice_.chosen ? Need::much : Need::some);
+        fmt::format("In {}, the {}.", watched_text(), longest_text(advice_, *longest)), Need::much);
+  if (is_refuted)
+    say(out_.closing, "Allow more time, or mend the cause of the silences.", Need::much);
   if (advice_.kept_silence) {
     say(out_.closing,
         fmt::format("The record alone would allow a shorter wait, but it cannot rule out {} ({}).",
@@ -170,7 +168,12 @@ void AdviceWriter::close_on_question() {
                "How long may a healthy node block? Say so with --survives, and what else you need "
                "with --within or --at-most.",
                Need::much);
-  say(out_.closing, "Say what you need with --survives, --within or --at-most.", Need::some);
+  // A log of alarms takes no costs.
+  const bool is_log = advice_.record && advice_.record->kind() == trace::Kind::alarms;
+  say(out_.closing,
+      is_log ? "Say what you need with --survives, --within or --at-most."
+             : "Say what you need with --survives, --within, --at-most or --false-alarm-costs.",
+      is_offer_from_record() ? Need::much : Need::some);
 }
 
 }  // namespace flatline::study

@@ -145,6 +145,13 @@ Cells row_of(const Advice& advice, const Candidate& one) {
         value.name != advice.dial)
       out.emplace_back(value.name, value_in(*one.system, value.name));
   }
+  if (advice.form == Advice::Form::offer && advice.chosen) out.emplace_back("chosen", is_chosen);
+  if (std::ranges::any_of(advice.candidates,
+                          [](const auto& any) { return any.estimate.has_value(); }))
+    out.emplace_back("false_alarms_per_node_month_estimate", cell_of(one.estimate));
+  if (advice.weighs_losses)
+    out.emplace_back("time_lost_s_per_node_month", cell_of(one.time_lost_s));
+  out.emplace_back("broken", std::int64_t{one.is_broken()});
   return out;
 }
 
@@ -152,6 +159,8 @@ void add_rates(const Advice& advice, const Candidate& one, Json& out) {
   out["survives_s"] = sure_number(one.survives_s);
   out["false_alarms_per_node_month"] = estimate_json(one.monthly, sure_number);
   if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = sure_number(one.estimate);
+  out["broken"] = one.is_broken();
+  if (advice.weighs_losses) out["time_lost_s_per_node_month"] = sure_number(one.time_lost_s);
   if (one.on_machines) out["on_machines"] = on_machines_json(one, sure_number);
   if (has_alarm_log(advice))
     out.update(json_of_cells({{"false_alarms", alarms_left_by(advice, one)}}));
@@ -177,6 +186,7 @@ void add_targets(const Advice& advice, Json& out) {
     Json target = target_json(advice, t, sure_number);
     target["met"] = one.targets[t].standing == Standing::met;
     target["standing"] = name_of(one.targets[t].standing);
+    target["by_allowance"] = one.targets[t].is_by_allowance;
     const bool asks_patience = is_silence || advice.targets[t].is_rate();
     target["rests_on"] = asks_patience && !is_silence ? basis_name(advice, one) : "simulated";
     out["targets"].push_back(target);
@@ -302,6 +312,7 @@ std::vector<std::string> comment_on(const Advice& advice) {
                                time_text(advice, one.detection_p99.mean) + "."};
   if (one.survives_s)
     out.push_back("It survives a pause of " + survives_text(one.survives_s) + ".");
+  if (one.is_broken()) out.emplace_back("It makes very many false alarms.");
   if (advice.standing != Standing::met)
     out.emplace_back("It is not proved that it meets all targets.");
   return out;

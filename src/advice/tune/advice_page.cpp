@@ -8,6 +8,7 @@
 
 #include "build_info.hpp"
 #include "flatline/report/text.hpp"
+#include "flatline/study/chain.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
@@ -94,7 +95,9 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
                          *one->detection_p99.mean, drawn(advice, *one),
                          one->rank < Candidate::kAside ? name + whose : "",
                          one->survives_s ? survives_text(one->survives_s) : "",
-                         time_text(advice, one->detection_p99.mean)});
+                         time_text(advice, one->detection_p99.mean),
+                         waiting_time(one->detection_mean.mean.value_or(report::kAbsent)),
+                         one->estimate.value_or(report::kAbsent)});
   }
   return out.stops.size() < 2 ? std::nullopt : std::optional(out);
 }
@@ -265,7 +268,7 @@ std::vector<std::string> asked_for(const Advice& advice) {
       out.push_back(
           fmt::format("{} limited to {} {}", rates.alarms(), rates.limit(), rates.unit()));
     } else {
-      out.push_back("99 % of crashes to be noticed within " + report::readable_time(target.most));
+      out.push_back("99 % of crashes to be noticed within " + waiting_time(target.most));
     }
   }
   for (const systems::Silence& silence : advice.survives)

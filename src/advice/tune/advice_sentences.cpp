@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
+#include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
@@ -11,6 +13,7 @@
 #include "tune/advice_writer.hpp"
 #include "tune/choosing.hpp"
 #include "tune/pace.hpp"
+#include "tune/steps.hpp"
 
 namespace flatline::study {
 namespace {
@@ -62,13 +65,27 @@ void AdviceWriter::lead_with_range() {
 void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (blames_a_node()) say(out_.lead, advice_.causes->sentences.front());
   say(out_.lead, answer(one));
+  for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
   std::string facts = fmt::format("It {}.", facts_of(advice_, one));
-  if (one.survives_s) facts += " " + survival_sentence(advice_.survival);
+  if (const std::string more = comparison_with_silences(advice_); !more.empty())
+    facts += " " + more;
   say(out_.lead, facts);
   say_other_times(one);
-  say(out_.lead, rate_sentence(one),
-      advice_.basis == Basis::assumed && advice_.standing == Standing::met ? Need::little
-                                                                           : Need::always);
+  say_allowances(one);
+  const bool is_in_table = is_offer_from_record() ||
+                           (advice_.basis == Basis::assumed && advice_.standing == Standing::met);
+  say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
+  const std::string needed = assumed_need(one);
+  const bool is_by_estimate =
+      needed.empty() && std::ranges::all_of(advice_.targets, &scenario::Target::is_rate);
+  say(out_.lead, margin_sentence(one), is_by_estimate ? Need::much : Need::some);
+  say(out_.lead, needed);
+  if (one.time_lost_s)
+    say(out_.lead,
+        fmt::format("False alarms and unnoticed crashes then cost each node {} {} a month.",
+                    advice_.basis == Basis::recording ? "at most" : "about",
+                    lost_time_text(*one.time_lost_s)),
+        Need::some);
   if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
   if (advice_.standing != Standing::met && base_ != nullptr && base_->is_now &&
       base_->monthly.mean < one.monthly.mean && is_too_slow(advice_, *base_))
@@ -103,6 +120,26 @@ std::string AdviceWriter::among_values(const Candidate& one, const std::string& 
                      is_unshipped(advice_, one) ? " It is " + beyond_text(*one.system) + "." : "");
 }
 
+std::string AdviceWriter::among_offered(const Candidate& one) const {
+  if (count_text(one.count->expected) == "none")
+    return fmt::format("Of these settings, {} is the quickest without a false alarm.",
+                       name_of(one));
+  return fmt::format("All these settings make false alarms; {} makes the fewest.", name_of(one));
+}
+
+// The search has found nothing better than a broken setting, which is still no advice to keep it.
+std::string AdviceWriter::not_kept(const Candidate& one, const std::string& name) const {
+  const bool is_missed = advice_.standing == Standing::missed;
+  if (wishes() > 0)
+    return fmt::format("As it is, {} {} {}.{}", name,
+                       advice_.standing == Standing::met ? "meets" : "may meet", your_targets(),
+                       reservation(one));
+  if (advice_.weighs_losses) return fmt::format("As it is, {} loses the least time.", name);
+  if (one.count && !is_missed)
+    return fmt::format("As it is, {} is broken.{}", name, reservation(one));
+  return fmt::format("As it is, {} is broken, and no longer wait that was tried mends it.", name);
+}
+
 std::string AdviceWriter::answer(const Candidate& one) const {
   const std::string name = name_of(one, base_);
   if (system_ != nullptr && !system_->fixed().empty()) {
@@ -113,9 +150,16 @@ std::string AdviceWriter::answer(const Candidate& one) const {
                          : fmt::format("As it is, {} {} {}. {}", name, does, your_targets(),
                                        system_->fixed());
   }
+  if (is_offer_from_record()) return among_offered(one);
+  const bool is_missed = advice_.standing == Standing::missed && wishes() > 0;
+  if (advice_.form != Advice::Form::choices && advice_.keeps() && one.is_broken() && !is_missed)
+    return not_kept(one, name);
   const std::string beyond =
       is_unshipped(advice_, one) ? ", which is " + beyond_text(*one.system) : "";
-  if (advice_.standing == Standing::missed) {
+  if (is_missed) {
+    if (one.is_broken() && one.standing != Standing::missed)
+      return fmt::format("No usable setting meets {}. The nearest is {}{}.", your_targets(), name,
+                         beyond);
     if (advice_.candidates.size() == 1)
       return fmt::format("As it is, {} misses {}.", name, your_targets());
     const std::string none =
@@ -127,7 +171,8 @@ std::string AdviceWriter::answer(const Candidate& one) const {
     return fmt::format("You asked about {}.", name);
   if (advice_.form == Advice::Form::choices) return among_values(one, name);
   if (!beyond.empty() && !advice_.keeps())
-    return fmt::format("{} would need {}{}. Measure before you go there.", capital(your_targets()),
+    return fmt::format("{} would need {}{}. Measure before you go there.",
+                       wishes() > 0 || advice_.weighs_losses ? capital(your_targets()) : "You",
                        name, beyond);
   return order_of(advice_) + beyond + "." + unusual(one) + reservation(one);
 }
@@ -147,7 +192,8 @@ std::string AdviceWriter::unusual(const Candidate& one) const {
 std::string AdviceWriter::reservation(const Candidate& one) const {
   if (wishes() == 0 && !advice_.weighs_losses && advice_.keeps() && one.count &&
       one.count->expected >= 1) {
-    const bool is_few = are_few(one.count->expected, *advice_.node_months, advice_.nodes);
+    const bool is_few =
+        !one.is_broken() && are_few(one.count->expected, *advice_.node_months, advice_.nodes);
     if (is_few && advice_.record && advice_.record->extent().seconds < kDay)
       return " So few alarms are no reason to change it yet, but the record is short.";
     return is_few ? " So few alarms are no reason to change it."
@@ -221,6 +267,18 @@ void AdviceWriter::say_other_times(const Candidate& one) {
   }
 }
 
+void AdviceWriter::say_allowances(const Candidate& one) {
+  for (std::size_t t = 0; t < advice_.targets.size(); ++t) {
+    if (!one.targets[t].is_by_allowance) continue;
+    const Duration limit{std::llround(advice_.targets[t].most * 1e9)};
+    say(out_.lead,
+        fmt::format("The detection time {} just over your limit of {}, but tune allows 1 % more. "
+                    "For a hard limit:  --within max:{}",
+                    one.targets[t].found.mean > advice_.targets[t].most ? "is" : "may be",
+                    set_time(limit), format_duration(limit)));
+  }
+}
+
 std::string AdviceWriter::watched_text() const {
   const AlarmExtent& extent = advice_.record->extent();
   if (advice_.basis == Basis::recording && !advice_.origin.known.empty())
@@ -237,15 +295,8 @@ std::string AdviceWriter::logged_text() const {
                      is_of_leader ? " of the leader" : "", watched_text());
 }
 
-// Adds words to a small limit, because a user who wrote 1/year would not recognise "0.082" a month.
-std::string AdviceWriter::rare_limit() const {
-  const auto rate = std::ranges::find_if(advice_.targets, &scenario::Target::is_rate);
-  return rate->of_cluster() || rate->most >= 0.1 ? "" : " (" + often(rate->most) + ")";
-}
-
 std::string AdviceWriter::rate_sentence(const Candidate& one) const {
-  const std::string limit =
-      rates_.limit().empty() ? "" : "; your limit is " + rates_.limit() + rare_limit();
+  const std::string limit = rates_.limit().empty() ? "" : "; your limit is " + rates_.limit();
   const std::string rate = rates_.phrase(one.monthly);
   switch (advice_.basis) {
     case Basis::assumed: {

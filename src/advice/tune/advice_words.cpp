@@ -14,6 +14,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "scenario/target_period.hpp"
 #include "tune/steps.hpp"
 #include "tune/views.hpp"
 
@@ -69,15 +70,24 @@ void add_column(const Candidates& rows, std::string heading, report::PageTable& 
 void add_counted_columns(const Advice& advice, const Candidates& rows, report::PageTable& table) {
   const RateWords rates(advice);
   table.group = rates.alarms();
-  add_column(rows, advice.basis == Basis::alarms ? "in the log" : "in the record", table,
-             [](const Candidate& one) {
-               if (one.count->may_be_more && one.count->expected <= 0)
-                 return std::string("not known");
-               return count_text(one.count->expected) + (one.count->may_be_more ? " or more" : "");
-             });
+  // The count is of all recorded nodes, and the rates may be of one.
+  const AlarmExtent& extent = advice.record->extent();
+  const bool has_many = extent.nodes > 1 && extent.knows_nodes && !extent.is_of_leader;
+  const std::string counted =
+      fmt::format("in the {}{}", advice.basis == Basis::alarms ? "log" : "record",
+                  has_many ? " of " + so_many(extent.nodes, "node") : "");
+  add_column(rows, counted, table, [](const Candidate& one) {
+    if (one.count->may_be_more && one.count->expected <= 0) return std::string("not known");
+    return count_text(one.count->expected) + (one.count->may_be_more ? " or more" : "");
+  });
   if (rates.limit().empty() && advice.basis == Basis::alarms) return;
-  add_column(rows, "at most, " + rates.period(), table, [&](const Candidate& one) {
+  add_column(rows, "at most, " + rates.unit(), table, [&](const Candidate& one) {
     return one.monthly.hi ? rates.bound(*one.monthly.hi) : "not known";
+  });
+  if (std::ranges::none_of(rows, [](const Candidate* one) { return one->estimate.has_value(); }))
+    return;
+  add_column(rows, "estimated, " + rates.unit(), table, [&](const Candidate& one) {
+    return one.estimate ? rates.number(*one.estimate) : "not known";
   });
 }
 
@@ -132,8 +142,12 @@ RateWords::RateWords(const Advice& advice)
   if (advice.nodes > 1)
     whose_ = is_of_all ? fmt::format(" on all {} nodes", report::readable_count(nodes))
                        : " per " + (system != nullptr ? system->watched() : "node");
-  is_weekly_ = unit != nullptr && unit->is_weekly;
-  times_ = (is_of_all ? nodes : 1) / (is_weekly_ ? kWeeksOfMonth : 1);
+  times_ = is_of_all ? nodes : 1;
+  if (unit != nullptr) {
+    const scenario::TargetPeriod period = scenario::period_of(*unit);
+    period_ = period.said;
+    times_ = period.factor / monthly_per(*unit, advice.nodes);
+  }
   if (rate != advice.targets.end()) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;
   // The length of the record does not limit a rate that rests on the user's count.
   if (advice.evidence && !advice.seen) rarest_ = advice.evidence->rarest_per_hour * kHoursOfMonth;
@@ -170,7 +184,7 @@ std::string RateWords::interval(const qos::Estimate& monthly) const {
 }
 
 std::string RateWords::period() const {
-  return is_weekly_ ? "a week" : "a month";
+  return period_;
 }
 
 std::string RateWords::unit() const {
@@ -190,7 +204,7 @@ std::string RateWords::phrase(const qos::Estimate& monthly) const {
 }
 
 std::string RateWords::limit() const {
-  return limit_ > 0 ? rounded(limit_) : "";
+  return limit_ > 0 ? report::plain_number(limit_) : "";
 }
 
 std::string count_text(double alarms) {
@@ -260,10 +274,18 @@ std::string time_text(const Advice& advice, const std::optional<double>& seconds
   int digits = *seconds < kShort ? 2 : 3;
   const double brief =
       *seconds < kInMinutes ? report::in_digits(*seconds, digits) : std::round(*seconds);
+  // As in survives_text().
+  constexpr double kInMilliseconds = 0.1;
+  if (!crosses(brief) && brief < kInMilliseconds) return report::readable_time(brief);
   if (!crosses(brief))
     return *seconds < kShort ? report::plain_number(brief) + " s" : waiting_time(*seconds);
   while (digits < kMostDigits && crosses(report::in_digits(*seconds, digits))) ++digits;
   return format_number(*seconds, digits) + " s";
+}
+
+std::string lost_time_text(double seconds) {
+  const report::TimeUnit unit = report::time_unit(seconds);
+  return fmt::format("{} {}", rounded(seconds / unit.seconds), unit.name);
 }
 
 std::string facts_of(const Advice& advice, const Candidate& candidate) {
@@ -281,9 +303,10 @@ std::string shipped_text(const systems::System& system) {
   // A product that writes a time as a bare number of milliseconds has its range written so too.
   const NamedValue own = named_value(system, system.dial().name);
   const bool is_bare =
-      own.full.ends_with(')') && parse_number(own.brief).value() > 2 * size_of(system.dial_value());
+      own.full != own.brief && parse_number(own.brief).value() > 2 * size_of(system.dial_value());
   const auto text = [&](const detect::Value& value) {
-    return is_bare ? system.written(value) : said(value);
+    const auto* time = std::get_if<Duration>(&value);
+    return is_bare ? system.written(value) : time != nullptr ? set_time(*time) : said(value);
   };
   return values.size() == 1 ? text(values.front())
                             : text(values.front()) + " to " + text(values.back());
@@ -320,6 +343,11 @@ report::PageTable table_of(const Advice& advice, int rank) {
   add_column(rows, "survives pauses of", table, [](const Candidate& one) {
     return one.survives_s ? survives_text(one.survives_s) : "-";
   });
+  if (std::ranges::any_of(rows, [](const Candidate* one) { return one->time_lost_s.has_value(); }))
+    add_column(rows, advice.nodes > 1 ? "time lost a month per node" : "time lost a month", table,
+               [](const Candidate& one) {
+                 return one.time_lost_s ? lost_time_text(*one.time_lost_s) : "not known";
+               });
   add_rate_columns(advice, rows, table);
   return table;
 }

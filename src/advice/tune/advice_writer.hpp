@@ -1,6 +1,6 @@
 #pragma once
 // Puts an advice into words. advice_sentences.cpp has the sentences above the table, and
-// advice_closing.cpp has those below it.
+// advice_closing.cpp has those below it. advice_on_record.cpp has those on a record's silences.
 
 #include <optional>
 #include <string>
@@ -34,6 +34,10 @@ class AdviceWriter {
     return wishes() == 1 ? "your target" : "your targets";
   }
 
+  // Such an answer marks a row of its table, but gives no order.
+  [[nodiscard]] bool is_offer_from_record() const {
+    return advice_.form == Advice::Form::offer && system_ == nullptr && advice_.chosen;
+  }
   [[nodiscard]] bool blames_a_node() const {
     return advice_.causes && advice_.causes->blames_a_node;
   }
@@ -41,6 +45,8 @@ class AdviceWriter {
   void lead_with_range();
   void lead_with_choice(const Candidate& one);
   [[nodiscard]] std::string among_values(const Candidate& one, const std::string& name) const;
+  [[nodiscard]] std::string among_offered(const Candidate& one) const;
+  [[nodiscard]] std::string not_kept(const Candidate& one, const std::string& name) const;
   [[nodiscard]] std::string answer(const Candidate& one) const;
   [[nodiscard]] std::string unusual(const Candidate& one) const;
   [[nodiscard]] std::string reservation(const Candidate& one) const;
@@ -49,9 +55,11 @@ class AdviceWriter {
   void say_other_times(const Candidate& one);
   [[nodiscard]] std::string watched_text() const;
   [[nodiscard]] std::string logged_text() const;
-  [[nodiscard]] std::string rare_limit() const;
   [[nodiscard]] std::string rate_sentence(const Candidate& one) const;
   [[nodiscard]] std::string other_end(const Candidate& other) const;
+  void say_allowances(const Candidate& one);
+  [[nodiscard]] std::string margin_sentence(const Candidate& one) const;
+  [[nodiscard]] std::string assumed_need(const Candidate& one) const;
   void close_on_causes();
   void close_on_basis();
   void close_on_recording();

@@ -16,6 +16,7 @@
 #include "tune/ladders.hpp"
 #include "tune/offer.hpp"
 #include "tune/pace.hpp"
+#include "tune/reasons.hpp"
 #include "tune/seen.hpp"
 #include "tune/space.hpp"
 #include "tune/tuner.hpp"
@@ -62,6 +63,7 @@ class Adviser {
     } else {
       of_scenario(has_wish);
     }
+    if (is_off()) advice_.reasons.push_back(request_.system->dial().off);
     std::vector<const Step*> steps = finish();
     if (advice_.chosen && advice_.choice().system) {
       const systems::System& system = *advice_.choice().system;
@@ -103,6 +105,12 @@ class Adviser {
     return request_.record && request_.record->kind() == trace::Kind::alarms;
   }
 
+  // Whether the product watches nothing today, so that there is no setting to keep.
+  [[nodiscard]] bool is_off() const {
+    return request_.system && !request_.system->dial().off.empty() && now_of(request_).empty() &&
+           !has_alarms() && !request_.system->is_given(request_.system->dial().name);
+  }
+
   // Scales the faults of a scenario or a fitted model to the count that the user gave.
   TrialOptions scaled_options() {
     TrialOptions out = options_for(request_, question_);
@@ -130,7 +138,8 @@ class Adviser {
     // A version is no parameter, and several versions may share their values.
     if (choice.name == "version")
       step.candidate.values = {{choice.name, choice.value, choice.value}};
-    if (choice.whose == "default" && step.candidate.default_of.empty())
+    const bool has_default = today.dial().off.empty() || choice.name != today.dial().name;
+    if (choice.whose == "default" && has_default && step.candidate.default_of.empty())
       step.candidate.default_of = choice.whose;
     return choice.whose == "now" ? add_today(std::move(step)) : evaluator_.add(std::move(step));
   }
@@ -139,6 +148,7 @@ class Adviser {
     chosen_ = ladder.steps[pick.chosen];
     if (pick.other_end) other_end_ = ladder.steps[*pick.other_end];
     if (pick.is_held_up) advice_.kept_silence = request_.system->own_silence();
+    is_at_bottom_ = pick.is_at_bottom && !ladder.is_given;
     advice_.ends_list =
         ladder.is_given && ladder.steps.size() > 1 && pick.chosen + 1 == ladder.steps.size();
     rows_ = rows_around(request_, ladder, pick, evaluator_);
@@ -158,7 +168,7 @@ class Adviser {
     const Pick picked = pick(request_, question_, evaluator_, ladder);
     take(ladder, picked);
     const Candidate& start = evaluator_.step(ladder.steps[ladder.start]).candidate;
-    if (is_told) return;
+    if (is_told || is_off()) return;
     if (paced) {
       base_ = evaluator_.add(step_of(today, site, paced->turned, today));
     } else if (start.dial == today.dial_value()) {
@@ -176,7 +186,7 @@ class Adviser {
     for (const Choice& choice : request_.choices) {
       const SettingEvaluator::Id id = add_choice(choice, turned, today);
       if (!holds(rows_, Row{id, 0})) rows_.emplace_back(id, 0);
-      if (!is_told && choice.whose == "default") base_ = id;
+      if (!is_told && !is_off() && choice.whose == "default") base_ = id;
       if (!choice.is_asked) continue;
       asked_.push_back(id);
       if (!holds(ladder.steps, id)) ladder.steps.push_back(id);
@@ -226,12 +236,48 @@ class Adviser {
       }
       if (rows_.empty() && !base_) fail_as_useless();
       advice_.form = Advice::Form::offer;
+      if (evaluator_.basis() == Basis::recording) choose_in_offer();
     } else if (evaluator_.basis() == Basis::recording || !request_.survives.empty() ||
                (request_.seen && !request_.search_interval && !request_.losses)) {
       on_each_line(today ? &*today : nullptr);
     } else {
-      take(best_setting(request_, question_, options_));
+      take(with_useful_interval(best_setting(request_, question_, options_)));
     }
+  }
+
+  // Marks the quickest row with the fewest false alarms in the record. On a full screen, every
+  // second row may give way to the sentences about it.
+  void choose_in_offer() {
+    constexpr double kSame = 0.05;
+    constexpr std::size_t kAlwaysFit = 8;
+    constexpr int kOptional = 4;
+    const auto alarms = [&](SettingEvaluator::Id id) { return evaluator_.count(id).expected; };
+    for (const auto& [id, rank] : rows_) {
+      if (!chosen_ || alarms(id) < alarms(*chosen_) - kSame) chosen_ = id;
+    }
+    for (std::size_t i = 1; rows_.size() > kAlwaysFit && i + 1 < rows_.size(); i += 2) {
+      if (rows_[i].first != chosen_ && rows_[i + 1].first != chosen_) rows_[i].second = kOptional;
+    }
+  }
+
+  // If the limit on false alarms is missed anyway, a shorter interval has to spare some of them.
+  Verdict with_useful_interval(Verdict searched) {
+    constexpr double kSameRate = 1.1;
+    const Figures& found = quick_end(searched).figures;
+    if (!request_.search_interval || searched.site.interval() >= request_.base().push.interval ||
+        searched.standing != Standing::missed || !(found.monthly.mean > 0) ||
+        question_.standing(found, 1, false) != Standing::met)
+      return searched;
+    TuneRequest as_it_is = request_;
+    as_it_is.search_interval = false;
+    Verdict plain = best_setting(as_it_is, question_, options_);
+    const Figures& own = quick_end(plain).figures;
+    if (plain.site.interval() <= searched.site.interval() || own.always_suspects ||
+        question_.standing(own, 1, false) != Standing::met ||
+        own.monthly.mean > kSameRate * *found.monthly.mean)
+      return searched;
+    advice_.reasons.push_back(why_not_more_often(request_));
+    return plain;
   }
 
   // Picks a step on the ladder of each line, and takes the best of those.
@@ -379,6 +425,12 @@ class Adviser {
         request_.losses || (has_alarms() && request_.targets.empty() && request_.survives.empty());
     if (rests_on_count && may_be_more(request_.origin.doubts))
       advice_.standing = std::max(advice_.standing, Standing::undecided);
+    // A setting that suspects healthy nodes all the time notices nothing, however quick it is.
+    const Candidate& one = advice_.choice();
+    if (one.is_broken() && one.survives_s == 0.0 && !advice_.judges_alarms())
+      advice_.standing = Standing::missed;
+    add_defects(request_, advice_);
+    if (is_at_bottom_) advice_.reasons.push_back(why_no_quicker(advice_));
     advice_.survival = survival_of(
         evaluator_.tolerance(*chosen_),
         [&] { return evaluator_.tolerance(*chosen_, Interruption::cut); },
@@ -399,6 +451,7 @@ class Adviser {
   std::vector<Row> rows_;
   std::vector<SettingEvaluator::Id> asked_;
   std::optional<SettingEvaluator::Id> chosen_, base_, other_end_;
+  bool is_at_bottom_ = false;
   Advice advice_;
 };
 

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <limits>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
+#include "tune/reasons.hpp"
 
 namespace flatline::study {
 namespace {
@@ -20,10 +22,11 @@ class Picker {
 
   Pick pick() {
     const bool has_wish = request_.has_wish();
-    if (!has_wish && evaluator_.node_months()) return {std::max(lowest(), worth_it())};
+    if (!has_wish && evaluator_.node_months())
+      return {past_broken(std::max({lowest(), worth_it(), past_broken(ladder_.start)}))};
     const std::size_t least = lowest();
-    const std::size_t from = stays() ? std::max(least, ladder_.start) : least;
-    std::size_t wanted = first_patient(from);
+    const std::size_t from = stays() ? std::max(least, past_broken(ladder_.start)) : least;
+    std::size_t wanted = past_broken(first_patient(from));
     if (!is_quick(wanted)) return last_quick(wanted);
     if (request_.losses) wanted = least_loss(wanted);
     if (wants_margin()) wanted = with_margin(wanted);
@@ -44,6 +47,7 @@ class Picker {
                                [&](const auto& target) { return target.is_rate() == for_rate; });
   }
   bool is_quick(std::size_t i) { return evaluator_.is_quick(id(i)); }
+  bool is_broken(std::size_t i) { return evaluator_.is_broken(id(i)); }
   bool is_patient(std::size_t i) {
     return evaluator_.survives_enough(id(i)) && evaluator_.is_quiet(id(i));
   }
@@ -80,7 +84,7 @@ class Picker {
 
   // The lowest step to choose, unless --within demands a lower one. A count says nothing about
   // quicker settings. An assumption must not undercut what makers ship, and no step may undercut
-  // the product's own silence.
+  // the product's own silence, or the round trips that its makers ask for.
   std::size_t lowest() {
     if (evaluator_.is_counted_today()) return ladder_.start;
     if (!request_.system) return 0;
@@ -90,6 +94,8 @@ class Picker {
       ++out;
     // The user has listed nothing that makers ship.
     if (out == size()) return 0;
+    const std::optional<double> least_s = wait_for_round_trips_s(request_);
+    while (out + 1 < size() && is_shorter(*system(out), least_s)) ++out;
     if (!request_.system->own_silence()) return out;
     return first_where(out, size() - 1, ladder_.start,
                        [&](std::size_t i) { return outlasts_own_silence(evaluator_, id(i)); });
@@ -130,6 +136,50 @@ class Picker {
     });
   }
 
+  // Leads away from a broken step if the user has no limit of their own on false alarms. The step
+  // stays if a hundredfold wait is still broken.
+  std::size_t past_broken(std::size_t from) {
+    if (evaluator_.judges_alarms() || !is_broken(from)) return from;
+    if (evaluator_.is_counted_today()) return std::max(from, worth_it());
+    const std::size_t usual = first_default(from);
+    const std::size_t end = std::min(size(), usual + 2 * kTenfold + 1);
+    const std::size_t usable =
+        first_where(from + 1, end, usual, [&](std::size_t i) { return !is_broken(i); });
+    if (usable == end) return from;
+    if (!is_quick(usable)) return usable;
+    // A step that is barely usable is poor advice. Go on to the default, and to one false alarm a
+    // month on each node, as far as the time limit and the makers allow.
+    const std::size_t least = std::max(usable, usual);
+    std::size_t sound = first_where(least, end, least, [&](std::size_t i) {
+      return evaluator_.monthly(id(i)).mean.value_or(0) <= 1;
+    });
+    if (sound == end) sound = least;
+    const auto is_too_far = [&](std::size_t i) { return is_unshipped(i) || !is_quick(i); };
+    return first_where(usable + 1, sound + 1, sound, is_too_far) - 1;
+  }
+
+  // The first step after `from` at which a setting is back at its default; `from` if there is none.
+  [[nodiscard]] std::size_t first_default(std::size_t from) const {
+    if (!system(from)) return from;
+    const std::vector<std::string> turned = system(from)->turned();
+    const std::vector<systems::Parameter> before = system(from)->parameters();
+    for (std::size_t i = from + 1; i < size(); ++i) {
+      const std::vector<systems::Parameter> now = system(i)->parameters();
+      for (std::size_t p = 0; p < now.size(); ++p) {
+        if (holds(turned, now[p].name) && now[p].value == now[p].usual &&
+            before[p].value != before[p].usual)
+          return i;
+      }
+    }
+    return from;
+  }
+
+  // Whether only an assumption would lead above what makers ship.
+  [[nodiscard]] bool is_unshipped(std::size_t i) const {
+    return evaluator_.basis() == Basis::assumed && !ladder_.is_given &&
+           shipping_of(*system(i)) == Shipping::above;
+  }
+
   // A tail that is extrapolated from minutes to a month gives timeouts that nobody would run. So an
   // estimate stops at ten times the longest silence, or at three times once the setting has reached
   // the highest value that makers ship.
@@ -144,6 +194,26 @@ class Picker {
     return !survives || *survives >= (is_at_end ? kFarEnough : kFar) * longest->seconds();
   }
 
+  // Inserts those steps before `slow` that are quick enough, and gives the new place of `slow`.
+  // REQUIRES: ladder_.between, and `slow` is the first step that is too slow.
+  std::size_t add_finer_steps(std::size_t slow) {
+    const auto at = [&](std::size_t i) {
+      return ladder_.steps.begin() + static_cast<std::ptrdiff_t>(i);
+    };
+    is_refined_ = true;
+    std::size_t added = 0;
+    for (Step& step : ladder_.between(evaluator_.step(id(slow - 1)), evaluator_.step(id(slow)))) {
+      const SettingEvaluator::Id fine = evaluator_.add(std::move(step));
+      if (!holds(ladder_.steps, fine)) ladder_.steps.insert(at(slow + added++), fine);
+    }
+    const std::size_t end = first_where(slow, slow + added, slow + added / 2,
+                                        [&](std::size_t i) { return !is_quick(i); });
+    // The table has no use for finer steps that are too slow.
+    ladder_.steps.erase(at(end), at(slow + added));
+    ladder_.start += ladder_.start >= slow ? end - slow : 0;
+    return end;
+  }
+
   // `wanted` is too slow, so this picks the most patient step that is quick enough.
   Pick last_quick(std::size_t wanted) {
     const auto is_slow = [&](std::size_t i) { return !is_quick(i); };
@@ -152,30 +222,22 @@ class Picker {
       const std::size_t usable = first_where(
           0, wanted, 0, [&](std::size_t i) { return !evaluator_.figures(id(i)).always_suspects; });
       const bool has_other_end = !is_patient(usable) && is_patient(wanted);
-      return {usable, has_other_end ? std::optional(wanted) : std::nullopt};
+      return {usable, has_other_end ? std::optional(wanted) : std::nullopt, false, true};
     }
     if (!is_patient(slow - 1) && ladder_.between) {
       const std::size_t from = slow;
-      std::size_t added = 0;
-      for (Step& step : ladder_.between(evaluator_.step(id(slow - 1)), evaluator_.step(id(slow)))) {
-        const SettingEvaluator::Id fine = evaluator_.add(std::move(step));
-        if (std::ranges::count(ladder_.steps, fine) > 0) continue;
-        ladder_.steps.insert(ladder_.steps.begin() + static_cast<std::ptrdiff_t>(from + added++),
-                             fine);
-      }
-      slow = first_where(from, from + added, from + added / 2, is_slow);
-      // The table has no use for finer steps that are too slow.
-      ladder_.steps.erase(ladder_.steps.begin() + static_cast<std::ptrdiff_t>(slow),
-                          ladder_.steps.begin() + static_cast<std::ptrdiff_t>(from + added));
+      slow = add_finer_steps(from);
       wanted += slow - from;
-      ladder_.start += ladder_.start >= from ? slow - from : 0;
       const std::size_t patient =
           first_where(from, slow, slow, [&](std::size_t i) { return is_patient(i); });
-      if (patient < slow) return {patient};
+      if (patient < slow) return {wants_margin() ? with_margin(patient) : patient};
     }
     if (is_patient(slow - 1)) return {slow - 1};
     Pick out{slow - 1};
-    if (is_patient(wanted)) out.other_end = wanted;
+    if (is_patient(wanted))
+      out.other_end = evaluator_.judges_alarms()
+                          ? wanted
+                          : first_where(slow, wanted, slow, [&](auto i) { return is_patient(i); });
     // A longer wait that spares no alarm of the log is no gain.
     const auto left = [&](std::size_t i) { return evaluator_.count(id(i)).most; };
     if (evaluator_.basis() == Basis::alarms && request_.survives.empty() &&
@@ -200,22 +262,16 @@ class Picker {
   }
 
   std::size_t with_margin(std::size_t from) {
-    const auto is_too_much = [&](std::size_t i) {
-      const bool is_assumed = evaluator_.basis() == Basis::assumed && !ladder_.is_given;
-      return (is_assumed && shipping_of(*system(i)) == Shipping::above) || !is_quick(i);
-    };
-    return first_where(from + 1, size(), from + 1, is_too_much) - 1;
+    const auto is_too_much = [&](std::size_t i) { return is_unshipped(i) || !is_quick(i); };
+    const std::size_t end = first_where(from + 1, size(), from + 1, is_too_much);
+    // A record shows what each further millisecond spares, so a round value is no reason to stop.
+    const bool is_finer =
+        evaluator_.basis() == Basis::recording && ladder_.between && end < size() && !is_refined_;
+    return (is_finer ? add_finer_steps(end) : end) - 1;
   }
 
   std::size_t least_loss(std::size_t from) {
-    const auto loss = [&](std::size_t i) {
-      Figures figures = evaluator_.figures(id(i));
-      figures.monthly = evaluator_.monthly(id(i));
-      // A record without a false alarm does not prove that there are none.
-      if (evaluator_.basis() == Basis::recording && figures.monthly.hi)
-        figures.monthly.mean.reset();
-      return question_.rank(figures);
-    };
+    const auto loss = [&](std::size_t i) { return evaluator_.time_lost(id(i)); };
     std::size_t best = from;
     for (std::size_t i = from + 1; i < size() && is_quick(i); ++i) {
       if (loss(i) < loss(best)) best = i;
@@ -244,8 +300,9 @@ class Picker {
       --top;
     const auto left = [&](std::size_t i) { return evaluator_.count(id(i)).expected; };
     const double today = left(ladder_.start);
-    if (are_few(today, *evaluator_.node_months(), request_.nodes()) || 2 * left(top) > today)
-      return ladder_.start;
+    const bool is_harmless =
+        are_few(today, *evaluator_.node_months(), request_.nodes()) && !is_broken(ladder_.start);
+    if (is_harmless || 2 * left(top) > today) return ladder_.start;
     const double enough = std::min(today / 2, today - kNearlyAll * (today - left(top)));
     return first_where(ladder_.start, top, ladder_.start + kFourfold / 2,
                        [&](std::size_t i) { return left(i) <= enough; });
@@ -255,6 +312,7 @@ class Picker {
   const Question& question_;
   SettingEvaluator& evaluator_;
   Ladder& ladder_;
+  bool is_refined_ = false;  // the ladder has its finer steps
 };
 
 }  // namespace

@@ -24,6 +24,7 @@ struct Pick {
   std::size_t chosen = 0;
   std::optional<std::size_t> other_end = {};  ///< The first that is patient enough, but too slow.
   bool is_held_up = false;                    ///< The product's own silence forbids a quicker step.
+  bool is_at_bottom = false;                  ///< Even the quickest usable step is too slow.
 };
 
 /// May add steps to the ladder.

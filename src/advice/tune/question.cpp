@@ -36,6 +36,10 @@ void ask_within_evidence(Asked& asked, double rarest, bool has_time) {
 // heartbeat took 20 ms to arrive.
 constexpr double kAsPeopleSay = 1.01;
 
+bool is_hard_limit(const scenario::Target& target) {
+  return target.measure == "detection_time_max_s";
+}
+
 bool chooses_interval(const TuneRequest& request) {
   const std::vector<std::string>& axes = request.plans.front().world_axes;
   return request.search_interval || std::any_of(axes.begin(), axes.end(), [](const auto& axis) {
@@ -56,7 +60,7 @@ Question question_of(const TuneRequest& request) {
   for (const scenario::Target& target : request.targets) {
     Asked& asked = question.asked.emplace_back(Asked{target, target.most, {}, false, true});
     if (!target.is_rate()) {
-      if (!request.system) asked.target.most *= kAsPeopleSay;
+      if (!request.system && !is_hard_limit(target)) asked.target.most *= kAsPeopleSay;
       continue;
     }
     const double unit = monthly_per(target, request.nodes());
@@ -120,6 +124,8 @@ Standing Question::standing_of_target(const Figures& figures, std::size_t t, dou
   // interval varies between trials.
   const double strays = record_s ? 1 / std::sqrt(1 + kRecords) : 1;
   const Estimate wide = is_rate ? widened(seen, 1 + (margin - 1) * strays) : seen;
+  // standing_of() forgives the error of a histogram, which the longest time does not have.
+  if (is_hard_limit(asked[t].target) && seen.mean > asked[t].target.most) return Standing::missed;
   return standing_of(asked[t].target, wide, asked[t].rarest);
 }
 

@@ -7,7 +7,6 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "scenario/node_sample.hpp"
-#include "tune/pace.hpp"
 #include "tune/trial_worlds.hpp"
 
 namespace flatline::study {
@@ -36,16 +35,6 @@ std::int64_t whole_events(const Seen& seen) {
   return std::max<std::int64_t>(1, static_cast<std::int64_t>(seen.events));
 }
 
-// The share of these false alarms that remain if the setting waits `longer_s` longer.
-double share_longer(const std::vector<Lengths>& alarms, double longer_s) {
-  double sum = 0;
-  for (const Lengths& one : alarms) {
-    const double from = one.from.seconds(), to = one.to.seconds();
-    sum += longer_s >= to ? 0 : longer_s <= from ? 1 : (to - longer_s) / (to - from);
-  }
-  return sum / static_cast<double>(alarms.size());
-}
-
 }  // namespace
 
 SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& question,
@@ -59,7 +48,7 @@ SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& q
   options_.is_final = true;
   // Without a limit to compare with, rough rates are enough.
   constexpr double kOverview = 0.2;
-  if (!request.losses && std::ranges::none_of(request.targets, &scenario::Target::is_rate)) {
+  if (!judges_alarms()) {
     options_.monthly = 0;
     options_.precision = kOverview;
   }
@@ -259,6 +248,17 @@ double SettingEvaluator::waits_longer(Id id) {
   return noticed(id) - noticed(today_);
 }
 
+// The share of today's false alarms that remain, by the lengths that the user gave.
+double SettingEvaluator::share_of_told(Id id) {
+  const double longer_s = waits_longer(id);
+  double sum = 0;
+  for (const Lengths& one : request_.seen->lengths) {
+    const double from = one.from.seconds(), to = one.to.seconds();
+    sum += longer_s >= to ? 0 : longer_s <= from ? 1 : (to - longer_s) / (to - from);
+  }
+  return sum / static_cast<double>(request_.seen->lengths.size());
+}
+
 // Scales today's count to another setting. The count proves only that a longer wait makes no more
 // false alarms, and a shorter one no fewer. The rest is an estimate, unless the wait outlasts all
 // alarm lengths that the user gave.
@@ -267,14 +267,13 @@ Count SettingEvaluator::scaled(Id id) {
     return request_.seen ? plain_count(whole_events(*request_.seen)) : recorded(id);
   }
   Count out = count(today_);
-  const double longer_s = waits_longer(id);
-  if (longer_s < 0 || is_more_fragile(id)) {
+  if (waits_longer(id) < 0 || is_more_fragile(id)) {
     out.may_be_more = true;
     out.expected = out.most = out.most * std::max(1.0, share_of_today(id));
     return out;
   }
   const bool has_lengths = request_.seen && !request_.seen->lengths.empty();
-  const double told = has_lengths ? share_longer(request_.seen->lengths, longer_s) : 0;
+  const double told = has_lengths ? share_of_told(id) : 0;
   // Faults that the user has not seen yet still come at their assumed rate.
   const double share = has_lengths && has_stops_apart_
                            ? std::max(told, std::min(1.0, *assumed(id, "", scenario(id)).mean *
@@ -338,118 +337,6 @@ std::vector<std::string> SettingEvaluator::cautions(Id id) {
   if (!is_counted_in_record()) return {};
   return request_.record->cautions(tried(id), tried(basis_ == Basis::alarms ? today_ : id),
                                    request_.targets);
-}
-
-JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
-  const scenario::Target& target = request_.targets[t];
-  if (basis_ == Basis::scenario) {
-    const Standing standing = question_.standing_of_wish(figures(id), t);
-    // A doubt about the files can overturn a rate that seems to be met.
-    const bool is_doubted = standing == Standing::met && may_be_more(request_.origin.doubts);
-    return {figures(id).asked[t], is_doubted ? Standing::undecided : standing};
-  }
-  if (basis_ == Basis::assumed) {
-    const bool is_usual = target.state.empty() || target.state == options_.state;
-    const qos::Estimate found =
-        times(is_usual ? monthly(id) : assumed(id, target.state, scenario(id)),
-              1 / monthly_per(target, request_.nodes()));
-    return {found, standing_of(target, found, std::nullopt)};
-  }
-  JudgedFigure out{times(monthly(id), *node_months_ * target.most / allowed(target)),
-                   hold(count(id), allowed(target), bar_)};
-  const Standing as_read = out.standing;
-  if (request_.record && !request_.seen)
-    out.standing = request_.record->standing(count(id), target, bar_);
-  if (out.standing == Standing::met || out.standing == Standing::missed) return out;
-  // If a recording leaves the target open, it is too short, unless a doubt is the cause.
-  const bool is_short =
-      (basis_ == Basis::recording && out.standing == as_read) || bar_ == Bar::count;
-  out.standing = is_short ? Standing::beyond_evidence : Standing::undecided;
-  return out;
-}
-
-JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& silence) {
-  if (silence.is_of_timers && only_answers(request_)) return {{}, Standing::met};
-  const auto survived =
-      tolerance(id, silence.is_cut ? Interruption::cut : Interruption::stop).survives_s();
-  const bool holds = !survived || *survived >= silence.length.seconds();
-  return {{survived, {}, {}}, holds ? Standing::met : Standing::missed};
-}
-
-bool SettingEvaluator::is_quick(Id id) {
-  const auto is_rate = [](const scenario::Target& target) { return target.is_rate(); };
-  return std::ranges::all_of(request_.targets, is_rate) ||
-         question_.standing(figures(id), 1, false) == Standing::met;
-}
-
-bool SettingEvaluator::survives_enough(Id id) {
-  return std::ranges::all_of(request_.survives, [&](const systems::Silence& silence) {
-    return judged_silence(id, silence).standing == Standing::met;
-  });
-}
-
-bool SettingEvaluator::is_quiet(Id id) {
-  for (std::size_t t = 0; t < request_.targets.size(); ++t) {
-    const scenario::Target& target = request_.targets[t];
-    if (!target.is_rate()) continue;
-    bool holds = false;
-    if (basis_ == Basis::scenario) {
-      holds = question_.standing(figures(id), 1, true) == Standing::met;
-    } else if (basis_ == Basis::assumed) {
-      holds = judged_rate(id, t).standing == Standing::met;
-    } else if (basis_ == Basis::count) {
-      // Use the upper bound of the count, because the count may have been low by chance.
-      const Count today = count(today_);
-      // The user's lengths scale only those faults of a scenario that last about as long.
-      const bool is_apart = !has_stops_apart_ && request_.seen && !request_.seen->lengths.empty();
-      const double share = is_apart ? share_longer(request_.seen->lengths, waits_longer(id))
-                                    : count(id).expected / today.most;
-      holds = share * today.bounds.hi <= allowed(target) &&
-              (!is_apart || question_.standing_of_target(figures(id), t) == Standing::met);
-    } else {
-      holds = hold(count(id), allowed(target), bar_) == Standing::met;
-    }
-    if (!holds) return false;
-  }
-  return true;
-}
-
-bool SettingEvaluator::seems_quiet(Id id) {
-  const double alarms = estimate(id).value_or(0);
-  return std::ranges::all_of(request_.targets, [&](const scenario::Target& target) {
-    return !target.is_rate() || alarms <= allowed(target);
-  });
-}
-
-Candidate SettingEvaluator::candidate(Id id, int rank) {
-  Candidate out = step(id).candidate;
-  out.rank = rank;
-
-  const Figures& found = figures(id);
-  out.interval = found.interval;
-  out.detection_mean = found.detection_mean;
-  out.detection_p99 = found.detection_p99;
-  out.always_suspects = found.always_suspects;
-  // The slider of a scenario has too many positions to simulate a tolerance for each.
-  if (has_stops_apart_ || rank < Candidate::kOnPageOnly)
-    out.survives_s = tolerance(id).survives_s();
-
-  out.monthly = monthly(id);
-  if (!has_stops_apart_) out.by_cause = found.by_cause;
-  if (basis_ == Basis::assumed) out.on_machines = on_machines(id);
-  if (node_months_) out.count = count(id);
-  if (const auto alarms = can_prove() ? std::nullopt : estimate(id))
-    out.estimate = *alarms / *node_months_;
-  for (std::size_t t = 0; t < request_.targets.size(); ++t) {
-    out.targets.push_back(
-        request_.targets[t].is_rate()
-            ? judged_rate(id, t)
-            : JudgedFigure{found.asked[t], question_.standing_of_target(found, t)});
-  }
-  for (const systems::Silence& silence : request_.survives)
-    out.targets.push_back(judged_silence(id, silence));
-  for (const JudgedFigure& one : out.targets) out.standing = std::max(out.standing, one.standing);
-  return out;
 }
 
 }  // namespace flatline::study

@@ -1,6 +1,7 @@
 #pragma once
 // What settings do, and how they stand to the targets. Each figure is simulated or counted when it
-// is first needed, because a search needs few of them.
+// is first needed, because a search needs few of them. setting_evaluator.cpp has the figures, and
+// setting_standings.cpp judges them.
 
 #include <deque>
 #include <map>
@@ -45,8 +46,14 @@ class SettingEvaluator {
   bool is_quick(Id id);
   /// Whether it survives the silences that were asked for.
   bool survives_enough(Id id);
-  /// Whether its false alarms keep the limits. With Basis::count this is only an estimate.
+  /// Whether its false alarms keep the limits. With Basis::count this is only an estimate. If the
+  /// user does not judge false alarms, it is enough that the setting is not broken.
   bool is_quiet(Id id);
+  /// Whether the user has said which false alarms are acceptable, by a limit or by their cost.
+  [[nodiscard]] bool judges_alarms() const;
+  bool is_broken(Id id) { return defect(id) != Defect::none; }
+  /// Seconds per node and month. REQUIRES: the question has losses.
+  double time_lost(Id id);
   /// Whether the estimate from the record's tail keeps the limits; true if there is no estimate.
   bool seems_quiet(Id id);
 
@@ -87,8 +94,11 @@ class SettingEvaluator {
   Count scaled(Id id);
   double share_of_today(Id id);
   double waits_longer(Id id);
+  double share_of_told(Id id);
   [[nodiscard]] double allowed(const scenario::Target& target) const;
   std::optional<double> estimate(Id id);
+  Defect defect(Id id);
+  JudgedFigure judged_time(Id id, std::size_t target);
   JudgedFigure judged_rate(Id id, std::size_t target);
   JudgedFigure judged_silence(Id id, const systems::Silence& silence);
 

@@ -55,10 +55,10 @@ NamedValue plainly(const std::string& name, const std::string& text) {
   return {name, text, text};
 }
 
-// "3 min 30 s" reads better beside measured times than "3.5 min".
-std::string set_time(Duration time) {
-  const bool is_whole = time >= minutes(2) && time < hours(2) && time.ns % seconds(1).ns == 0;
-  return is_whole ? waiting_time(time.seconds()) : said(time);
+// A value in the words of an answer.
+std::string told_value(const detect::Value& value) {
+  const auto* time = std::get_if<Duration>(&value);
+  return time != nullptr ? set_time(*time) : said(value);
 }
 
 bool is_swept(const TuneRequest& request, const std::string& name) {
@@ -132,6 +132,11 @@ void require_setting(const std::string& text, const std::string& dial) {
 
 }  // namespace
 
+std::string set_time(Duration time) {
+  const bool is_whole = time >= minutes(2) && time < hours(2) && time.ns % seconds(1).ns == 0;
+  return is_whole ? waiting_time(time.seconds()) : said(time);
+}
+
 std::pair<Site, Line> Step::placed() const {
   if (line) return {*site, *line};
   const systems::System& system = *candidate.system;
@@ -204,12 +209,13 @@ NamedValue named_value(const systems::System& system, const std::string& setting
   const auto number = parse_number(text);
   const auto time = parse_duration(text);
   if (!number.ok()) return plainly(setting, time.ok() ? set_time(time.value()) : text);
-  const detect::Value dial = system.dial_value();
+  const std::vector<systems::Parameter> all = system.parameters();
+  const auto own = std::ranges::find(all, setting, &systems::Parameter::name);
   const bool names_unit = setting.find("econds") != std::string::npos && number.value() < 1000;
-  if (setting != system.dial().name || !std::holds_alternative<Duration>(dial) || names_unit)
-    return plainly(setting, text);
-  const bool is_in_seconds = std::get<Duration>(dial).ns == std::llround(number.value() * 1e9);
-  return {setting, text, is_in_seconds ? text + " s" : fmt::format("{} ({})", text, said(dial))};
+  if (own == all.end() || !own->time || names_unit) return plainly(setting, text);
+  if (own->time->ns == std::llround(number.value() * 1e9)) return {setting, text, text + " s"};
+  const std::string told = set_time(*own->time);
+  return {setting, text, told == text + " ms" ? told : fmt::format("{} ({})", text, told)};
 }
 
 Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
@@ -219,8 +225,10 @@ Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
   out.detector = system.dial().judge->name;
   out.dial = system.dial_value();
   for (const std::string& name : turned) out.values.push_back(named_value(system, name));
-  // If a count is turned in place of the dial, no step is called a default.
-  bool is_default = std::ranges::count(system.turned(), system.dial().name) > 0;
+  // If a count is turned in place of the dial, no step is called a default. Nor is one if the
+  // product is off by default.
+  bool is_default =
+      system.dial().off.empty() && std::ranges::count(system.turned(), system.dial().name) > 0;
   for (const systems::Parameter& one : system.parameters()) {
     const bool is_dial = one.name == system.dial().name;
     const bool is_turned = std::ranges::count(turned, one.name) > 0;
@@ -253,7 +261,8 @@ Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const
         plainly("", line.detector < all.size() ? all[line.detector].label : info.name));
   for (const auto& [name, value] : site->chosen) {
     const auto time = parse_duration(value);
-    out.values.push_back(plainly(name, time.ok() ? said(time.value()) : scenario::brief(value)));
+    out.values.push_back(
+        plainly(name, time.ok() ? set_time(time.value()) : scenario::brief(value)));
     if (name != "interval" && name != "detector") out.setting.emplace_back(name, value);
   }
   const auto* window =
@@ -267,10 +276,11 @@ Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const
     if (i == line.dial) {
       out.dial = value;
     } else if (&parameter == window || is_swept(request, parameter.name)) {
-      out.values.push_back(plainly(parameter.name, said(*value)));
+      out.values.push_back(plainly(parameter.name, told_value(*value)));
     }
   }
-  if (out.dial) out.values.push_back(plainly(info.parameters[*line.dial].name, said(*out.dial)));
+  if (out.dial)
+    out.values.push_back(plainly(info.parameters[*line.dial].name, told_value(*out.dial)));
   if (judged.dead_after)
     out.setting.emplace_back("dead_after", format_duration(*judged.dead_after));
   if (judged.check_every)

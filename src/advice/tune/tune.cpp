@@ -42,6 +42,10 @@ const Candidate* Advice::now() const {
   return found == candidates.end() ? nullptr : &*found;
 }
 
+bool Advice::judges_alarms() const {
+  return weighs_losses || std::ranges::any_of(targets, &scenario::Target::is_rate);
+}
+
 const systems::System* Advice::system() const {
   const std::optional<systems::System>& one = candidates[chosen.value_or(base.value_or(0))].system;
   return one ? &*one : nullptr;

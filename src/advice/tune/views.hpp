@@ -21,6 +21,12 @@ Sentences sentences_of(const Advice& advice);
 /// "Set a to 1 and b to 2", "Keep a at 1, the default". REQUIRES: advice.chosen.
 std::string order_of(const Advice& advice);
 
+/// "longest silence was 99 s", "longest pause was 12 s"
+std::string longest_text(const Advice& advice, Duration longest);
+
+/// What false alarms and unnoticed crashes cost, with two digits: "45 s", "26 min", "1.7 h".
+std::string lost_time_text(double seconds);
+
 /// How long one node would have to be watched to prove the limit; nothing if the record is enough.
 std::optional<double> wanted_record_s(const Advice& advice);
 

@@ -369,6 +369,7 @@ const Command commands::tune{
     "tune SCENARIO|SYSTEM|TRACE... [options]",
     "  flatline tune scenario.json --within 30s --at-most 1/month\n"
     "  flatline tune ping.txt --within 30s --at-most 1/month\n"
+    "  flatline tune haproxy --now inter=1s --at-most 1/month --html decision.html\n"
     "  flatline tune gc-*.log --system cassandra --set nodes=60 --within 40s --at-most 1/month\n"
     "  flatline tune scenario.json --within 30s --at-most 1/month --search interval --prefer "
     "cheap\n"
@@ -382,7 +383,7 @@ const Command commands::tune{
      "  flatline tune zookeeper --survives full-gc --within 60s\n"
      "  flatline tune heartbeat --set interval=5s --set misses=3 --set nodes=300\n"
      "  flatline tune heartbeat --set transport=tcp --set loss=0.01 --within 20s\n"
-     "  flatline tune haproxy --now inter=1s --at-most 1/month --html decision.html\n"
+     "  flatline tune heartbeats.csv --false-alarm-costs 30m --crashes 1/week\n"
      "  flatline tune /var/log/haproxy.log --at-most 1/month\n",
      "within    notice 99 % of crashes within this time: 30s\n"
      "survives  outlast this pause: 10s, or one of flatline list silences\n"

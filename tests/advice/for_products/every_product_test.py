@@ -17,6 +17,9 @@ TARGETS = {
 BEGINNINGS = {"none": "Keep |You cannot change", "loose": "Keep |As it is, ",
               "impossible": "No setting meets|As it is, "}
 
+# These watch nothing by default, so they have no setting to keep.
+OFF = {"grpc"}
+
 # These take seconds for all but loose targets.
 SLOW = {"akka", "akka-cross-dc", "akka-watch", "cockroachdb-epoch", "consul", "corosync", "erlang", "etcd", "hdfs",
         "nats", "orleans", "redis-cluster", "redis-sentinel", "valkey-cluster"}
@@ -42,7 +45,8 @@ class EveryProduct(ProductTest):
         for name, kind in cases(is_full):
             options, codes = TARGETS[kind]
             with self.subTest(system=name, targets=kind):
-                self.assert_one_screen(self.answered(["tune", name, *options], codes), BEGINNINGS[kind])
+                beginning = "Set " if name in OFF and kind != "impossible" else BEGINNINGS[kind]
+                self.assert_one_screen(self.answered(["tune", name, *options], codes), beginning)
 
     @slow
     def test_tune(self):

@@ -37,7 +37,7 @@ class ShortRecord(ProgramTest):
         self.assertTrue(told.startswith("Set timeout to 10 min. That is an estimate, and may not be enough: "), told)
         # None in 40 hours may be 3.69 in 40 hours, or 66.4 a month; and one a month needs 3.69 months.
         self.assertIn("False alarms in 40 hours of ping to one host: none. That is at most 67 a month", told)
-        self.assertIn("The longest silence was 8 min.", told)
+        self.assertIn("The longest silence was 8 min, and this setting outlasts it.", told)
         self.assertIn("To prove your limit, watch 1 node for 120 days without a false alarm.", told)
 
     def test_without_a_time_the_estimate_outlasts_the_record(self):
@@ -49,7 +49,7 @@ class ShortRecord(ProgramTest):
 
     def test_silences_that_are_all_alike_are_not_longer_than_themselves(self):
         self.write_ping({first: 1 for first in OUTAGES})
-        self.assertIn("The longest silence was 2 min.", self.told(*ASKED, "--why"))
+        self.assertIn("The longest silence was 2 min,", self.told(*ASKED, "--why"))
         rows = json.loads(self.told("--axis", "timeout=119s,121s", "--format", "json", code=0))
         self.assertAlmostEqual(rows[0]["false_alarms_per_node_month"], 5 * 720 / 40, delta=0.1)
         self.assertEqual(rows[1]["none_seen"], ["false_alarms_per_node_month"])
@@ -59,7 +59,8 @@ class ShortRecord(ProgramTest):
         self.assertEqual((answer["verdict"], answer["targets"][1]["standing"]), ("missed", "missed"))
         told = " ".join(answer["sentences"])
         self.assertTrue(told.startswith("No setting meets all your targets. The nearest is timeout 5 min."), told)
-        self.assertIn("The longest silence was 8 min. Allow more time, or mend its cause.", told)
+        self.assertIn("The longest silence was 8 min, and this setting does not outlast it.", told)
+        self.assertIn("Allow more time, or mend the cause of the silences.", told)
         self.assertNotIn("To prove", told)
 
     def test_nobody_is_sent_to_a_noisier_setting_than_his_own(self):
@@ -74,7 +75,7 @@ class ShortRecord(ProgramTest):
         told = self.told("--axis", "timeout=7m", *ASKED)
         self.assertTrue(told.startswith("Set timeout to 7 min. That may not be enough"), told)
         self.assertIn("False alarms in 40 hours of ping to one host: 1.", told)
-        self.assertIn("The longest silence was 8 min.", told)
+        self.assertIn("The longest silence was 8 min,", told)
 
     def test_hosts_whose_clocks_differ_are_taken_together(self):
         text = (self.folder / "ping.txt").read_text()

@@ -1,0 +1,27 @@
+#pragma once
+// The sentences that explain a choice: what is wrong with a setting, and what held the search.
+
+#include <optional>
+#include <string>
+
+#include "flatline/tune/advice.hpp"
+
+namespace flatline::study {
+
+/// The shortest dial that the product's makers allow on the request's network; nothing if they have
+/// no such rule. REQUIRES: request.system.
+std::optional<double> wait_for_round_trips_s(const TuneRequest& request);
+
+bool is_shorter(const systems::System& system, const std::optional<double>& wait_s);
+
+/// Adds what is wrong with the chosen setting and with today's. REQUIRES: advice.chosen.
+void add_defects(const TuneRequest& request, Advice& advice);
+
+/// Why the ladder has no quicker step than the chosen one; empty if that is plain. REQUIRES:
+/// advice.chosen.
+std::string why_no_quicker(const Advice& advice);
+
+/// For a search in which a shorter interval spared no false alarms.
+std::string why_not_more_often(const TuneRequest& request);
+
+}  // namespace flatline::study
