@@ -152,9 +152,10 @@ void CrashExperiments::report_curve(const Verdicts& verdicts, std::size_t c,
   for (std::size_t k = 0; k < curve.rows.size(); ++k) {
     const std::uint32_t row = curve.rows[k], shared = judge_->panel().shared_by(row);
     if (shared == Panel::kNotShared) continue;
-    suspicions[shared] = k < verdicts.curves[c].from
-                             ? judge_->final_suspicion(row, verdicts.rows[row])
-                             : judge_->defer(row, judge_->due_of(verdicts, c, k));
+    const SimInstant suspicion = k < verdicts.curves[c].from
+                                     ? judge_->final_suspicion(row, verdicts.rows[row])
+                                     : judge_->defer(row, judge_->due_of(verdicts, c, k));
+    suspicions[shared] = judge_->tried(verdicts, c, suspicion);
   }
 }
 
@@ -212,7 +213,8 @@ void CrashExperiments::book_rows_of(const Verdicts& verdicts, std::size_t c, Aft
   // A suspicion that begins elsewhere than on the line is rare, and always counts for itself.
   const auto book_at = [&](std::size_t k, SimInstant suspicion) {
     const bool is_sampled = newest.weight != 1 && suspicion == judge_->due_of(verdicts, c, k);
-    book_row(curve.rows[k], span, suspicion, is_sampled ? newest.weight : 1);
+    book_row(curve.rows[k], span, judge_->tried(verdicts, c, suspicion),
+             is_sampled ? newest.weight : 1);
   };
   for (std::size_t k = 0; k < first; ++k)
     book_at(k, judge_->final_suspicion(curve.rows[k], verdicts.rows[curve.rows[k]]));
@@ -228,8 +230,8 @@ void CrashExperiments::book_rows_of(const Verdicts& verdicts, std::size_t c, Aft
          (strays || k % kStep != 0 || judge_->due_of(verdicts, c, k).ns < span.end)) {
     const SimInstant due = judge_->due_of(verdicts, c, k);
     const SimInstant suspicion = judge_->defer(curve.rows[k], due);
-    if (newest.weight == 0 && suspicion == due && due.ns >= span.end &&
-        due != SimInstant::never()) {
+    if (newest.weight == 0 && suspicion == due && due != SimInstant::never() &&
+        judge_->tried(verdicts, c, due).ns >= span.end) {
       k = waits ? first_to_wait(verdicts, c, k) : curve.rows.size();
     } else {
       book_at(k++, suspicion);

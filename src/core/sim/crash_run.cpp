@@ -133,7 +133,7 @@ void CrashExperiments::report_calm(const Curve& curve, std::size_t first, std::s
     for (std::size_t k = 0; k < curve.rows.size(); ++k) {
       const std::uint32_t shared = judge_->panel().shared_by(curve.rows[k]);
       if (shared != Panel::kNotShared)
-        moment.suspicions[shared] = judge_->due_of(curve, line, k, since);
+        moment.suspicions[shared] = judge_->tried_due(curve, line, k, since);
     }
   }
 }
@@ -273,16 +273,16 @@ void CrashExperiments::book_piece(const Curve& curve, const Run& run, SeqNo befo
     qos::RowTally& row = books_->row(curve.rows[k]);
     qos::RowBatch& batch = row.batches[batch_index];
     const Detected into{batch.detection, batch.detection_twice, row.detection_max_ns};
-    if (!judge_->plain_clock()) {
+    if (curve.check_every.ns > 0 || (curve.sloped && judge_->plain_clock())) {
+      const auto due = [&](std::size_t t) {
+        return judge_->tried_due(curve, room.line(curve.line, t), k, {room.at[t].ns}).ns;
+      };
+      book_spans(piece, due, into);
+    } else if (!judge_->plain_clock()) {
       const SimInstant* const due =
           judge_->dues_by_clock(curve, k, piece.first - 1, piece.last - 1);
       book_spans(
           piece, [due](std::size_t t) { return due[t].ns; }, into);
-    } else if (curve.sloped || curve.check_every.ns > 0) {
-      book_spans(
-          piece,
-          [&](std::size_t t) { return judge_->due_of(curve, room.line(curve.line, t), k, {}).ns; },
-          into);
     } else {
       book_spans(
           piece, [due = Deadlines<false>(room, curve, k)](std::size_t t) { return due.known(t); },

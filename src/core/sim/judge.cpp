@@ -67,6 +67,32 @@ bool Judge::regains_trust(std::uint32_t row, Verdict& verdict, SimInstant at,
   return true;
 }
 
+bool Judge::keeps_deadline(Verdicts& verdicts, std::size_t c, const detect::Line& line,
+                           SimInstant& earliest) const {
+  const std::uint32_t row = panel_->curves()[c].rows.front();
+  Verdict& dead = verdicts.rows[row];
+  if (verdicts.rows[row - 1].output != Output::suspect || dead.output == Output::unknown)
+    return false;
+  if (verdicts.curves[c].from == 0) dead.due = due_of(verdicts, c, 0);
+  verdicts.curves[c] = {1, line};
+  if (dead.output == Output::trust) earliest = std::min(earliest, dead.due);
+  return true;
+}
+
+// From one heartbeat to the next the phase moves on by the golden ratio, which spreads phases
+// evenly. Each block of heartbeats starts at a random phase, so monitors are independent.
+SimInstant Judge::at_any_phase(const Curve& curve, const detect::Line& line,
+                               SimInstant since) const {
+  constexpr std::uint64_t kGolden = 0x9e3779b97f4a7c15, kBlock = 32;
+  const auto beat = static_cast<std::uint64_t>(line.base.ns / panel_->interval().ns);
+  const auto own = static_cast<std::uint64_t>(monitor_->check_phases[curve.rows.front()].ns);
+  const std::uint64_t bits = random::rehash(random::rehash(own) + beat / kBlock) + beat * kGolden;
+  const Duration wait{static_cast<std::int64_t>(
+      uniform_below(bits, static_cast<std::uint64_t>(curve.check_every.ns)))};
+  const SimInstant due = unchecked_due(curve, line, 0, since);
+  return due == SimInstant::never() || due == SimInstant::before_all() ? due : due + wait;
+}
+
 void Judge::settle_all(Verdicts& verdicts, SimInstant now) const {
   room_->changed.clear();
   SimInstant earliest = SimInstant::never();

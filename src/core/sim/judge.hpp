@@ -168,7 +168,21 @@ class Judge {
                                   std::size_t k) const {
     return due_of(panel_->curves()[curve], verdicts.curves[curve].line, k, verdicts.observed_at);
   }
-  /// The same after each heartbeat t of the run, under index t, for t in [first, last). Valid until
+  /// due_of() for a crash experiment. A run keeps one phase of a monitor's checks, which may stay
+  /// in step with the heartbeats or with other monitors. So each experiment takes another phase.
+  [[nodiscard]] SimInstant tried_due(const Curve& curve, const detect::Line& line, std::size_t k,
+                                     SimInstant since) const {
+    return curve.check_every.ns == 0 ? unchecked_due(curve, line, k, since)
+                                     : at_any_phase(curve, line, since);
+  }
+  /// The same for a final suspicion. One that does not begin where it is due stays where it is.
+  [[nodiscard]] SimInstant tried(const Verdicts& verdicts, std::size_t c,
+                                 SimInstant suspicion) const {
+    const Curve& curve = panel_->curves()[c];
+    if (curve.check_every.ns == 0 || suspicion != due_of(verdicts, c, 0)) return suspicion;
+    return at_any_phase(curve, verdicts.curves[c].line, verdicts.observed_at);
+  }
+  /// due_of() after each heartbeat t of the run, under index t, for t in [first, last). Valid until
   /// the next call. REQUIRES: no plain_clock(); mark_steps() was last called for this curve.
   [[nodiscard]] const SimInstant* dues_by_clock(const Curve& curve, std::size_t k,
                                                 std::size_t first, std::size_t last) const;
@@ -231,6 +245,12 @@ class Judge {
   }
   // Counts a heartbeat that makes the row due at `at`; whether it may trust again.
   bool regains_trust(std::uint32_t row, Verdict& verdict, SimInstant at, SimInstant now) const;
+  // Whether the suspicion that a row `dead` follows has outlasted this heartbeat. The row then
+  // keeps its verdict and its deadline. REQUIRES: the suspicion has been judged.
+  bool keeps_deadline(Verdicts& verdicts, std::size_t curve, const detect::Line& line,
+                      SimInstant& earliest) const;
+  [[nodiscard]] SimInstant at_any_phase(const Curve& curve, const detect::Line& line,
+                                        SimInstant since) const;
   void settle_all(Verdicts& verdicts, SimInstant now) const;
   void settle_rows(Verdicts& verdicts, std::size_t curve, SimInstant now,
                    SimInstant& earliest) const;
@@ -300,6 +320,8 @@ template <typename Turning>
 void Judge::judge_curve(Verdicts& verdicts, std::size_t c, const detect::Line& line, SimInstant now,
                         Turning&& turning, SimInstant& earliest) const {
   const Curve& curve = panel_->curves()[c];
+  if (curve.follows_suspicion && keeps_deadline(verdicts, c, line, earliest)) [[unlikely]]
+    return;
   CurveVerdict& common = verdicts.curves[c];
   const std::size_t rows = curve.rows.size();
   std::size_t from = common.from;

@@ -116,7 +116,10 @@ class PairAccount {
   // Many heartbeats of the newest incarnation at once.
 
   /// Whether observe_run() may be used from here on: the newest incarnation has been seen.
-  [[nodiscard]] bool can_run() const { return both_work() && has_seen_ && !log_.holds_arrivals(); }
+  [[nodiscard]] bool can_run() const {
+    return both_work() && has_seen_ && !log_.holds_arrivals() &&
+           !judge_.panel().has_linked_curves();
+  }
   /// The newest heartbeat seen; but for its number REQUIRES: can_run().
   [[nodiscard]] NewestSeen newest_seen() const {
     if (!gathered_ || gathered_->count == 0) return {heard_.sent, newest_seq_, incarnation_};

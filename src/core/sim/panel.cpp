@@ -84,7 +84,11 @@ Panel::Panel(const std::vector<JudgedSetting>& settings, Duration interval,
     if (monitors_pause || !judged.check_every) rows_.back().guard = guard_of(judged);
     const bool counts = (row.state == State::dead) == judged.dead_after.has_value();
     if (several_monitors && counts) rows_.back().shared = static_cast<std::uint32_t>(row.setting);
-    if (row.state == State::dead) rows_.back().dead_after = *judged.dead_after;
+    if (row.state != State::dead) continue;
+    rows_.back().dead_after = *judged.dead_after;
+    rows_.back().trust_after = 1;
+    rows_.back().follows_suspicion = judged.trust_after > 1;
+    has_linked_curves_ = has_linked_curves_ || rows_.back().follows_suspicion;
   }
   for (const Group& group : groups_) {
     fresh_.push_back(detect::make_family(*group.info, group.settings, {interval, nullptr, true}));
@@ -144,7 +148,8 @@ void Panel::place_rows() {
 // counts for himself.
 void Panel::add_to_curve(const Placed& placed, std::map<CurveKey, std::size_t>& known) {
   const Row& source = rows_[placed.row];
-  const bool alone = source.check_every.ns > 0 || source.guard || source.trust_after > 1;
+  const bool alone = source.check_every.ns > 0 || source.guard || source.trust_after > 1 ||
+                     source.follows_suspicion;
   const std::int64_t shift = (placed.place.shift + source.dead_after).ns;
   const CurveKey key{placed.place.line, placed.sloped ? shift : 0, alone ? placed.row : UINT32_MAX};
   const auto [entry, is_new] = known.try_emplace(key, curves_.size());
@@ -155,6 +160,7 @@ void Panel::add_to_curve(const Placed& placed, std::map<CurveKey, std::size_t>& 
     curve.check_every = source.check_every;
     curve.guarded = source.guard.has_value();
     curve.slow_to_trust = source.trust_after > 1;
+    curve.follows_suspicion = source.follows_suspicion;
     curve.clock = source.clock;
   }
   Curve& curve = curves_[entry->second];

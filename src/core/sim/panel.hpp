@@ -27,6 +27,8 @@ struct Row {
   std::optional<detect::PauseGuard> guard = {};
   std::uint32_t shared = UINT32_MAX;  ///< Panel::shared_by().
   Duration dead_after{};              ///< What it adds to the deadline of its setting.
+  /// A row `dead` whose suspicion, the row before it, can outlast heartbeats (`trust_after`).
+  bool follows_suspicion = false;
 };
 
 /// Rows whose deadlines lie on one line, in ascending order whatever the line: the first that
@@ -38,6 +40,7 @@ struct Curve {
   Duration check_every{};  ///< 0: the verdict changes at the deadline itself. Else it has one row.
   bool guarded = false;    ///< It has a guard, and one row.
   bool slow_to_trust = false;                  ///< After one heartbeat it need not trust. One row.
+  bool follows_suspicion = false;              ///< As in Row. One row.
   world::Face clock = world::Face::monotonic;  ///< That its deadlines are on.
   std::int64_t unsettled = 0;  ///< For so many heartbeats it may remember a long silence.
   bool sampled = false;  ///< Calm crash experiments may come from a sample (sample.hpp).
@@ -60,6 +63,9 @@ class Panel {
   [[nodiscard]] const std::vector<std::size_t>& first_line() const { return first_line_; }
   [[nodiscard]] const std::vector<Curve>& curves() const { return curves_; }
   [[nodiscard]] std::int64_t sample_every() const { return sample_every_; }
+  [[nodiscard]] Duration interval() const { return interval_; }
+  /// Whether a curve reads the verdict of another, so that none may run ahead of the others.
+  [[nodiscard]] bool has_linked_curves() const { return has_linked_curves_; }
   /// Several monitors hold something together for each setting: so many, or 0 if there is one
   /// monitor.
   [[nodiscard]] std::size_t shared() const { return shared_; }
@@ -110,6 +116,7 @@ class Panel {
   void find_recall();
 
   std::int64_t sample_every_;
+  bool has_linked_curves_ = false;
   Duration interval_;
   std::vector<Group> groups_;
   std::vector<world::Face> family_clocks_;

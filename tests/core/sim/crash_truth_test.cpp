@@ -126,10 +126,17 @@ void check_spans(const scenario::Scenario& scenario, const std::vector<JudgedSet
       truth[row].add(from, to, suspicion);
     }
   }
-  for (std::size_t row = 0; row < truth.size(); ++row) {
+  for (const JudgedRow& judged : rows_of(settings, false)) {
+    const std::size_t row = judged.tallied;
     CAPTURE(scenario.seed, row);
     const Booked experiments = booked(tally, row);
     CHECK(static_cast<double>(experiments.span) == static_cast<double>(truth[row].span));
+    // Experiments try all phases of the checks, and a real crash meets one.
+    if (const auto every = settings[judged.setting].check_every) {
+      CHECK(static_cast<double>(experiments.never) == static_cast<double>(truth[row].never));
+      CHECK(std::abs(experiments.max - truth[row].max) <= every->ns);
+      continue;
+    }
     CHECK(static_cast<double>(experiments.twice) == static_cast<double>(truth[row].twice));
     CHECK(experiments.max == truth[row].max);
     CHECK(same(experiments, truth[row]));

@@ -69,6 +69,8 @@ OWNERS = {
 }
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"world/link_rules.hpp", "scenario/target_period.hpp",
+          "conclusion/doubts.hpp", "sim/duration_statistics.hpp", "sim/ping_phases.hpp", "sweep/estimated.hpp",
+          "sweep/world_measurer.hpp",
           "base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "detect/ping_counter.hpp",
           "report/situation.hpp", "scenario/node_sample.hpp", "scenario/time_range.hpp", "study/add_ons.hpp",
           "study/loading.hpp", "study/older_folder.hpp", "tune/advice_json.hpp", "tune/set_values.hpp",
