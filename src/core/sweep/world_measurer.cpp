@@ -9,6 +9,7 @@
 #include "flatline/qos/scaled.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "scenario/node_sample.hpp"
+#include "sim/ping_phases.hpp"
 #include "sweep/strata.hpp"
 
 namespace flatline::sweep {
@@ -140,6 +141,7 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
   } else {
     out.measures = of_all_->measure(row, scenario_.duration, scenario_.replications);
   }
+  if (row >= tally_->pair_rows) sim::allow_for_ping_phases(scenario_, out.measures);
   if (!strata_.empty()) blend_strata(out.measures, row);
   if (estimated) estimated->replace_rates(out.measures, row, *tally_);
   if (!scenario_.node_sample) return out;
