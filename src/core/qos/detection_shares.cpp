@@ -95,14 +95,21 @@ Estimate DetectionShares::quantile_estimate(double q, const Reach& reach,
     within[b] = std::min(all[b], weight_within(b, found.seconds));
   }
   const Estimate share = ratio(within, all, {0.0, 1.0}, reach);
-  if (!share.lo || !share.hi) return {found.seconds, {}, {}};
+  const bool has_interval = share.lo && share.hi;
+  if (!has_interval && !unseen.is_memoryless) return {found.seconds, {}, {}};
   // The share at the quantile is q by construction, so the batches only give its margin of error.
   // If 0 or 1 cuts off one end of the interval, the other end gives the margin.
+  // Batches that are too much alike give none, but the longest time is still a bound.
   const double stray =
-      std::max({0.0, *share.hi - *share.mean, *share.mean - *share.lo}) + unseen.share;
+      has_interval
+          ? std::max({0.0, *share.hi - *share.mean, *share.mean - *share.lo}) + unseen.share
+          : 0.5;
   Estimate out{found.seconds, std::min(found.bin_begin, quantile(std::max(0.0, q - stray)).seconds),
                std::max(found.bin_end, quantile(std::min(1.0, q + stray)).seconds)};
   if (q + stray < 1) return out;
+  // A few moments in which no crash is noticed, as just after a restart, do not undo the bound.
+  constexpr double kFewOfRest = 0.01;
+  if (std::isinf(*out.hi)) out.hi = quantile(1 - kFewOfRest * (1 - q)).bin_end;
   const double longer = unseen.longer(1 - q);
   if (std::isinf(longer)) {
     out.hi.reset();

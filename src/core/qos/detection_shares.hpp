@@ -17,6 +17,8 @@ struct Unseen {
   double share = 0;  ///< The share of all crashes that they may make up.
   /// Bounds the (1 - rest) quantile of the detection time, as a multiple of the longest time seen.
   std::function<double(double rest)> longer;
+  /// Each heartbeat is a trial of its own: the detector remembers nothing, and nobody acts on it.
+  bool is_memoryless = false;
 
   /// An upper estimate of the missed times, given the longest time seen.
   [[nodiscard]] double most(double longest_s) const;

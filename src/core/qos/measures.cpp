@@ -286,9 +286,10 @@ std::vector<Estimate> Measurer::measure(std::size_t row_index, const DetectionSh
   out.reserve(measures().size());
   const double watched_s = number(watched_ns) * kNs;
   const Unusual unusual = outlook.unusual(watched_s, window_s);
-  const Unseen unseen{unusual.lacking + unusual.beyond, [&](double rest) {
-                        return outlook.longer_than_seen(rest, watched_s, window_s);
-                      }};
+  const Unseen unseen{
+      unusual.lacking + unusual.beyond,
+      [&](double rest) { return outlook.longer_than_seen(rest, watched_s, window_s); },
+      window_s == 0 && tally.team == Team::none};
   const Values noticed = add_detection(out, row, common, detection, reach, unseen);
   const double seconds = duration.seconds() * replications;
   add_mistakes(

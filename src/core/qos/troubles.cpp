@@ -74,6 +74,7 @@ Unusual Outlook::unusual(double watched_s, double window_s) const {
 double Outlook::longer_than_seen(double rest, double watched_s, double window_s) const {
   double longer = 1;
   if (watched_s <= 0 || window_s <= 0) return longer;
+  double of_missed = 0;  // the share of the time that troubles fill which the run may have missed
   for (const Trouble& trouble : *troubles_) {
     if (!trouble.leaves_a_trace) continue;
     const double each = told_s(trouble, window_s) / watched_s;
@@ -81,7 +82,12 @@ double Outlook::longer_than_seen(double rest, double watched_s, double window_s)
     // kMayBeMissed or more of them.
     const double filling = rest / each;
     if (each <= 0 || filling >= kMayBeMissed) continue;
-    if (trouble.times <= kMayBeMissed) return std::numeric_limits<double>::infinity();
+    if (trouble.times <= kMayBeMissed) {
+      // However long they make a detector wait, a small part of `rest` hardly moves the quantile.
+      of_missed += trouble.times * each;
+      if (of_missed > rest / 2) return std::numeric_limits<double>::infinity();
+      continue;
+    }
     if (!trouble.exceeded_s) continue;
     longer = std::max(longer, trouble.exceeded_s(filling / trouble.times) /
                                   trouble.exceeded_s(kMayBeMissed / trouble.times));

@@ -70,6 +70,9 @@ TEST_CASE("a detector that looks back may meet longer troubles than a run has sh
   CHECK(longer(0.001, 0) == 1);   // nothing is remembered
   stalls[0].times = 2;            // the run may have none
   CHECK(std::isinf(longer(0.001, 940)));
+  stalls[0].times = 0.1;  // in the long run they fill a tenth of the share that is asked about
+  CHECK(longer(0.001, 940) == 1);
+  stalls[0].times = 2;
   stalls[0].leaves_a_trace = false;
   CHECK(longer(0.001, 940) == 1);
 }
