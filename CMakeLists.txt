@@ -91,7 +91,8 @@ flatline_room(core/sweep      USES base random detect engine world protocol qos 
 flatline_room(core/report     USES base qos results                PRIVATE ${json} COLD -Og)
 flatline_room(core/study      USES base random detect world qos oracle scenario sim results sweep report
                               PRIVATE ${json} ${fmt} COLD -Og IN_STUDY)
-flatline_room(core/conclusion USES base random world qos scenario sim rare results sweep report study COLD -Og IN_STUDY)
+flatline_room(core/conclusion USES base random world qos scenario sim rare results sweep report study
+                              PRIVATE Threads::Threads COLD -Og IN_STUDY)
 
 flatline_embed_shipped(flatline_base)
 include(cmake/FlatlineCommit.cmake)

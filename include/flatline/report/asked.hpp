@@ -29,6 +29,8 @@ struct Limit {
   Measure measure = Measure::detection_p99;
   double most = 0;    ///< In the unit of the measure.
   std::string state;  ///< Empty: the state that results::judged_state() picks.
+  /// A rate in the unit that was typed: "once in 1000 hours in the cluster". May be empty.
+  std::string said = {};
 
   [[nodiscard]] bool is_rate() const {
     return measure == Measure::alarms_of_node || measure == Measure::alarms_of_cluster;

@@ -60,6 +60,28 @@ struct ConditionChoice {
   Choice choice;
 };
 
+/// How much worse one trouble may be, all else being equal, while the choice meets its targets.
+struct Margin {
+  enum class Aspect : std::uint8_t { rate, length, level };
+  enum class End : std::uint8_t {
+    found,   ///< A little beyond `factor`, the choice is no longer sure to meet them.
+    beyond,  ///< It still meets them at `factor`, the largest that is tried.
+    unknown  ///< Nothing is known beyond `factor`.
+  };
+  std::string trouble;  ///< "pauses", "bursts of loss", "loss"
+  Aspect aspect = Aspect::rate;
+  double factor = 1;
+  End end = End::unknown;
+};
+
+/// What a conclusion rests on. These facts come from the scenario, not from the table.
+struct Doubts {
+  std::vector<Margin> margins;        ///< The tightest first.
+  std::vector<std::string> examples;  ///< The troubles that are still those of `flatline init`.
+  bool has_only_examples = false;
+  std::string tune_command;  ///< Searches between the values of the grid. May be empty.
+};
+
 struct Conclusion {
   GridInput input;
   Asked asked;
@@ -71,6 +93,7 @@ struct Conclusion {
   std::vector<ConditionChoice> by_condition;
   /// Rows that meet all targets, under any condition. The exit code depends on this.
   std::size_t meeting = 0;
+  Doubts doubts = {};  ///< conclude() leaves them empty.
 };
 
 /// Fails as read_grid() does. To write a page later, the tables of `input` must stay readable.

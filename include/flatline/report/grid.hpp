@@ -3,6 +3,7 @@
 // heartbeat interval. The dial, a detector's main parameter, varies along a line. Settings under
 // different conditions never share a line.
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -11,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "flatline/qos/cause.hpp"
 #include "flatline/report/asked.hpp"
 #include "flatline/report/rows.hpp"
 #include "flatline/report/source.hpp"
@@ -41,6 +43,13 @@ struct GridPoint {
   bool misses_crashes = false;
   Estimate cluster_rate = {};  ///< As `rate`, of all nodes together.
   double bytes = kAbsent;      ///< Per second, of all nodes together.
+  /// If `time` and `rate` are of different states: the time in the state of the rate.
+  double time_in_rate_state = kAbsent;
+  bool has_two_states = false;
+  bool is_estimated = false;
+  std::uint16_t counted_because = 0;  ///< In Grid::reasons_to_count.
+  /// The share of each of Rows::causes in the false alarms, in percent.
+  std::array<std::uint8_t, qos::kCauses> cause_percents = {};
 };
 
 /// A value of a parameter.
@@ -77,7 +86,7 @@ struct Grid {
   std::string state;  ///< The state that the rates refer to.
   Measure time_measure = Measure::detection_p99;
   bool is_of_cluster = false;  ///< Rates count all nodes together.
-  bool is_estimated = false;   ///< Rates come from --down-to.
+  bool is_estimated = false;   ///< Some rates come from --down-to.
   double down_to = kAbsent;    ///< The rate given to --down-to, per second.
   /// The number of settings whose rates may still include false alarms of one-off faults.
   std::size_t mixed = 0;
@@ -92,6 +101,9 @@ struct Grid {
   std::shared_ptr<const Situation> situation = {};
   /// Of the settings that are left out because nobody asked for them, so many meet the targets.
   std::size_t unasked_meeting = 0;
+  std::string time_state = {};  ///< The state that the detection times refer to.
+  /// Each Row::counted_because once. The first is empty.
+  std::vector<std::string> reasons_to_count = {};
 
   [[nodiscard]] std::uint32_t id_of(const GridPoint& point, std::size_t parameter) const {
     return value_ids[point.index * values.size() + parameter];
@@ -113,7 +125,7 @@ struct GridInput {
 /// Fails if manifest.json or scenario.json cannot be read.
 Result<GridInput> grid_input(const std::string& folder);
 
-/// Reads the table in one pass and keeps about 250 bytes for each setting. If `state` is given, the
+/// Reads the table in one pass and keeps about 270 bytes for each setting. If `state` is given, the
 /// points refer to that state, not to the states of the limits. Fails as read_rows() does.
 Result<Grid> read_grid(const GridInput& input, const Asked& asked, const std::string& state = {});
 

@@ -92,6 +92,9 @@ struct Parameter {
   bool is_condition = false;  ///< How the world was: no operator sets it.
 };
 
+/// In the column "estimated", this comes before Row::counted_because.
+inline constexpr std::string_view kCountedBecause = "; counted, because ";
+
 struct Row {
   std::int64_t cell = 0;
   std::string kind;
@@ -108,10 +111,14 @@ struct Row {
   bool is_alone = false;  ///< One monitor watched, where other rows have several.
 
   // With --down-to, rates are estimates, and counts come from the ordinary run.
-  std::string estimated = {};  ///< "down to 1/year"; empty if the rates are counted.
+  std::string estimated = {};  ///< "down to 1/year"; empty without --down-to.
   std::vector<double> shares =
       {};                       ///< Estimated share of each of Rows::causes; NaN without a rate.
   std::string tripped_by = {};  ///< "partition at 1h; restart": what the rates leave out.
+  /// Why the estimate cannot vouch for this row, whose rates are thus counted; else empty.
+  std::string counted_because = {};
+
+  [[nodiscard]] bool is_estimated() const { return !estimated.empty() && counted_because.empty(); }
 
   /// The share of each of Rows::causes in the false alarms. All are 0 if there are none.
   [[nodiscard]] std::vector<double> cause_shares() const;

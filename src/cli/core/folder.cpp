@@ -5,6 +5,7 @@
 #include "cli/core/down_to.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/terminal.hpp"
+#include "conclusion/doubts.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/sweep/rows.hpp"
@@ -24,7 +25,12 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
   if (view.prints_rows())
     code = print_cells(folder.path(), judging, view.format, view.quiet || view.summary);
   if (!view.summary) return code;
-  const report::Conclusion conclusion = study::conclude(folder.path(), judging);
+  report::Conclusion conclusion = study::conclude(folder.path(), judging);
+  conclusion.doubts =
+      study::doubts_of(folder.path(), conclusion, plan, judging, {view.jobs, &interrupted()});
+  if (interrupted())
+    fail(kInterrupted, "interrupted; the results are saved in " + folder.path() +
+                           ", the same command shows them");
   const std::string page = offer_page(folder.path(), conclusion, view);
   print_conclusion(conclusion, page + (view.prints_rows() ? "" : "\nEvery row: add --all"), view);
   return exit_code_of(conclusion, judging);

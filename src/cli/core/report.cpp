@@ -6,7 +6,9 @@
 #include "cli/core/file_options.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/pictures.hpp"
+#include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
+#include "conclusion/doubts.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/study/answer.hpp"
@@ -59,6 +61,20 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
   return latest;
 }
 
+report::Conclusion conclusion_of(const std::string& folder, const study::Judging& judging) {
+  report::Conclusion conclusion = study::conclude(folder, judging);
+  if (!judging.scenario) return conclusion;
+  try {
+    const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
+    conclusion.doubts = study::doubts_of(folder, conclusion, study::stored_plan(folder, manifest),
+                                         judging, {all_cores(), nullptr});
+  } catch (const Failure&) {
+    // The folder's scenario was changed, so it no longer tells what the rows rest on.
+    conclusion.doubts = {};
+  }
+  return conclusion;
+}
+
 void print_path(const std::string& path) {
   print_as("table", printable(path) + "\n");
 }
@@ -74,7 +90,7 @@ int report_command(const Command& command, const Arguments& arguments) {
   if (!parse(command, arguments, options, {"folder"}, values)) return kOk;
   const std::vector<scenario::Target> targets = targets_of(values);
   const std::string folder = folder_of(values, command);
-  const report::Conclusion conclusion = study::conclude(folder, study::judging_in(folder, targets));
+  const report::Conclusion conclusion = conclusion_of(folder, study::judging_in(folder, targets));
   const report::WrittenPage written = study::write_report(folder, conclusion);
   const bool quiet = values.contains("quiet");
   tell_of(written.files, quiet);

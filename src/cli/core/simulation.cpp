@@ -16,6 +16,8 @@ namespace {
 
 constexpr const char* kEngines = "auto|event|stream";
 
+}  // namespace
+
 unsigned jobs_of(const po::variables_map& values) {
   if (!values.contains("jobs")) return all_cores();
   const auto jobs = parse_count(values["jobs"].as<std::string>());
@@ -25,8 +27,6 @@ unsigned jobs_of(const po::variables_map& values) {
   }
   return static_cast<unsigned>(jobs.value());
 }
-
-}  // namespace
 
 unsigned all_cores() {
   return std::max(1u, std::thread::hardware_concurrency());

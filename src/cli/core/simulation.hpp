@@ -24,6 +24,8 @@ struct Simulation {
 
 /// How many threads there are unless --jobs says otherwise.
 unsigned all_cores();
+/// What --jobs says, or all_cores(). Throws Failure(kUsage).
+unsigned jobs_of(const boost::program_options::variables_map& values);
 
 /// Adds --seed, --jobs and --engine.
 void add_simulation_options(boost::program_options::options_description& options);

@@ -4,6 +4,7 @@
 #include "cli/core/file_options.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/pictures.hpp"
+#include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/report/text.hpp"
@@ -27,7 +28,8 @@ View view_of(const po::variables_map& values) {
     fail(kUsage, "--summary and --all contradict each other; expected one of them");
   const bool is_for_reader =
       !values.contains("all") && values["format"].defaulted() && is_terminal(Stream::out);
-  return {format_of(values), values.contains("quiet"), values.contains("summary") || is_for_reader};
+  return {format_of(values), values.contains("quiet"), values.contains("summary") || is_for_reader,
+          jobs_of(values)};
 }
 
 void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,

@@ -14,6 +14,7 @@ struct View {
   std::string format;  ///< Of the rows.
   bool quiet = false;
   bool summary = false;
+  unsigned jobs = 1;  ///< Threads for the margins of the conclusion.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }

@@ -10,11 +10,16 @@
 #include "flatline/study/dial.hpp"
 #include "flatline/study/episodes.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "flatline/sweep/rows.hpp"
 #include "scenario/node_sample.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::study {
 namespace {
+
+// The room report cannot see the room that writes the column.
+static_assert(report::kCountedBecause == sweep::kCounted);
 
 // Leaves the numbers unknown if an axis changes them.
 void add_sample(const scenario::Scenario& scenario, report::GridInput& input) {
@@ -34,7 +39,8 @@ report::Asked asked_by(const Judging& given) {
   const auto judging = std::make_shared<const Judging>(given);
   report::Asked out;
   for (const scenario::Target& target : given.targets)
-    out.limits.push_back({report::measure_named(target.measure), target.most, target.state});
+    out.limits.push_back({report::measure_named(target.measure), target.most, target.state,
+                          target.is_rate() ? limit_text(target) : ""});
   out.judge = [judging](std::span<const report::Row> rows) {
     const TargetJudged worst = LotJudge(rows, *judging).worst({0, rows.size()});
     return report::Fit{worst.standing, static_cast<std::uint32_t>(worst.target), worst.excess};

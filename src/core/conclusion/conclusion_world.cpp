@@ -3,28 +3,19 @@
 #include <algorithm>
 #include <cmath>
 #include <memory>
+#include <set>
 #include <variant>
 
 #include "flatline/qos/troubles.hpp"
 #include "flatline/rare/node_kinds.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/sim/knowledge.hpp"
+#include "flatline/study/verdict_words.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "scenario/node_sample.hpp"
 
 namespace flatline::study {
 namespace {
-
-// The name of the first node's group if `nodes` includes that whole group. Otherwise the name of
-// the first node.
-std::string name_for_nodes(const world::Cluster& cluster, const std::vector<NodeId>& nodes) {
-  const std::string node = cluster.name(nodes.front()), group = node.substr(0, node.find('/'));
-  const std::vector<NodeId> members = cluster.find(group);
-  const auto is_among = [&](NodeId member) {
-    return std::find(nodes.begin(), nodes.end(), member) != nodes.end();
-  };
-  return std::all_of(members.begin(), members.end(), is_among) ? group : node;
-}
 
 // An axis of counts, names or objects may change who watches whom. An axis of times or shares
 // cannot.
@@ -38,18 +29,6 @@ bool may_change_cluster(const scenario::Axis& axis) {
   if (axis.name.ends_with("threshold") || axis.name.ends_with("window")) return false;
   return !std::all_of(axis.values.begin(), axis.values.end(), is_number) ||
          std::all_of(axis.values.begin(), axis.values.end(), is_count);
-}
-
-// Returns whether any fault was removed.
-bool remove_one_offs(world::Faults& faults) {
-  const auto all = list_of(faults);
-  bool found = false;
-  for (std::size_t f = all.size(); f-- > 0;) {
-    if (!all[f].at || (all[f].repeat->every.ns > 0 && all[f].repeat->times != 1)) continue;
-    all[f].remove();
-    found = true;
-  }
-  return found;
 }
 
 // The upper bound on a row's rate if the scenario had no one-off faults. When no false alarm was
@@ -96,6 +75,47 @@ class BoundWithoutOneOffs {
 
 }  // namespace
 
+bool remove_one_offs(world::Faults& faults) {
+  const auto all = list_of(faults);
+  bool found = false;
+  for (std::size_t f = all.size(); f-- > 0;) {
+    if (!all[f].at || (all[f].repeat->every.ns > 0 && all[f].repeat->times != 1)) continue;
+    all[f].remove();
+    found = true;
+  }
+  return found;
+}
+
+std::string name_of_nodes(const world::Cluster& cluster, const std::vector<NodeId>& nodes) {
+  const std::string node = cluster.name(nodes.front()), group = node.substr(0, node.find('/'));
+  const std::vector<NodeId> members = cluster.find(group);
+  const std::set<NodeId> named(nodes.begin(), nodes.end());
+  const auto is_among = [&](NodeId member) { return named.contains(member); };
+  return std::all_of(members.begin(), members.end(), is_among) ? group : node;
+}
+
+double times_to_bound(const scenario::Scenario* scenario, const scenario::Target& target) {
+  constexpr double kForMoreBatches = 10, kFarLonger = 1000;
+  if (scenario == nullptr || scenario->team) return kForMoreBatches;
+  const qos::Knowledge knowledge =
+      sim::knowledge_of(*scenario, {scenario->detectors.begin(), scenario->detectors.end()});
+  double window_s = 0, watched_s = 0;
+  for (const double one : knowledge.windows_s) window_s = std::max(window_s, one);
+  for (std::size_t sender = 0; sender < scenario->push.from.size(); ++sender)
+    watched_s += scenario->duration.seconds() * scenario->replications *
+                 static_cast<double>(scenario->push.monitors_of(sender).size());
+  const std::string digits = quantile_digits(target);
+  const double rest = digits == "50" ? 0.5 : digits == "90" ? 0.1 : digits == "99" ? 0.01 : 0.001;
+  for (double times = 1; times < kFarLonger; times = std::ceil(1.2 * times)) {
+    std::vector<qos::Trouble> troubles = knowledge.troubles;
+    for (qos::Trouble& trouble : troubles) trouble.times *= times;
+    const qos::Outlook outlook(troubles, {}, false);
+    if (std::isfinite(outlook.longer_than_seen(rest, times * watched_s, window_s)))
+      return times > 1 ? times : kForMoreBatches;
+  }
+  return kFarLonger;
+}
+
 report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario) {
   const auto kinds = rare::kinds_of_watched(rare::steady_part(scenario));
   report::UnlikeNodes out;
@@ -110,8 +130,8 @@ report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario) {
   const auto is_rarer = [&](const auto& a, const auto& b) { return in_fleet(a) < in_fleet(b); };
   if (std::holds_alternative<protocol::PushSettings>(scenario.watch))
     out.option = "--set /watch/push/from=" +
-                 name_for_nodes(scenario.world.cluster,
-                                *std::min_element(kinds.begin(), kinds.end(), is_rarer));
+                 name_of_nodes(scenario.world.cluster,
+                               *std::min_element(kinds.begin(), kinds.end(), is_rarer));
   return out;
 }
 

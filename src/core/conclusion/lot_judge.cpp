@@ -1,5 +1,6 @@
 #include "conclusion/lot_judge.hpp"
 
+#include <algorithm>
 #include <limits>
 #include <string_view>
 #include <tuple>
@@ -12,6 +13,23 @@ namespace flatline::study {
 
 using report::Measure;
 using results::Table;
+
+namespace {
+
+// A row's measure, in a form that standing_of() does not take for exact unless it is.
+qos::Estimate measured_in(const report::Row& row, const scenario::Target& target) {
+  const Measure measure = report::measure_named(target.measure);
+  qos::Estimate out = row.measured(measure);
+  if (!out.mean || out.lo) return out;
+  out.lo = out.mean;
+  // The longest time has no interval. It is a bound only if the run bounds the time that one crash
+  // in a thousand takes.
+  const std::optional<double> nearly_all = row.measured(Measure::detection_p999).hi;
+  if (measure == Measure::detection_max && nearly_all) out.hi = std::max(*out.mean, *nearly_all);
+  return out;
+}
+
+}  // namespace
 
 LotJudge::LotJudge(const Table& lot, const Judging& judging)
     : rows_(value_or_fail(report::read_rows(lot), kInvalid).rows), judging_(judging) {}
@@ -40,7 +58,7 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   if (!at) return out;
   out.row = setting.first + *at;
   const report::Row& row = rows_[*out.row];
-  out.measured = row.measured(report::measure_named(target.measure));
+  out.measured = measured_in(row, target);
   out.rarest = rarest(target, row);
   out.standing = standing_of(target, out.measured, out.rarest);
   const auto value = out.measured.mean ? out.measured.mean : out.measured.hi;

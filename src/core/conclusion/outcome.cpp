@@ -6,9 +6,11 @@
 #include <tuple>
 #include <utility>
 
+#include "conclusion/conclusion_world.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
+#include "scenario/target_period.hpp"
 
 namespace flatline::study {
 namespace {
@@ -23,6 +25,7 @@ struct Named {
   results::Table row;  // alone
   TargetJudged worst;
   double p99 = 0;
+  std::string state;  // of p99, if some target judges another
 };
 
 // Finds it, and counts.
@@ -39,8 +42,13 @@ class Counted {
       if (worst.standing == Standing::met) ++outcome_.meeting;
       // What suspects all the time notices every crash at once: nobody should run it.
       if (judge.row(at).always_suspects()) continue;
-      const auto p99 = judge.row(at).measured(report::Measure::detection_p99).mean;
-      Named next{{}, worst, p99.value_or(std::numeric_limits<double>::infinity())};
+      const report::Row& timed = judge.row(timed_row(judge, setting).value_or(at));
+      const auto p99 = timed.measured(report::Measure::detection_p99).mean;
+      Named next{{}, worst, p99.value_or(std::numeric_limits<double>::infinity()), {}};
+      for (std::size_t t = 0; t < judging_.targets.size(); ++t) {
+        const auto row = judge.judge(setting, t).row;
+        if (row && judge.row(*row).state != timed.state) next.state = timed.state;
+      }
       if (named_ && !is_better(next, *named_)) continue;
       next.row = {lot.columns, {lot.rows[at]}};
       named_ = std::move(next);
@@ -51,6 +59,15 @@ class Counted {
   [[nodiscard]] const std::optional<Named>& named() const { return named_; }
 
  private:
+  // The row that the first target on time judges.
+  [[nodiscard]] std::optional<std::size_t> timed_row(const LotJudge& judge,
+                                                     const SettingRows& setting) const {
+    for (std::size_t t = 0; t < judging_.targets.size(); ++t) {
+      if (!judging_.targets[t].is_rate()) return judge.judge(setting, t).row;
+    }
+    return std::nullopt;
+  }
+
   static bool is_better(const Named& a, const Named& b) {
     if (a.worst.standing != b.worst.standing) return a.worst.standing < b.worst.standing;
     return a.worst.standing == Standing::met ? a.p99 < b.p99 : a.worst.excess < b.worst.excess;
@@ -62,7 +79,9 @@ class Counted {
 };
 
 // How many times as long one would have to look for the bound to leave the interval.
-double times_as_long(const scenario::Target& target, const qos::Estimate& e) {
+double times_as_long(const Judging& judging, std::size_t t, const qos::Estimate& e) {
+  const scenario::Target& target = judging.targets[t];
+  if (!target.is_rate() && e.mean && !e.hi) return times_to_bound(judging.scenario.get(), target);
   if (!e.mean) return e.hi ? *e.hi / target.most : kMuchLonger;
   const bool is_below = *e.mean < target.most;
   const double reach = is_below ? e.hi.value_or(*e.mean) - *e.mean : *e.mean - e.lo.value_or(0);
@@ -70,9 +89,12 @@ double times_as_long(const scenario::Target& target, const qos::Estimate& e) {
   return room > 0 ? std::pow(reach / room, 2) : kMuchLonger;
 }
 
-std::string met(const Outcome& outcome, const std::string& name, double p99) {
-  const std::string noticed = "99 % of crashes within " + report::readable_time(p99);
-  if (outcome.settings == 1) return "The targets are met.";
+std::string met(const Outcome& outcome, const std::string& name, const Named& named) {
+  const std::string noticed = "99 % of crashes within " + report::readable_time(named.p99) +
+                              (named.state.empty() ? "" : " (state " + named.state + ")");
+  if (outcome.settings == 1)
+    return named.state.empty() ? "The targets are met."
+                               : "The targets are met, but in different states.";
   if (outcome.meeting == 1) {
     return "1 of " + std::to_string(outcome.settings) + " settings meets the targets: " + name +
            ". It notices " + noticed + ".";
@@ -85,7 +107,7 @@ std::string met(const Outcome& outcome, const std::string& name, double p99) {
 std::string not_met(const Judging& judging, const Outcome& outcome, const std::string& name,
                     const TargetJudged& worst) {
   const scenario::Target& target = judging.targets[worst.target];
-  const std::string asked = "\"" + target.text + "\"";
+  const std::string asked = "\"" + scenario::text_as_typed(target) + "\"";
   const bool is_alone = outcome.settings == 1;
   const std::string who = is_alone ? "The setting" : "The nearest, " + name + ",";
   const std::string none = "None of " + std::to_string(outcome.settings) + " settings ";
@@ -109,7 +131,8 @@ std::string not_met(const Judging& judging, const Outcome& outcome, const std::s
   }
   const double value = worst.measured.mean.value_or(report::kAbsent);
   return (is_alone ? "" : none + "meets the targets. ") + who + " misses " + asked + " with " +
-         (target.is_rate() ? plain_number(value) : report::readable_time(value)) +
+         (target.is_rate() ? plain_number(value * scenario::period_of(target).factor)
+                           : report::readable_time(value)) +
          ". Let flatline tune search for one that meets them.";
 }
 
@@ -117,7 +140,7 @@ std::string not_met(const Judging& judging, const Outcome& outcome, const std::s
 
 std::string to_decide(const Judging& judging, std::size_t target, const qos::Estimate& measured) {
   const std::string what = judging.simulated ? "simulate " : "take a trace ";
-  const double times = std::max(2.0, std::ceil(times_as_long(judging.targets[target], measured)));
+  const double times = std::max(2.0, std::ceil(times_as_long(judging, target, measured)));
   // No simulation narrows what the record leaves open.
   if (times >= kMuchLonger || judging.rarest_per_hour) return what + "much longer to know";
   const std::string out = what + plain_number(times) + " times as long to know";
@@ -139,7 +162,7 @@ Result<double> times_to_decide(const report::TableLots& rows, const Judging& jud
         const TargetJudged judged = judge.judge(setting, t);
         const bool can_tell = judging.missing.empty() || judging.targets[t].is_rate();
         if (judged.standing == Standing::undecided && can_tell)
-          times = std::max(times, times_as_long(judging.targets[t], judged.measured));
+          times = std::max(times, times_as_long(judging, t, judged.measured));
       }
     }
     return Result<std::monostate>(std::monostate{});
@@ -169,7 +192,7 @@ Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging
   const Named& named = *counted.named();
   const auto name = report::name_of_row(rows, named.row);
   if (!name) return name.problems();
-  outcome.sentence = outcome.meeting > 0 ? met(outcome, name.value(), named.p99)
+  outcome.sentence = outcome.meeting > 0 ? met(outcome, name.value(), named)
                                          : not_met(judging, outcome, name.value(), named.worst);
   return outcome;
 }

@@ -32,6 +32,10 @@ GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   out.cluster_rate.hi = higher_end(a.cluster_rate.hi, b.cluster_rate.hi);
   out.bytes = std::fmax(a.bytes, b.bytes);
   out.time = !b.time.has_mean() || b.time.mean > a.time.mean ? b.time : a.time;
+  out.time.hi = higher_end(a.time.hi, b.time.hi);
+  out.time_in_rate_state = std::fmax(a.time_in_rate_state, b.time_in_rate_state);
+  out.is_estimated = a.is_estimated && b.is_estimated;
+  out.counted_because = std::max(a.counted_because, b.counted_because);
   out.messages = std::fmax(a.messages, b.messages);
   out.counted = worse_of(a.counted, b.counted);
   out.apart = worse_of(a.apart, b.apart);

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 
+#include "choosing.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "fleet_words.hpp"
@@ -107,6 +108,43 @@ void add_idle_counter(const Conclusion& c, std::vector<Remark>& out) {
                      " To compare them with your detectors, add --axis fall=3 to a sweep."});
 }
 
+// Targets may judge the time in one state and the rate in another. No system acts on both.
+void add_two_states(const Conclusion& c, std::vector<Remark>& out) {
+  const auto& best = c.choice.best;
+  if (!best || !best->has_two_states || !std::isfinite(best->time_in_rate_state)) return;
+  const std::string& state = c.grid.state;
+  const bool misses = best->time_in_rate_state > time_limit(c.grid, c.asked);
+  out.push_back({Priority::essential,
+                 "The targets judge different states. In the state " + state +
+                     ", noticing a crash takes " + time_rounded_up(best->time_in_rate_state) +
+                     (misses ? ", which is over the limit" : "") +
+                     ". To judge both there, end both targets with \"of " + state + "\"."});
+}
+
+// Gives the reason if the choice is only counted, or if a counted setting might have won.
+void add_only_counted(const Conclusion& c, std::vector<Remark>& out) {
+  const Grid& grid = c.grid;
+  const auto& best = c.choice.best;
+  if (!best) return;
+  const auto because = [&](const GridPoint& point) {
+    return " only counted, because " + grid.reasons_to_count[point.counted_because] + ".";
+  };
+  if (best->counted_because != 0)
+    return out.push_back({Priority::essential, "The rate of this setting is" + because(*best)});
+  const bool is_proved = c.choice.ground == Ground::met || c.choice.ground == Ground::surely_quiet;
+  const auto might_win = [&](const GridPoint& point) {
+    const bool is_open = c.asked.limits.empty() ? !(point.rate.lo > kOnceAMonth)
+                                                : point.apart.standing == Standing::undecided;
+    return point.counted_because != 0 && is_open && (!is_proved || is_faster(point, *best));
+  };
+  const auto first = std::find_if(grid.points.begin(), grid.points.end(), might_win);
+  if (first == grid.points.end()) return;
+  const std::size_t count = count_points(grid, might_win);
+  out.push_back({Priority::important,
+                 plural(count, is_proved ? "faster setting" : "other setting") + " may do, but " +
+                     (count == 1 ? "its rate is" : "their rates are") + because(*first)});
+}
+
 std::string gray_caution(const Grid& grid) {
   return "In a gray failure a service dies while its heartbeats go on. Of " +
          readable_count(grid.gray_failures) + " in the run, no setting noticed " +
@@ -134,6 +172,8 @@ std::string average_note(const Conclusion& c) {
 std::vector<Remark> cautions_of(const Conclusion& c) {
   const Grid& grid = c.grid;
   std::vector<Remark> out;
+  add_two_states(c, out);
+  add_only_counted(c, out);
   add_left_out(c, out);
   add_counted_standing(c, out);
   add_idle_counter(c, out);

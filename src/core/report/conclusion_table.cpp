@@ -12,7 +12,7 @@ namespace {
 
 void add_setting_row(const Conclusion& c, const std::string& name, const GridPoint& point,
                      PageTable& table) {
-  std::vector<std::string> row{name, time_cell(c, point), rate_cell(c.grid, point)};
+  std::vector<std::string> row{name, time_cell(c, point), rate_cell(point)};
   if (c.asked.survives) row.push_back(c.asked.survives(point.cell));
   if (!c.input.source.replayed) row.push_back(messages_cell(point));
   if (!c.asked.limits.empty()) row.emplace_back(standing_word(point.apart.standing));
@@ -58,6 +58,10 @@ PageTable short_table(const Conclusion& c, std::size_t few) {
   table.columns = {are_few ? "setting" : "best trade-offs",
                    "noticed\n(" + std::string(time_heading(grid)) + ")",
                    situation_of(grid).worded("false alarms\nof ") + rate_unit(grid)};
+  if (has_two_states(grid)) {
+    table.columns[1] = "noticed (" + std::string(time_heading(grid)) + ")\nof " + grid.time_state;
+    table.columns[2] = situation_of(grid).worded("false alarms\nof ") + grid.state;
+  }
   if (c.asked.survives) table.columns.emplace_back("survives\npauses of");
   if (!c.input.source.replayed) table.columns.emplace_back("messages\na second");
   if (!c.asked.limits.empty()) table.columns.emplace_back("targets");

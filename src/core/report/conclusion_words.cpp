@@ -5,6 +5,7 @@
 
 #include "choosing.hpp"
 #include "conclusion_notes.hpp"
+#include "doubt_words.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
 #include "fleet_words.hpp"
@@ -31,12 +32,13 @@ class ConclusionWriter {
     } else {
       add_nothing();
     }
+    out_.doubts = doubts_said(c_);
     for (Remark& caution : cautions_of(c_)) out_.grounds.push_back(std::move(caution));
     out_.table = short_table(c_, kFewSettings);
     out_.facts = facts_of(c_);
     const Situation& situation = situation_of(grid_);
     out_.headline = situation.worded(out_.headline);
-    for (std::vector<Remark>* remarks : {&out_.answer, &out_.grounds}) {
+    for (std::vector<Remark>* remarks : {&out_.answer, &out_.grounds, &out_.doubts}) {
       for (Remark& remark : *remarks) remark.text = situation.worded(remark.text);
     }
     return std::move(out_);
@@ -123,10 +125,7 @@ class ConclusionWriter {
     constexpr double kNarrow = 1.04;
     const Estimate& time = point.time;
     if (!time.has_hi() && time.has_lo())
-      return "about " + round_time(time.mean) +
-             (std::isnan(time_limit(grid_, c_.asked))
-                  ? " (no upper bound is known)"
-                  : " (judged as measured: no upper bound is known)");
+      return "about " + round_time(time.mean) + " (no upper bound is known)";
     if (time.hi > kNarrow * time.mean)
       return "about " + round_time(time.mean) +
              (std::isinf(time.hi) ? " (too few crashes to be sure)"
@@ -136,16 +135,22 @@ class ConclusionWriter {
 
   [[nodiscard]] std::string time_of(const GridPoint& point) const { return time_cell(c_, point); }
 
+  // Begins a sentence with its state, if the time and the rate are of different ones.
+  [[nodiscard]] static std::string in_state(const GridPoint& point, const std::string& state) {
+    return point.has_two_states ? "in the state " + state + ", " : "";
+  }
+
   [[nodiscard]] std::string alarms_said(const GridPoint& point) const {
     if (!point.rate.has_mean() && !point.rate.has_hi())
       return "The run cannot tell how often it errs.";
     const std::string who = grid_.is_of_cluster ? "some healthy node of the cluster is called dead "
                             : point.is_of_pair  ? "one monitor calls a given healthy node dead "
                                                 : "a healthy node is called dead ";
-    const std::string claim = (grid_.is_of_cluster && is_fleet(c_) ? fleet_rate_said(point)
+    const std::string claim = in_state(point, grid_.state) +
+                              (grid_.is_of_cluster && is_fleet(c_) ? fleet_rate_said(point)
                                                                    : who + times_said(point.rate)) +
                               ".";
-    if (point.rate.has_mean() || grid_.is_estimated) return capitalised(claim);
+    if (point.rate.has_mean() || point.is_estimated) return capitalised(claim);
     return (point.tripped == 0 ? "No" : "Apart from " + one_offs_of(point) + ", no") +
            " false alarm was seen. That shows only that " + claim;
   }
@@ -165,7 +170,8 @@ class ConclusionWriter {
     } else if (std::isinf(best.time.mean)) {
       text += "It never notices some crashes. ";
     } else if (!is_single() || !c_.asked.limits.empty()) {
-      text += "It notices " + time_words(grid_) + " " + time_said(best) + ". ";
+      text += capitalised(in_state(best, grid_.time_state) + "it notices " + time_words(grid_) +
+                          " " + time_said(best) + ". ");
     }
     // A single setting has no table.
     if (is_single() && !has_conditions() && c_.asked.survives)
@@ -292,14 +298,15 @@ class ConclusionWriter {
   }
 
   [[nodiscard]] bool can_estimate() const {
-    return !grid_.is_estimated && !c_.input.source.replayed && c_.asked.can_estimate;
+    return !grid_.is_estimated && only_counted(grid_) == 0 && !c_.input.source.replayed &&
+           c_.asked.can_estimate;
   }
 
   [[nodiscard]] std::string to_decide(const GridPoint& best) const {
     const Limit& limit = c_.asked.limits[best.apart.limit];
     if (!limit.is_rate() && !best.time.has_mean()) return "";
     const std::string open = "Still open: " + limit_words(limit) + ". ";
-    if (limit.is_rate() && grid_.is_estimated)
+    if (limit.is_rate() && best.is_estimated)
       return open + (limit.most * kOnceAMonth < grid_.down_to
                          ? "Give --down-to a lower rate."
                          : "The limit lies within the interval: take a slower setting to be sure.");
@@ -323,7 +330,7 @@ class ConclusionWriter {
     std::string text;
     if (choice_.in_time)
       text += "Fast enough: " + name(*choice_.in_time) +
-              " (false alarms: " + rate_cell(grid_, *choice_.in_time) + "). ";
+              " (false alarms: " + rate_cell(*choice_.in_time) + "). ";
     if (choice_.quiet_enough)
       text += std::string(surely_keeps(*choice_.quiet_enough, rate_limit(grid_, c_.asked))
                               ? "Quiet enough: "

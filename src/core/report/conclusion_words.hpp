@@ -17,12 +17,14 @@ enum class Priority : std::uint8_t { essential, important, useful, page_only };
 struct Remark {
   Priority priority = Priority::essential;
   std::string text;
+  std::string command = {};  ///< Follows the text, and is not broken like a sentence.
 };
 
 struct ConclusionWords {
   std::string headline;         ///< Without a full stop.
   std::vector<Remark> answer;   ///< The figures of the choice, and the alternatives.
   std::vector<Remark> grounds;  ///< The rule of the choice, cautions and advice.
+  std::vector<Remark> doubts;   ///< What the choice rests on, and what the grid leaves open.
   /// The best trade-offs, or the choice under each condition. It has no rows for a single setting.
   PageTable table;
   std::vector<std::string> facts;  ///< "52 settings", "21 nodes"

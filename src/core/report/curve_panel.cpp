@@ -99,7 +99,7 @@ class PanelPainter {
     for (const std::string& line : label_lines(panel_.title, width_ - 2, LabelRole::title))
       scene_.labels.push_back({LabelRole::title, {1, (y += kTitleLine) - 3}, line});
     std::string name = situation_of(grid_).worded("False alarms of ") + rate_unit(grid_);
-    if (grid_.is_estimated) name += " (estimated)";
+    if (grid_.is_estimated) name += only_counted(grid_) > 0 ? " (some estimated)" : " (estimated)";
     if (panel_.detector) name += ", by " + dial().name;
     for (const std::string& line : label_lines(name, width_ - 2))
       scene_.labels.push_back({LabelRole::tick, {1, (y += kTextLine) - 1}, line});
@@ -329,9 +329,10 @@ class PanelPainter {
   }
 
   [[nodiscard]] std::string tip_of(const GridPoint& point) const {
-    const bool is_seen = point.rate.has_mean() || grid_.is_estimated;
+    const bool is_seen = point.rate.has_mean() || point.is_estimated;
     return setting_name(grid_, point) + "\nnotices " + time_words(grid_) + " " + time_cell(point) +
-           "\nerrs " + times_said(point.rate) + (is_seen ? "" : " (none seen)");
+           "\nerrs " + times_said(point.rate) + (is_seen ? "" : " (none seen)") +
+           (is_seen && point.counted_because != 0 ? ", only counted" : "");
   }
 
   void add_marks() {

@@ -217,7 +217,12 @@ std::size_t dial_of(const Grid& grid, const ShownPanel& panel) {
 std::string curves_caption(const Curves& curves) {
   const Grid& grid = *curves.grid;
   std::string out = "Each point is a setting. Lower and further left is better.";
-  if (grid.is_estimated) out += " Rates are estimated with --down-to, not counted.";
+  if (grid.is_estimated) {
+    const std::size_t counted = only_counted(grid);
+    out += " Rates are estimated with --down-to, " +
+           (counted == 0 ? "not counted."
+                         : "but only counted for " + plural(counted, "setting") + ".");
+  }
   if (curves.has_bands) out += " Bands and upright bars are 95 % intervals.";
   if (std::any_of(curves.panels.begin(), curves.panels.end(),
                   [](const ShownPanel& p) { return p.choice != nullptr; }))
@@ -235,6 +240,9 @@ std::string curves_caption(const Curves& curves) {
             : grid.state == "all"    ? "all of its monitors give it up"
                                      : state_in_words(grid.state)) +
            ".";
+  if (has_two_states(grid))
+    out += " The times are those of the state " + grid.time_state + ", and the rates those of " +
+           grid.state + ".";
   std::size_t hidden_lines = 0;
   std::vector<bool> has_condition(grid.conditions.size(), !has_panels_by_condition(grid));
   for (const ShownPanel& panel : curves.panels) {

@@ -95,6 +95,7 @@ class GridReader {
     if (on_rate == std::ssize(asked.limits)) time_state_ = rate_state_;
     if (!state.empty()) time_state_ = rate_state_ = state;
     number_in(trips_, {});
+    number_in(reasons_, {});
   }
 
   Result<std::monostate> add(const results::Table& batch) {
@@ -134,9 +135,12 @@ class GridReader {
     grid_.trips.resize(trips_.size());
     for (const auto& [names, id] : trips_) grid_.trips[id] = names;
     const std::vector<std::string>& states = grid_.table.states;
-    grid_.state = !rate_state_.empty() || states.empty()
-                      ? rate_state_
-                      : states[results::judged_state(states).value_or(0)];
+    const std::string usual =
+        states.empty() ? "" : states[results::judged_state(states).value_or(0)];
+    grid_.state = rate_state_.empty() ? usual : rate_state_;
+    grid_.time_state = time_state_.empty() ? usual : time_state_;
+    grid_.reasons_to_count.resize(reasons_.size());
+    for (const auto& [reason, id] : reasons_) grid_.reasons_to_count[id] = reason;
     take_situation();
     name_points();
     assign_roles(grid_, asked_);
@@ -186,6 +190,8 @@ class GridReader {
     point.bytes = row.of(Measure::bytes).mean;
     if (time_at) point.time = rows[*time_at].of(grid_.time_measure);
     if (rate_at) add_rate(row, point);
+    point.has_two_states = time_at && rate_at && *time_at != *rate_at;
+    if (point.has_two_states) point.time_in_rate_state = row.of(grid_.time_measure).mean;
     point.is_of_pair = (row.state == "suspected" || row.state == "dead") &&
                        std::count(states.begin(), states.end(), "first") > 0;
     grid_.mixed += tripped.is_mixed ? 1U : 0U;
@@ -211,10 +217,14 @@ class GridReader {
       point.cause = static_cast<std::uint16_t>(most - shares.begin());
       point.cause_share = static_cast<float>(*most);
     }
+    for (std::size_t c = 0; c < std::min(shares.size(), point.cause_percents.size()); ++c)
+      point.cause_percents[c] = static_cast<std::uint8_t>(std::lround(100 * shares[c]));
     const double found = row.of(Measure::gray_detected).mean;
     grid_.gray_found = std::fmax(grid_.gray_found, found);
     grid_.gray_failures = std::fmax(grid_.gray_failures, found + row.of(Measure::gray_missed).mean);
-    if (!row.estimated.empty() && !grid_.is_estimated) {
+    point.is_estimated = row.is_estimated();
+    point.counted_because = static_cast<std::uint16_t>(number_in(reasons_, row.counted_because));
+    if (point.is_estimated && !grid_.is_estimated) {
       grid_.is_estimated = true;
       grid_.down_to = rate_down_to(row.estimated);
     }
@@ -260,6 +270,7 @@ class GridReader {
   std::vector<std::map<std::string, std::uint32_t>> value_numbers_;
   std::map<std::pair<std::string, std::string>, std::uint32_t> labels_;  // with their kinds
   std::map<std::vector<std::string>, std::uint32_t> trips_;
+  std::map<std::string, std::uint32_t> reasons_;
 };
 
 }  // namespace

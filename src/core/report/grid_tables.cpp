@@ -82,10 +82,9 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
       row.front().text = grid.value_of(*point, dial).said;
       const bool is_met =
           has_targets && point->counted.standing == Standing::met && !point->always_suspects;
-      row[l + 1] = {
-          rate_cell(grid, *point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
-          time_cell(conclusion, *point), is_met ? "met" : heat_of(*point), point == panel.choice,
-          "errs " + times_said(point->rate)};
+      row[l + 1] = {rate_cell(*point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
+                    time_cell(conclusion, *point), is_met ? "met" : heat_of(*point),
+                    point == panel.choice, "errs " + times_said(point->rate)};
     }
   }
   return table;

@@ -38,6 +38,7 @@ std::string crashes_within(Measure measure) {
 std::string limit_words(const Limit& limit) {
   const std::string state = limit.state.empty() ? "" : " (state " + limit.state + ")";
   if (!limit.is_rate()) return crashes_within(limit.measure) + " " + exact_time(limit.most) + state;
+  if (!limit.said.empty()) return "a false alarm at most " + limit.said + state;
   const bool of_cluster = limit.measure == Measure::alarms_of_cluster;
   return "a false alarm at most " +
          limit_said(limit.most * (of_cluster ? kOnceAWeek : kOnceAMonth)) +
@@ -58,8 +59,19 @@ std::string time_cell(const GridPoint& point) {
   return point.time.has_mean() ? time_rounded_up(point.time.mean) : "unknown";
 }
 
-std::string rate_cell(const Grid& grid, const GridPoint& point) {
-  if (!point.rate.has_mean() && point.rate.has_hi() && !grid.is_estimated) return "none seen";
+std::size_t only_counted(const Grid& grid) {
+  return static_cast<std::size_t>(
+      std::count_if(grid.points.begin(), grid.points.end(),
+                    [](const GridPoint& point) { return point.counted_because != 0; }));
+}
+
+bool has_two_states(const Grid& grid) {
+  return std::any_of(grid.points.begin(), grid.points.end(),
+                     [](const GridPoint& point) { return point.has_two_states; });
+}
+
+std::string rate_cell(const GridPoint& point) {
+  if (!point.rate.has_mean() && point.rate.has_hi() && !point.is_estimated) return "none seen";
   return count_said(point.rate);
 }
 

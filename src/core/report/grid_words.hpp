@@ -15,7 +15,11 @@ std::string rate_unit(const Grid& grid);
 /// For a table: "5.1 s", "never", "unknown".
 std::string time_cell(const GridPoint& point);
 /// For a table: "6 a year", "none seen".
-std::string rate_cell(const Grid& grid, const GridPoint& point);
+std::string rate_cell(const GridPoint& point);
+/// The number of settings for which the estimate cannot vouch.
+std::size_t only_counted(const Grid& grid);
+/// Whether the time and the rate of some setting are those of different states.
+bool has_two_states(const Grid& grid);
 /// Messages per second, with two digits.
 std::string messages_cell(const GridPoint& point);
 /// "99 % of crashes"

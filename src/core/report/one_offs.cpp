@@ -99,7 +99,7 @@ double OneOffAlarms::bound_without(const Row& row) const {
 }
 
 Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes) const {
-  if (!row.estimated.empty()) return {trips_in(row.tripped_by)};
+  if (row.is_estimated()) return {trips_in(row.tripped_by)};
   Tripped out;
   if (source_->one_offs.empty()) return out;
   if (!(row.mistakes() > 0)) {

@@ -48,6 +48,10 @@ std::string report_header(const Source& source, const ConclusionWords& words,
            paragraphs({words.answer.begin() + 1, words.answer.end()}, "next", false);
   }
   out += paragraphs(words.grounds, "grounds", false);
+  for (const Remark& doubt : words.doubts) {
+    out += "<p class=\"grounds closing\">" + escaped(doubt.text) +
+           (doubt.command.empty() ? "" : " " + element("code", doubt.command)) + "</p>\n";
+  }
   std::string warning;
   if (!source.complete)
     warning = "These results are incomplete: the run has not finished, and rows are missing. ";
@@ -220,6 +224,7 @@ ReportPage page_of(const Report& report) {
       curves_chart(curves, "latency_mistakes.svg", situation.worded(kCurvesHeading)));
   std::string body =
       report_header(source, words, frame.title) + curves_html(curves, page.charts.back());
+  if (!conclusion.doubts.margins.empty()) body += shown({margins_chart(conclusion)});
   if (settings.tables.empty() || !conclusion.by_condition.empty())
     body += short_table_html(short_table(conclusion, kListedSettings),
                              !conclusion.by_condition.empty());

@@ -44,6 +44,9 @@ Chart curves_chart(const Curves& curves, const std::string& file, const std::str
 /// What makes the false alarms of some settings, as bars.
 Chart causes_chart(const Grid& grid, const std::vector<CausesOf>& settings);
 
+/// REQUIRES: the conclusion has margins.
+Chart margins_chart(const Conclusion& conclusion);
+
 Chart episode_chart(const Episode& episode, const Situation& situation);
 
 /// What was done about nodes that were held dead, of the events in timeline.csv: how many there

@@ -40,7 +40,9 @@ Result<WrittenPage> write_page_files(const std::string& folder,
   const auto written = results::OwnFiles(folder, "report").replace(files);
   if (!written) return written.problems();
   const std::vector<std::string>& paths = written.value().paths;
-  return WrittenPage{paths.back(), {paths.begin(), paths.end() - 1}, written.value()};
+  std::vector<std::string> charts = paths;
+  std::erase_if(charts, [](const std::string& path) { return !path.ends_with(".svg"); });
+  return WrittenPage{paths.back(), std::move(charts), written.value()};
 }
 
 }  // namespace flatline::report

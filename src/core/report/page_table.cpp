@@ -105,6 +105,10 @@ std::string note_of(const Report& report, std::size_t shown) {
                                : " A false alarm is a suspicion of a node that was up.";
   if (report.conclusion.grid.is_estimated)
     out += " Rates and causes are estimated; \"seen\" counts the false alarms of the ordinary run.";
+  if (report.conclusion.grid.is_estimated &&
+      any([](const Row& row) { return !row.counted_because.empty(); }))
+    out +=
+        " Some rates are only counted; the column \"estimated\" of cells.csv says which, and why.";
   if (any([](const Row& row) { return row.assumed; }))
     out += " \"assumed\": the record behind this scenario is too short to know so rare a rate.";
   if (const std::size_t all = report.conclusion.grid.rows; shown < all) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "conclusion_json.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/results/store.hpp"
 #include "one_offs.hpp"
@@ -137,7 +138,9 @@ Result<WrittenPage> write_report(const std::string& folder, const Conclusion& co
   if (const auto done = read_details(folder, report); !done) return done.problems();
   if (const auto done = read_later_states(report); !done) return done.problems();
   const ReportPage page = page_of(report);
-  return write_page_files(folder, files_of_page(page.html, page.charts));
+  std::vector<results::OwnFile> files = files_of_page(page.html, page.charts);
+  files.insert(files.begin(), {kConclusionFile, conclusion_json(conclusion), true});
+  return write_page_files(folder, files);
 }
 
 Result<WrittenPage> write_report(const std::string& folder) {

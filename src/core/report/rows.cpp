@@ -234,6 +234,10 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
   row.has_record = !text_at(more.evidence).empty();
   row.assumed = text_at(more.evidence) == "assumed";
   row.estimated = text_at(more.estimated);
+  if (const std::size_t mark = row.estimated.find(kCountedBecause); mark != std::string::npos) {
+    row.counted_because = row.estimated.substr(mark + kCountedBecause.size());
+    row.estimated.resize(mark);
+  }
   row.tripped_by = text_at(more.tripped_by);
   return row;
 }
@@ -272,7 +276,7 @@ qos::Estimate Row::measured(Measure m) const {
 }
 
 std::vector<double> Row::cause_shares() const {
-  std::vector<double> out = estimated.empty() ? causes : shares;
+  std::vector<double> out = is_estimated() ? shares : causes;
   double all = 0;
   for (double& part : out) {
     if (!(part > 0)) part = 0;
@@ -350,7 +354,7 @@ std::string name_of(const Rows& rows, const Row& row) {
 }
 
 std::string rate_text(const Row& row, const Estimate& rate) {
-  return (row.estimated.empty() ? readable_rate(rate, row.mistakes()) : readable_number(rate)) +
+  return (row.is_estimated() ? readable_number(rate) : readable_rate(rate, row.mistakes())) +
          (row.assumed ? " assumed" : "");
 }
 

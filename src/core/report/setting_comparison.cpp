@@ -29,11 +29,11 @@ std::string share_of_messages(double share) {
 }
 
 // "errs less (3 a year)", or "seems to err less" if the confidence intervals overlap.
-std::string errs_said(const Grid& grid, const GridPoint& next, const GridPoint& best) {
+std::string errs_said(const GridPoint& next, const GridPoint& best) {
   const bool is_less = is_quieter(next, best);
   const bool is_sure = is_less ? next.rate.hi < best.rate.lo : next.rate.lo > best.rate.hi;
   return std::string(is_sure ? "errs " : "seems to err ") + (is_less ? "less (" : "more (") +
-         rate_cell(grid, next) + ")";
+         rate_cell(next) + ")";
 }
 
 }  // namespace
@@ -47,7 +47,7 @@ std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
     prices.push_back(std::isfinite(next.time.mean) ? "takes " + time : "may never notice a crash");
   if (std::isfinite(measured_rate(next)) && std::isfinite(measured_rate(best)) &&
       (is_quieter(next, best) || is_quieter(best, next)))
-    (is_quieter(next, best) ? gains : prices).push_back(errs_said(conclusion.grid, next, best));
+    (is_quieter(next, best) ? gains : prices).push_back(errs_said(next, best));
   if (best.messages > 0 && (is_cheaper(next, best) || is_cheaper(best, next)))
     (is_cheaper(next, best) ? gains : prices)
         .push_back("needs " + share_of_messages(next.messages / best.messages));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "conclusion_words.hpp"
+#include "flatline/base/layout.hpp"
 #include "flatline/base/words.hpp"
 #include "table_fitting.hpp"
 
@@ -10,7 +11,7 @@ namespace flatline::report {
 namespace {
 
 constexpr std::size_t kSummaryLines = 20, kSummaryWidth = 80;
-constexpr std::size_t kUsualRows = 5;
+constexpr std::size_t kUsualRows = 5, kRowsBesideDoubts = 3;
 
 std::string summary_lines(const std::string& text, std::size_t width) {
   std::string out;
@@ -22,6 +23,15 @@ std::string laid_out(const ConclusionWords& words, std::size_t width) {
   std::string out = summary_lines(words.headline + ".", width), below;
   for (const Remark& remark : words.answer) out += summary_lines(remark.text, width);
   for (const Remark& remark : words.grounds) below += summary_lines(remark.text, width);
+  for (const Remark& remark : words.doubts) {
+    const std::string line = remark.text + (remark.command.empty() ? "" : " " + remark.command);
+    if (remark.command.empty() || layout::width_of(line) <= width) {
+      below += summary_lines(line, width);
+    } else {
+      below +=
+          summary_lines(remark.text, width) + layout::command(printable(remark.command), width, 2);
+    }
+  }
   const std::string table =
       words.table.rows.empty() ? "" : fitted_table(words.table, TableKind::summary, width);
   return out + (table.empty() ? "" : "\n" + table) + (below.empty() ? "" : "\n" + below);
@@ -47,7 +57,7 @@ bool drop_row(const Conclusion& conclusion, PageTable& table, std::size_t keep) 
 }
 
 bool drop_remark(ConclusionWords& words, Priority priority) {
-  for (std::vector<Remark>* remarks : {&words.grounds, &words.answer}) {
+  for (std::vector<Remark>* remarks : {&words.grounds, &words.answer, &words.doubts}) {
     const auto last = std::find_if(remarks->rbegin(), remarks->rend(), [&](const Remark& remark) {
       return remark.priority == priority;
     });
@@ -74,8 +84,9 @@ std::string summary_text(const Conclusion& conclusion, std::size_t width) {
     const std::string text = laid_out(words, std::max(width, kSummaryWidth));
     return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) <= kSummaryLines;
   };
+  const std::size_t usual_rows = words.doubts.empty() ? kUsualRows : kRowsBesideDoubts;
   while (!fits() &&
-         (drop_row(conclusion, words.table, kUsualRows) || drop_remark(words, Priority::useful) ||
+         (drop_row(conclusion, words.table, usual_rows) || drop_remark(words, Priority::useful) ||
           drop_row(conclusion, words.table, 0) || drop_remark(words, Priority::important))) {
   }
   return laid_out(words, width);

@@ -28,6 +28,7 @@ struct Shape {
   bool has_together = false;  // states that several monitors of a node have together
   bool has_trips = false;     // by faults that the estimated rates leave out
   std::string estimated;      // "down to 1/year"
+  std::size_t counted = 0;    // rows for which the estimate cannot vouch
   std::set<std::string> states;
   Situation situation;
 };
@@ -131,7 +132,8 @@ class Sample {
     shape_.states.insert(row.state);
     shape_.has_assumed = shape_.has_assumed || row.assumed;
     shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();
-    if (!row.estimated.empty()) shape_.estimated = row.estimated;
+    if (row.is_estimated()) shape_.estimated = row.estimated;
+    shape_.counted += row.counted_because.empty() ? 0U : 1U;
     shape_.is_judged = shape_.is_judged || !row.targets.empty();
     // How many nodes, or pairs, are up and watched at once.
     const double watched = row.of(Measure::alarms_of_cluster).hi /
@@ -249,6 +251,9 @@ Result<Situation> print_rows_of(const std::string& scenario, const TableLots& lo
   }
   if (done && !shape.value().estimated.empty())
     print("Rates are estimated " + printable(shape.value().estimated) +
+          (shape.value().counted > 0
+               ? ", but only counted in " + plural(shape.value().counted, "row")
+               : "") +
           "; \"seen\" counts the ordinary run.\n");
   if (!done) return done.problems();
   return shape.value().situation;

@@ -109,6 +109,10 @@ TEST_CASE("a detection time is known as well as the histogram that it is read of
   CHECK(standing_of(target, {29.9, 29.0, 30.1}, {}) == Standing::undecided);
   CHECK(standing_of(target, {30 * (1 + 1e-12), {}, {}}, {}) == Standing::met);
   CHECK(standing_of(target, {INFINITY, {}, {}}, {}) == Standing::missed);
+  CHECK(standing_of(target, {20, 19.9, {}}, {}) == Standing::undecided);
+  const auto longest = scenario::parse_within("max:30s").value();
+  CHECK(standing_of(longest, {30, {}, {}}, {}) == Standing::met);
+  CHECK(standing_of(longest, {30.001, {}, {}}, {}) == Standing::missed);
 }
 
 TEST_CASE("each row is judged by the targets on its state, in whatever lots it comes") {

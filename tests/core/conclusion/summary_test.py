@@ -5,15 +5,16 @@ import json
 
 from program import ProgramTest, flowing, main, small
 
-GRID = small(down_to="1/year", sweep={"interval": ["500ms", "1s"], "timeout": ["2s", "3s", "5s", "8s"]})
+GRID = small(link={"delay": "20ms", "loss": 0.02}, down_to="1/year",
+             sweep={"interval": ["500ms", "1s"], "timeout": ["2s", "3s", "5s", "8s"]})
 TARGETS = ("--within", "4s", "--at-most", "1/month")
 
 
 class Summary(ProgramTest):
     def test_a_terminal_gets_one_screen_and_the_page(self):
         self.write("s.json", GRID)
-        for command in ("sweep", "run"):
-            code, lines = self.on_terminal(command, "s.json", "--out", command, "--set", "timeout=3s")
+        for command, *options in (("sweep",), ("run", "--set", "timeout=3s")):
+            code, lines = self.on_terminal(command, "s.json", "--out", command, *options)
             self.assertEqual(code, 0, lines)
             self.assertLessEqual(len(lines), 22, lines)
             self.assertLessEqual(max(map(len, lines)), 80, lines)

@@ -41,7 +41,8 @@ class GivenTables(Concluding):
             row = {"cell": len(rows), "kind": kind, "label": kind, "state": "suspected", "interval_s": interval,
                    "fixed_timeout.timeout_s": dial if kind == "fixed_timeout" else None,
                    "phi_normal.threshold": dial if kind == "phi_normal" else None,
-                   "detection_time_mean_s": 0.9 * time, P99: time, "mistakes": 0, "messages_per_s": 10 / interval}
+                   "detection_time_mean_s": 0.9 * time, P99: time, P99 + "_lo": time, P99 + "_hi": time,
+                   "mistakes": 0, "messages_per_s": 10 / interval}
             for end, value in zip(("", "_lo", "_hi"), monthly):
                 row[MONTHLY + end] = value
                 row["mistake_rate_per_hour" + end] = value and value / 720
@@ -139,10 +140,36 @@ class GivenTables(Concluding):
         self.table((0.5, 2.33, 2.33, (None, None, 900)), (1, 2.37, 2.37, (None, None, 900)))
         self.assertRegex(self.summary("r"), "^Nearly the fastest without a false alarm: timeout 2.37 s.* within 3 %")
 
-    def test_a_time_without_an_upper_bound_says_how_it_was_judged(self):
+    def test_a_time_without_an_upper_bound_is_not_met(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), **{P99 + "_lo": 4.9, P99 + "_hi": None})
         self.assertRegex(self.summary("r", "--within", "6s"),
-                         r"^The setting meets .* about 5 s \(judged as measured: no upper bound is known\)")
+                         r"^The setting is not proved .* about 5 s \(no upper bound is known\).* Simulate 10 times")
+
+    def test_a_limit_keeps_the_unit_that_was_typed(self):
+        self.usual()
+        for typed, said in (("1/1000h", "once in 1000 hours"), ("3/90d", "3 times in 90 days"),
+                            ("5000/day per cluster", "5,000 times a day in the cluster"), ("2/year", "twice a year")):
+            self.assertIn(f"a false alarm at most {said}.", self.summary("r", "--at-most", typed))
+
+    def test_the_edge_of_the_grid_and_a_far_neighbour_are_named(self):
+        quiet, noisy = (0.1, 0.06, 0.15), (40, 30, 50)
+        self.table((1, 20, 20, quiet), (1, 30, 30, quiet))
+        self.assertIn("Timeout 20 s lies at the edge of the grid. A shorter one", self.summary("r"))
+        self.table((1, 20, 20, (90, 80, 99)), (1, 30, 30, noisy))
+        self.assertIn("Timeout 30 s lies at the edge of the grid. A longer one", self.summary("r"))
+        self.table((1, 3.5, 3.5, noisy), (1, 20, 20, quiet))
+        self.assertIn("The grid jumps from timeout 3.5 s to 20 s.", self.summary("r"))
+        self.table((1, 19, 19, noisy), (1, 20, 20, quiet))
+        self.assertNotIn("grid", self.summary("r"))
+
+    def test_a_counted_row_is_not_called_estimated(self):
+        self.table((1, 5, 5, (None, None, 20)), (1, 9, 9, (None, None, 20)),
+                   estimated="short of 1/year; counted, because the moon is full")
+        text = self.summary("r", "--at-most", "1/month")
+        self.assertIn("The rate of this setting is only counted, because the moon is full.", text)
+        self.assertIn("No false alarm was seen.", text)
+        self.assertNotIn("--down-to", text)
+        self.assertNotRegex((self.folder / "r/report.html").read_text(encoding="utf-8"), r"are estimated|\(estimated")
 
     def test_the_next_best_gains_something_if_any_setting_does(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 5, 5, (0.5, 0.4, 0.7)), (0.5, 9, 9, (0.1, 0.06, 0.15)))

@@ -1,0 +1,88 @@
+#include "conclusion/doubts.hpp"
+
+#include <algorithm>
+
+#include "conclusion/examples.hpp"
+#include "conclusion/margins.hpp"
+#include "conclusion/tune_command.hpp"
+#include "conclusion/worsening.hpp"
+#include "flatline/base/evenly.hpp"
+
+namespace flatline::study {
+namespace {
+
+// Each trial of a margin simulates every condition.
+constexpr std::size_t kMostConditions = 4;
+
+// The worlds of the chosen setting, each with that setting as its only cell. Of many conditions
+// only some are taken. Empty if the plan lacks one of the cells.
+std::vector<sweep::World> worlds_of_choice(const report::Conclusion& c, const sweep::Plan& plan) {
+  std::vector<std::size_t> cells;
+  for (const report::GridPoint& point : c.grid.points) {
+    if (report::is_same_setting(c.grid, point, *c.choice.best))
+      cells.push_back(static_cast<std::size_t>(point.cell));
+  }
+  std::vector<sweep::World> worlds;
+  for (const std::size_t i : evenly(cells.size(), kMostConditions)) {
+    const auto outline = std::find_if(
+        plan.worlds.begin(), plan.worlds.end(),
+        [&](const sweep::WorldOutline& one) { return cells[i] < one.first_cell + one.cells; });
+    if (outline == plan.worlds.end()) return {};
+    sweep::World& world =
+        worlds.emplace_back(plan.world(static_cast<std::size_t>(outline - plan.worlds.begin())));
+    world.cells = {world.cells[cells[i] - world.first_cell]};
+  }
+  return worlds;
+}
+
+// A trouble that an axis varies is no longer an example.
+void add_examples(const std::vector<sweep::World>& worlds, report::Doubts& doubts) {
+  doubts.examples = examples_in(worlds.front().scenario);
+  for (std::size_t w = 1; w < worlds.size(); ++w) {
+    const std::vector<std::string> own = examples_in(worlds[w].scenario);
+    std::erase_if(doubts.examples, [&](const std::string& name) {
+      return std::count(own.begin(), own.end(), name) == 0;
+    });
+  }
+  constexpr std::size_t kAllExamples = 3;
+  const std::vector<Worsening> all = worsenings_of(worlds.front().scenario);
+  const auto is_example = [&](const Worsening& one) {
+    return one.aspect != report::Margin::Aspect::rate ||
+           std::count(doubts.examples.begin(), doubts.examples.end(), one.trouble) > 0;
+  };
+  doubts.has_only_examples =
+      doubts.examples.size() == kAllExamples && std::all_of(all.begin(), all.end(), is_example);
+}
+
+}  // namespace
+
+report::Doubts doubts_of(const std::string& folder, const report::Conclusion& c,
+                         const sweep::Plan& plan, const Judging& judging, const Effort& effort) {
+  report::Doubts doubts;
+  const report::Source& source = c.input.source;
+  if (source.replayed || !c.choice.best) return doubts;
+  Judging asked = judging;
+  // Without targets, the choice is the fastest setting that keeps this limit.
+  if (asked.targets.empty()) asked.targets = given_targets({}, {"1/month"});
+  const auto dial = c.grid.detectors[c.choice.best->detector].dial;
+  if (dial) {
+    const report::Parameter& parameter = c.grid.table.parameters[*dial];
+    doubts.tune_command =
+        tune_command(source.command, folder, parameter.name == "wait" ? "timeout" : parameter.name,
+                     asked.targets);
+  }
+  std::vector<sweep::World> worlds = worlds_of_choice(c, plan);
+  if (worlds.empty()) return doubts;
+  add_examples(worlds, doubts);
+  const bool is_proved = c.choice.ground == report::Ground::met ||
+                         (c.choice.ground == report::Ground::surely_quiet && c.choice.settings > 1);
+  // A trial of members that act on their verdicts costs as much as their whole row did.
+  const auto has_team = [](const sweep::World& world) { return world.scenario.team != nullptr; };
+  if (is_proved && source.complete && !source.earlier &&
+      c.grid.conditions.size() <= kMostConditions &&
+      std::none_of(worlds.begin(), worlds.end(), has_team))
+    doubts.margins = margins_of(c, std::move(worlds), asked, effort);
+  return doubts;
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,125 @@
+#include "conclusion/margin_search.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <optional>
+#include <vector>
+
+#include "flatline/base/portable.hpp"
+
+namespace flatline::study {
+namespace {
+
+// About 10 % apart, because the noise of an estimate allows no finer answer.
+constexpr std::array kFactors{1.0, 1.05, 1.1, 1.2, 1.3, 1.4, 1.5,           1.6, 1.8,
+                              2.0, 2.2,  2.5, 2.7, 3.0, 3.3, 3.6,           4.0, 4.5,
+                              5.0, 5.5,  6.0, 7.0, 8.0, 9.0, kLargestFactor};
+
+// The trouble's part of the load at one factor, and its shape there.
+struct Anchor {
+  double shape = 0, own = 0;
+};
+
+// Expects the load from what is known so far.
+class Forecast {
+ public:
+  explicit Forecast(const Growth& growth) : growth_(growth) {
+    add(1, growth.of_others + growth.own);
+  }
+
+  void add(double factor, double load) {
+    constexpr double kAboveNoise = 0.15;  // of the others' load
+    const Anchor anchor{growth_.shape(factor), load - growth_.of_others};
+    const double least = factor > 1 ? kAboveNoise * growth_.of_others : 0;
+    if (anchor.shape > 0 && anchor.own > least) anchors_.push_back(anchor);
+  }
+
+  // The last step that should hold.
+  [[nodiscard]] std::size_t last_step() const {
+    std::size_t step = 0;
+    while (step + 1 < kFactors.size() && growth_.of_others + own_at(kFactors[step + 1]) <= 1)
+      ++step;
+    return step;
+  }
+
+ private:
+  // A power of the shape, through the last two anchors.
+  [[nodiscard]] double own_at(double factor) const {
+    const double shape = growth_.shape(factor);
+    if (anchors_.empty() || shape <= 0) return shape;
+    const Anchor& last = anchors_.back();
+    double power = 1;
+    if (anchors_.size() > 1 && anchors_.end()[-2].shape != last.shape) {
+      const Anchor& before = anchors_.end()[-2];
+      power = std::clamp(
+          portable::log(last.own / before.own) / portable::log(last.shape / before.shape), 0.3,
+          5.0);
+    }
+    return last.own * portable::exp(power * portable::log(shape / last.shape));
+  }
+
+  const Growth& growth_;
+  std::vector<Anchor> anchors_;
+};
+
+// The middle step. After a failure at the largest factor, a wide one may end the search at once.
+std::size_t step_between(std::size_t holds, std::size_t fails) {
+  if (fails + 1 < kFactors.size()) return (holds + fails) / 2;
+  const auto wide = std::upper_bound(kFactors.begin(), kFactors.end(), kWideFactor) + 1;
+  return static_cast<std::size_t>(wide - kFactors.begin());
+}
+
+}  // namespace
+
+double guessed_factor(const Growth& growth) {
+  return kFactors[Forecast(growth).last_step()];
+}
+
+void search_margin(const Growth& growth, const std::function<Probed(double)>& probe,
+                   report::Margin& margin) {
+  using End = report::Margin::End;
+  // A trial whose load is this near to the limit lets the forecast place the last step.
+  constexpr double kNearBelow = 0.85, kNearAbove = 1.25;
+  constexpr int kGuidedTrials = 3;
+  Forecast forecast(growth);
+  std::size_t holds = 0, fails = kFactors.size();
+  bool is_guided = true, is_found = true;
+  for (int trial = 0; holds + 1 < fails; ++trial) {
+    const std::size_t guess = forecast.last_step();
+    // A forecast that a trial has refuted tells nothing.
+    const bool follows = is_guided && trial < kGuidedTrials && guess >= holds && guess < fails;
+    // Bisection takes many trials, which a wide margin is not worth.
+    if (!follows && kFactors[holds] >= kWideFactor) {
+      is_found = false;
+      break;
+    }
+    const std::size_t step = follows ? std::max(guess, holds + 1) : step_between(holds, fails);
+    const Probed found = probe(kFactors[step]);
+    // Such a trial has cost the most. Only the first is followed by a smaller factor.
+    if (found.outcome == Probed::Outcome::unknown && trial > 0) {
+      is_found = false;
+      break;
+    }
+    const bool has_held = found.outcome == Probed::Outcome::holds;
+    (has_held ? holds : fails) = step;
+    if (!has_held) is_found = found.outcome == Probed::Outcome::fails;
+    // Without a load, or where the detection time fails, only bisection helps.
+    is_guided = is_guided && (has_held ? found.load <= 1 : found.load > 1);
+    if (!is_guided) continue;
+    forecast.add(kFactors[step], found.load);
+    const std::size_t last = forecast.last_step();
+    if (has_held && found.load >= kNearBelow && last == step && step + 1 < kFactors.size()) {
+      is_found = true;
+      break;
+    }
+    if (!has_held && found.load <= kNearAbove && last < step && last + 2 >= step) {
+      holds = std::max(holds, last);
+      break;
+    }
+  }
+  margin.factor = kFactors[holds];
+  margin.end = holds + 1 == kFactors.size() ? End::beyond : is_found ? End::found : End::unknown;
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,43 @@
+#pragma once
+// Finds how much worse a trouble may be with few trials, because each takes a simulation.
+
+#include <cstdint>
+#include <functional>
+
+#include "flatline/report/conclusion.hpp"
+
+namespace flatline::study {
+
+inline constexpr double kLargestFactor = 10;
+/// From this factor on a margin is wide, and its exact value is worth little work.
+inline constexpr double kWideFactor = 4;
+
+/// What the chosen setting does in a worse world.
+struct Probed {
+  enum class Outcome : std::uint8_t {
+    holds,
+    fails,
+    impossible,  ///< No scenario can say so much of this trouble. Less may do.
+    unknown      ///< It takes too long to find out.
+  };
+  Outcome outcome = Outcome::unknown;
+  /// The upper bound of the false alarms over what is allowed. NaN if it does not tell.
+  double load = report::kAbsent;
+};
+
+/// A guess at how the load grows. It only steers the search.
+struct Growth {
+  double of_others = 0;  ///< The load that does not come from this trouble.
+  double own = 0;        ///< The trouble's part of the load as it is now; 0 if too small to tell.
+  /// The trouble's part at a factor, or a multiple of that if `own` is above 0.
+  std::function<double(double factor)> shape;
+};
+
+/// The largest round factor at which `growth` expects the choice to hold.
+double guessed_factor(const Growth& growth);
+
+/// Fills in the factor and the end of a margin.
+void search_margin(const Growth& growth, const std::function<Probed(double factor)>& probe,
+                   report::Margin& margin);
+
+}  // namespace flatline::study

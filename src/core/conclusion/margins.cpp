@@ -1,0 +1,217 @@
+#include "conclusion/margins.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <future>
+#include <tuple>
+#include <utility>
+
+#include "conclusion/prober.hpp"
+#include "flatline/base/portable.hpp"
+#include "flatline/random/kept_laws.hpp"
+#include "flatline/report/rates.hpp"
+#include "sim/duration_statistics.hpp"
+
+namespace flatline::study {
+namespace {
+
+using report::Margin;
+
+// A smaller share is too noisy to give a margin without a trial.
+constexpr double kSureShare = 0.3;
+
+// The upper bound of the choice's false alarms over their limit; NaN if there is no limit.
+double load_of(const report::GridPoint& best, const Judging& judging) {
+  double load = report::kAbsent;
+  for (const scenario::Target& target : judging.targets) {
+    if (!target.is_rate()) continue;
+    const double of_cluster = best.cluster_rate.hi;
+    load = std::fmax(load, target.of_cluster()
+                               ? of_cluster / report::kOnceAWeek / target.most
+                               : of_cluster / best.watched / report::kOnceAMonth / target.most);
+  }
+  return load;
+}
+
+double spread_of(const report::GridPoint& best) {
+  return best.is_estimated && best.rate.has_mean() ? best.rate.hi / best.rate.mean : 1;
+}
+
+std::vector<Worsening> worsenings_in(const std::vector<sweep::World>& worlds) {
+  std::vector<Worsening> out;
+  for (const sweep::World& world : worlds) {
+    for (const Worsening& one : worsenings_of(world.scenario)) {
+      const auto is_it = [&](const Worsening& other) { return other.is(one); };
+      if (std::none_of(out.begin(), out.end(), is_it)) out.push_back(one);
+    }
+  }
+  return out;
+}
+
+// Runs each job once, on at most `threads` threads.
+void run_jobs(const std::vector<std::function<void()>>& jobs, unsigned threads) {
+  std::atomic<std::size_t> next = 0;
+  const auto work = [&] {
+    for (std::size_t job = next++; job < jobs.size(); job = next++) jobs[job]();
+  };
+  std::vector<std::future<void>> others;
+  for (std::size_t i = 1; i < std::min<std::size_t>(threads, jobs.size()); ++i)
+    others.push_back(std::async(std::launch::async, work));
+  work();
+  for (std::future<void>& other : others) other.get();
+}
+
+class MarginFinder {
+ public:
+  MarginFinder(const report::Conclusion& c, std::vector<sweep::World> worlds,
+               const Judging& judging, const Effort& effort)
+      : grid_(c.grid),
+        best_(*c.choice.best),
+        all_(worsenings_in(worlds)),
+        interval_s_(worlds.front().scenario.push.interval.seconds()),
+        silence_s_(std::max(best_.time.mean / 2, best_.time.mean - interval_s_ / 2)),
+        load_(load_of(best_, judging)),
+        prober_(std::move(worlds), judging, load_, spread_of(best_), effort.stop),
+        threads_(effort.jobs) {}
+
+  std::vector<Margin> find() {
+    std::vector<std::function<void()>> jobs;
+    std::vector<std::size_t> slight;
+    for (std::size_t i = 0; i < all_.size(); ++i) {
+      margins_.push_back({all_[i].trouble, all_[i].aspect});
+      const double guess = guessed_factor(growth_of(all_[i]));
+      if (follows_from_share(all_[i])) {
+        margins_[i].factor = guess;
+        margins_[i].end = guess < kLargestFactor ? Margin::End::found : Margin::End::beyond;
+      } else if (guess == kLargestFactor && !is_silence_length(all_[i])) {
+        slight.push_back(i);
+      } else {
+        jobs.emplace_back([this, i] { search(i); });
+      }
+    }
+    if (!slight.empty()) jobs.insert(jobs.begin(), [&] { try_together(slight); });
+    run_jobs(jobs, threads_);
+    std::stable_sort(margins_.begin(), margins_.end(), [](const Margin& a, const Margin& b) {
+      return std::tuple(a.end == Margin::End::unknown, a.factor) <
+             std::tuple(b.end == Margin::End::unknown, b.factor);
+    });
+    return std::move(margins_);
+  }
+
+ private:
+  static bool is_silence_length(const Worsening& one) {
+    return one.aspect == Margin::Aspect::length && one.silence;
+  }
+
+  [[nodiscard]] bool needs_one_monitor() const {
+    return grid_.state != "majority" && grid_.state != "all";
+  }
+
+  [[nodiscard]] double share_of(const std::vector<qos::Cause>& causes) const {
+    double share = 0;
+    for (std::size_t c = 0; c < std::min(grid_.table.causes.size(), qos::kCauses); ++c) {
+      const auto is_it = [&](qos::Cause cause) { return name_of(cause) == grid_.table.causes[c]; };
+      if (std::any_of(causes.begin(), causes.end(), is_it))
+        share += best_.cause_percents[c] / 100.0;
+    }
+    return share;
+  }
+
+  // The other troubles with which it shares a cause.
+  template <typename Wanted>
+  [[nodiscard]] bool shares_cause(const Worsening& one, Wanted wanted) const {
+    return std::any_of(all_.begin(), all_.end(), [&](const Worsening& other) {
+      return other.trouble != one.trouble && other.causes == one.causes && wanted(other);
+    });
+  }
+
+  // The load of the occurrences that are long enough by themselves, if each is `factor` times as
+  // long.
+  [[nodiscard]] double of_long_ones(const Worsening& one, double factor) const {
+    const double monthly = best_.cluster_rate.hi / best_.watched / report::kOnceAMonth;
+    return one.monthly * sim::DurationStatistics(*one.silence).longer(silence_s_ / factor) * load_ /
+           prober_.ceiling() / monthly;
+  }
+
+  [[nodiscard]] Growth growth_of(const Worsening& one) const {
+    const auto nothing = [](double) { return 0.0; };
+    if (!(load_ > 0)) return {0, 0, nothing};
+    const double load = load_ / prober_.ceiling();
+    // Beside bursts, steady loss seldom matters.
+    const bool is_minor = !one.silence && shares_cause(one, [](const Worsening& other) {
+      return other.silence.has_value();
+    });
+    const double share = is_minor ? 0 : share_of(one.causes);
+    Growth growth{load * (1 - share), load * share, nothing};
+    // Where several monitors have to agree, occurrences have to meet.
+    const auto meeting = [this](double factor) { return needs_one_monitor() ? 1 : factor; };
+    if (is_silence_length(one)) {
+      growth.shape = [=, this, &one](double factor) {
+        return of_long_ones(one, factor) * meeting(factor);
+      };
+    } else if (share > 0 && one.aspect == Margin::Aspect::rate) {
+      growth.shape = [=](double factor) { return factor * meeting(factor); };
+    } else if (share > 0) {
+      // Loss and delay have to strike every heartbeat of a silence.
+      const double in_a_row = std::clamp(silence_s_ / interval_s_, 1.0, 20.0);
+      growth.shape = [=](double factor) { return portable::exp(in_a_row * portable::log(factor)); };
+    }
+    return growth;
+  }
+
+  // False alarms grow in proportion to a rate if each has one occurrence as its cause: no other
+  // trouble has that cause, and no two occurrences have to meet.
+  [[nodiscard]] bool follows_from_share(const Worsening& one) const {
+    constexpr double kFewMeet = 0.05, kExplained = 0.3;
+    const double share = share_of(one.causes);
+    return one.aspect == Margin::Aspect::rate && one.silence && prober_.is_plain() &&
+           needs_one_monitor() && grid_.conditions.size() == 1 && share >= kSureShare &&
+           share_of({qos::Cause::combination}) <= kFewMeet * share &&
+           !shares_cause(one, [](const Worsening&) { return true; }) &&
+           of_long_ones(one, 1) >= kExplained * share * load_;
+  }
+
+  void search(std::size_t i) {
+    search_margin(
+        growth_of(all_[i]), [&](double factor) { return prober_.probe({all_[i]}, factor); },
+        margins_[i]);
+  }
+
+  // Troubles that hardly matter are tried all at once. If the choice holds then, it holds for each.
+  void try_together(const std::vector<std::size_t>& slight) {
+    std::vector<Worsening> together;
+    together.reserve(slight.size());
+    for (const std::size_t i : slight) together.push_back(all_[i]);
+    const bool holds = slight.size() > 1 &&
+                       prober_.probe(together, kLargestFactor).outcome == Probed::Outcome::holds;
+    for (const std::size_t i : slight) {
+      if (holds) {
+        margins_[i].factor = kLargestFactor;
+        margins_[i].end = Margin::End::beyond;
+      } else {
+        search(i);
+      }
+    }
+  }
+
+  const report::Grid& grid_;
+  const report::GridPoint& best_;
+  std::vector<Worsening> all_;
+  double interval_s_;
+  double silence_s_;  // about the shortest silence that makes a false alarm
+  double load_;
+  Prober prober_;
+  unsigned threads_;
+  std::vector<Margin> margins_;  // by worsening
+};
+
+}  // namespace
+
+std::vector<Margin> margins_of(const report::Conclusion& conclusion,
+                               std::vector<sweep::World> worlds, const Judging& judging,
+                               const Effort& effort) {
+  const random::KeptLaws kept;
+  return MarginFinder(conclusion, std::move(worlds), judging, effort).find();
+}
+
+}  // namespace flatline::study

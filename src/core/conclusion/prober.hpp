@@ -1,0 +1,41 @@
+#pragma once
+// Simulates the chosen setting alone in a worse world, and judges it as a sweep would.
+
+#include <atomic>
+#include <vector>
+
+#include "conclusion/margin_search.hpp"
+#include "conclusion/worsening.hpp"
+#include "flatline/sweep/plan.hpp"
+#include "flatline/tune/judging.hpp"
+
+namespace flatline::study {
+
+class Prober {
+ public:
+  /// `worlds`: one for each condition, with the chosen setting as its only cell. `load`: the upper
+  /// bound of the choice's false alarms over the limit. `spread`: that bound over their mean, or 1.
+  /// `stop` may be null. REQUIRES: `judging` and `stop` outlive this.
+  Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, double spread,
+         const std::atomic<bool>* stop);
+
+  /// Whether the detector remembers nothing, and no fault strikes a monitor. Rare troubles then
+  /// neither move its detection time nor change how it takes the next trouble.
+  [[nodiscard]] bool is_plain() const { return is_plain_; }
+  /// The share of a limit that a margin may use.
+  [[nodiscard]] double ceiling() const { return ceiling_; }
+
+  /// All of `worse` are `factor` times as bad. May be called from several threads.
+  [[nodiscard]] Probed probe(const std::vector<Worsening>& worse, double factor) const;
+
+ private:
+  [[nodiscard]] Probed judge(const sweep::World& world, int steps) const;
+
+  std::vector<sweep::World> worlds_;
+  const Judging& judging_;
+  double ceiling_, spread_;
+  const std::atomic<bool>* stop_;
+  bool is_plain_ = true, is_affordable_ = true;
+};
+
+}  // namespace flatline::study

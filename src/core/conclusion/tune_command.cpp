@@ -1,0 +1,77 @@
+#include "conclusion/tune_command.hpp"
+
+#include <set>
+
+#include "flatline/base/shell.hpp"
+#include "flatline/base/text.hpp"
+#include "scenario/target_period.hpp"
+
+namespace flatline::study {
+namespace {
+
+// The words keep their quotes, as for_shell() has set them.
+std::vector<std::string> shell_words(const std::string& line) {
+  std::vector<std::string> words(1);
+  bool is_quoted = false, is_escaped = false;
+  for (const char c : line) {
+    if (c == ' ' && !is_quoted) {
+      words.emplace_back();
+      continue;
+    }
+    words.back() += c;
+    if (c == '\'' && !is_escaped) is_quoted = !is_quoted;
+    is_escaped = c == '\\' && !is_quoted;
+  }
+  return words;
+}
+
+std::string option_for(const scenario::Target& target) {
+  const std::string state = target.state.empty() ? "" : " of " + target.state;
+  if (target.is_rate()) {
+    const scenario::TargetPeriod period = scenario::period_of(target);
+    return "--at-most " + for_shell(format_number(period.count) + "/" + period.typed +
+                                    (target.of_cluster() ? " per cluster" : "") + state);
+  }
+  // The text is "detection_time p99 <= 30s of majority".
+  const std::size_t name = target.text.find(' ') + 1, sign = target.text.find(" <= ");
+  const std::string quantile = target.text.substr(name, sign - name);
+  return "--within " +
+         for_shell((quantile == "p99" ? "" : quantile + ":") + target.text.substr(sign + 4));
+}
+
+}  // namespace
+
+std::string tune_command(const std::string& made_by, const std::string& folder,
+                         const std::string& dial, const std::vector<scenario::Target>& targets) {
+  static const std::set<std::string> kWithoutValue{"--summary", "--all", "--quiet",
+                                                   "--until-decided", "--no-detection-csv"};
+  const std::vector<std::string> words = shell_words(made_by);
+  std::string file, options;
+  for (std::size_t i = 2; i < words.size(); ++i) {
+    const std::string& word = words[i];
+    const std::string bare = word.starts_with('\'') ? word.substr(1) : word;
+    if (!bare.starts_with('-') || bare == "-") {
+      file = word;
+      continue;
+    }
+    const bool has_next =
+        word == "-j" || (word.starts_with("--") && word.find('=') == std::string::npos &&
+                         !kWithoutValue.contains(word));
+    const std::string whole = has_next && i + 1 < words.size() ? word + " " + words[++i] : word;
+    const bool is_other_axis =
+        bare.starts_with("--axis") && whole.find(dial + "=") == std::string::npos;
+    if (bare.starts_with("--set") || bare.starts_with("--plugin") || is_other_axis)
+      options += " " + whole;
+  }
+  const bool is_simulation = words.size() > 2 && (words[1] == "sweep" || words[1] == "run");
+  // What came through a pipe cannot be read again.
+  if (!is_simulation || file.empty() || file == "-" || file.starts_with("/dev/") ||
+      file.starts_with("/proc/")) {
+    file = for_shell(folder + "/scenario.json");
+    options.clear();
+  }
+  for (const scenario::Target& target : targets) options += " " + option_for(target);
+  return "flatline tune " + file + options;
+}
+
+}  // namespace flatline::study

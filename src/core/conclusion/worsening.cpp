@@ -1,0 +1,209 @@
+#include "conclusion/worsening.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <map>
+#include <set>
+
+#include "conclusion/conclusion_world.hpp"
+#include "flatline/random/exponential_times.hpp"
+#include "flatline/world/fault_list.hpp"
+#include "sim/duration_statistics.hpp"
+
+namespace flatline::study {
+namespace {
+
+using qos::Cause;
+using random::Distribution;
+using world::FaultKind;
+using Aspect = report::Margin::Aspect;
+using ListedFault = world::FaultIn<world::Faults>;
+
+constexpr double kSecondsOfMonth = 30 * 86400;
+constexpr std::size_t kMostOfOneKind = 3;  // More of them are taken together.
+
+// A worsening at one place of a scenario.
+struct Knob {
+  Worsening what;
+  std::function<bool(double factor)> turn;
+};
+
+bool stretch(Duration& time, double factor) {
+  const double ns = static_cast<double>(time.ns) * factor;
+  if (ns > static_cast<double>(kLongestTime.ns) || (time.ns > 0 && ns < 1)) return false;
+  time = Duration{std::llround(ns)};
+  return true;
+}
+
+bool stretch(Distribution& law, double factor) {
+  bool fits =
+      stretch(law.value, factor) && stretch(law.second, factor) && stretch(law.plus, factor);
+  for (std::int64_t& ns : law.values) {
+    Duration time{ns};
+    fits = fits && stretch(time, factor);
+    ns = time.ns;
+  }
+  for (Distribution::Component& part : law.mixture) fits = fits && stretch(part.of, factor);
+  return fits && random::compile(law).ok();
+}
+
+double mean_seconds(const Distribution& law) {
+  return sim::DurationStatistics(law).mean_s();
+}
+
+// A name for all faults of a kind, and their causes. Failures have neither.
+Worsening of_kind(FaultKind kind) {
+  const auto named = [](const char* name, std::vector<Cause> causes) {
+    return Worsening{name, Aspect::rate, std::move(causes), std::nullopt, 0};
+  };
+  switch (kind) {
+    case FaultKind::stall:
+      return named("pauses", {Cause::sender_stall, Cause::monitor_stall, Cause::host_stall});
+    case FaultKind::partition:
+      return named("partitions", {Cause::partition});
+    case FaultKind::hold_up:
+      return named("hold-ups", {Cause::hold_up});
+    case FaultKind::route_change:
+      return named("route changes", {Cause::delay});
+    case FaultKind::overload:
+      return named("overloads", {Cause::overload});
+    case FaultKind::clock_step:
+      return named("clock steps", {Cause::clock});
+    case FaultKind::crash:
+    case FaultKind::gray_failure:
+      break;
+  }
+  return {};
+}
+
+std::string struck_by(const world::Cluster& cluster, const ListedFault& fault) {
+  if (fault.target != nullptr && !fault.target->places.empty()) {
+    const std::string& place = fault.target->places.front().name;
+    return fault.target->places.size() > 1 ? place.substr(0, place.find('/')) : place;
+  }
+  const std::vector<NodeId>& nodes = fault.target != nullptr     ? fault.target->nodes
+                                     : fault.together != nullptr ? *fault.together
+                                                                 : fault.sides->a;
+  return nodes.empty() ? "nobody" : name_of_nodes(cluster, nodes);
+}
+
+bool recurs(const ListedFault& fault, Duration duration) {
+  if (!fault.at) return true;
+  const auto [every, times] = *fault.repeat;
+  return every.ns > 0 && times != 1 && (times == 0 || times > (duration - *fault.at).ns / every.ns);
+}
+
+// A repeated fault has to end before it comes again.
+bool leaves_a_gap(const ListedFault& fault) {
+  if (!fault.at) return true;
+  if (fault.set_length != nullptr) return *fault.set_length < fault.repeat->every;
+  return fault.length == nullptr || mean_seconds(*fault.length) < fault.repeat->every.seconds();
+}
+
+void add_fault(const ListedFault& fault, Worsening what, std::vector<Knob>& out) {
+  Distribution* const gaps =
+      !fault.at && fault.variation->between ? &*fault.variation->between : nullptr;
+  Duration* const gap = fault.at ? &fault.repeat->every : fault.mean_time_between;
+  what.monthly = kSecondsOfMonth / (gaps != nullptr ? mean_seconds(*gaps) : gap->seconds());
+  if (fault.silences())
+    what.silence =
+        fault.length != nullptr ? *fault.length : Distribution::constant(*fault.set_length);
+  out.push_back({what, [=](double factor) {
+                   if (fault.at) fault.repeat->times = 0;
+                   return (gaps != nullptr ? stretch(*gaps, 1 / factor)
+                                           : stretch(*gap, 1 / factor)) &&
+                          leaves_a_gap(fault);
+                 }});
+  if (fault.length == nullptr && fault.set_length == nullptr) return;
+  what.aspect = Aspect::length;
+  out.push_back({what, [=](double factor) {
+                   return (fault.length != nullptr ? stretch(*fault.length, factor)
+                                                   : stretch(*fault.set_length, factor)) &&
+                          leaves_a_gap(fault);
+                 }});
+}
+
+void add_faults(scenario::Scenario& scenario, std::vector<Knob>& out) {
+  std::vector<ListedFault> faults = list_of(scenario.world.faults);
+  std::erase_if(faults, [&](const ListedFault& fault) {
+    return of_kind(fault.kind).causes.empty() || !recurs(fault, scenario.duration);
+  });
+  std::map<FaultKind, std::set<std::string>> struck;
+  for (const ListedFault& fault : faults)
+    struck[fault.kind].insert(struck_by(scenario.world.cluster, fault));
+  for (const ListedFault& fault : faults) {
+    Worsening what = of_kind(fault.kind);
+    if (const std::size_t count = struck[fault.kind].size(); count > 1 && count <= kMostOfOneKind)
+      what.trouble += " of " + struck_by(scenario.world.cluster, fault);
+    add_fault(fault, std::move(what), out);
+  }
+}
+
+void add_bursts(world::GilbertElliott& bursts, std::vector<Knob>& out) {
+  const double good_s = bursts.laws ? mean_seconds(bursts.laws->good) : bursts.good_mean.seconds();
+  Worsening what{"bursts of loss",
+                 Aspect::rate,
+                 {Cause::loss},
+                 bursts.laws ? bursts.laws->bad : random::exponential_law(bursts.bad_mean),
+                 kSecondsOfMonth / good_s};
+  out.push_back({what, [&bursts](double factor) {
+                   return bursts.laws ? stretch(bursts.laws->good, 1 / factor)
+                                      : stretch(bursts.good_mean, 1 / factor);
+                 }});
+  what.aspect = Aspect::length;
+  out.push_back({what, [&bursts](double factor) {
+                   return bursts.laws ? stretch(bursts.laws->bad, factor)
+                                      : stretch(bursts.bad_mean, factor);
+                 }});
+}
+
+// A delay that never varies makes no false alarm.
+void add_delay(std::optional<Distribution>& delay, std::vector<Knob>& out) {
+  if (!delay || delay->family == random::Family::constant) return;
+  out.push_back({{"delays", Aspect::length, {Cause::delay}, std::nullopt, 0},
+                 [&delay](double factor) { return stretch(*delay, factor); }});
+}
+
+void add_link(world::LinkRule& rule, std::vector<Knob>& out) {
+  add_delay(rule.delay, out);
+  if (!rule.loss) return;
+  if (rule.loss->bursts) add_bursts(*rule.loss->bursts, out);
+  double& steady = rule.loss->bursts ? rule.loss->bursts->loss_good : rule.loss->probability;
+  if (steady <= 0 || steady >= 1) return;
+  out.push_back({{"loss", Aspect::level, {Cause::loss}, std::nullopt, 0}, [&steady](double factor) {
+                   steady *= factor;
+                   return steady < 1;
+                 }});
+}
+
+// REQUIRES: the scenario outlives them.
+std::vector<Knob> knobs_of(scenario::Scenario& scenario) {
+  std::vector<Knob> out;
+  add_faults(scenario, out);
+  add_link(scenario.world.default_link, out);
+  for (world::LinkRule& rule : scenario.world.links) add_link(rule, out);
+  if (scenario.world.zones) add_delay(scenario.world.zones->jitter, out);
+  return out;
+}
+
+}  // namespace
+
+std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario) {
+  scenario::Scenario copy = scenario;
+  std::vector<Worsening> out;
+  for (const Knob& knob : knobs_of(copy)) {
+    const auto is_it = [&](const Worsening& other) { return other.is(knob.what); };
+    if (std::none_of(out.begin(), out.end(), is_it)) out.push_back(knob.what);
+  }
+  return out;
+}
+
+bool worsen(scenario::Scenario& scenario, const Worsening& worsening, double factor) {
+  const std::vector<Knob> knobs = knobs_of(scenario);
+  return std::all_of(knobs.begin(), knobs.end(), [&](const Knob& knob) {
+    return !knob.what.is(worsening) || knob.turn(factor);
+  });
+}
+
+}  // namespace flatline::study

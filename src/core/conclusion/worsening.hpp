@@ -1,0 +1,34 @@
+#pragma once
+// The ways in which the recurring troubles of a scenario can get worse.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/qos/cause.hpp"
+#include "flatline/report/conclusion.hpp"
+#include "flatline/scenario/scenario.hpp"
+
+namespace flatline::study {
+
+/// One aspect of one trouble. Faults that go by the same name get worse together.
+struct Worsening {
+  std::string trouble;  ///< "pauses", "partitions of eu"
+  report::Margin::Aspect aspect = report::Margin::Aspect::rate;
+  std::vector<qos::Cause> causes;  ///< Of the false alarms that it makes alone.
+  /// For how long it keeps heartbeats away, if it does.
+  std::optional<random::Distribution> silence;
+  double monthly = 0;  ///< About how often it strikes one place.
+
+  [[nodiscard]] bool is(const Worsening& other) const {
+    return trouble == other.trouble && aspect == other.aspect;
+  }
+};
+
+/// Crashes and faults that happen once have no rate of false alarms, and are left out.
+std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario);
+
+/// Makes it `factor` times as bad. Returns false if no scenario can say that.
+bool worsen(scenario::Scenario& scenario, const Worsening& worsening, double factor);
+
+}  // namespace flatline::study

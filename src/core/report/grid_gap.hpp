@@ -1,0 +1,25 @@
+#pragma once
+// What a grid has not tried next to its choice.
+
+#include <optional>
+
+#include "flatline/report/conclusion.hpp"
+
+namespace flatline::report {
+
+/// Values of one parameter that were not tried, and where a better setting may lie.
+struct GridGap {
+  std::size_t parameter = 0;
+  /// The next value on the better side, which fails. Empty if the choice lies at the edge.
+  std::optional<GridValue> neighbour;
+  GridValue chosen;
+  bool is_below = true;  ///< The untried values are smaller than the chosen one.
+};
+
+/// The gap of the choice's dial. Empty if the grid is fine enough there, or if there is no choice.
+std::optional<GridGap> gap_beside_choice(const Conclusion& conclusion);
+
+/// Whether intervals vary, and the choice has the shortest, although it was chosen for its speed.
+bool has_shortest_interval(const Conclusion& conclusion);
+
+}  // namespace flatline::report
