@@ -63,8 +63,7 @@ class CellRows {
     const report::Row* majority = find("majority");
     if (options.state.empty() && majority != nullptr && majority != &rated)
       out.majority = sight(*majority);
-    if (const std::size_t at = rated.estimated.find(sweep::kCounted); at != std::string::npos)
-      out.counted_because = rated.estimated.substr(at + sweep::kCounted.size());
+    out.counted_because = rated.counted_because;
     out.tripped_by = rated.tripped_by;
     return out;
   }
