@@ -92,9 +92,6 @@ struct Parameter {
   bool is_condition = false;  ///< How the world was: no operator sets it.
 };
 
-/// In the column "estimated", this comes before Row::counted_because.
-inline constexpr std::string_view kCountedBecause = "; counted, because ";
-
 struct Row {
   std::int64_t cell = 0;
   std::string kind;

@@ -18,9 +18,6 @@ namespace flatline::sweep {
 /// How the column "estimated" begins in a row whose interval is as tight as "down_to" promises, and
 /// in one whose interval is not. The rate follows.
 inline constexpr std::string_view kTight = "down to ", kNotTight = "short of ";
-/// Follows in a row for which the estimate cannot vouch, and is followed by the reason. Such a row
-/// has the rates of the ordinary run.
-inline constexpr std::string_view kCounted = "; counted, because ";
 
 /// Every column of cells.csv: parameter_columns, then each measure with its bounds.
 std::vector<std::string> cell_columns(const Plan& plan);

@@ -5,12 +5,14 @@
 
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
+#include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "results/counted_mark.hpp"
 #include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
@@ -31,8 +33,13 @@ std::optional<std::string> down_to_of(const po::variables_map& values) {
 sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet) {
   sweep::Plan plan = study::plan_of(loaded, axes);
   if (const auto refusal = sweep::refusal_of(plan)) {
+    const std::string from_record =
+        plan.base.evidence ? ". For a setting beyond the record, marked as assumed, run flatline "
+                             "tune RECORD --at-most " +
+                                 for_shell(plan.base.down_to.value_or("RATE"))
+                           : "";
     fail(kInvalid, refusal->text() + ". To count false alarms in an ordinary run, use --down-to " +
-                       std::string(scenario::kNoEstimate) + " and a long duration");
+                       std::string(scenario::kNoEstimate) + " and a long duration" + from_record);
   }
   const std::optional<Duration> shorter = sweep::shorter_duration(plan);
   if (!shorter) return plan;
@@ -67,8 +74,8 @@ std::string remark_on_estimates(const std::string& folder) {
     for (std::size_t r = 0; r < batch.rows.size(); ++r) {
       const std::string mark = results::cell_text(batch.at(r, "estimated"));
       if (!mark.starts_with(sweep::kNotTight)) continue;
-      if (const std::size_t at = mark.find(sweep::kCounted); at != std::string::npos) {
-        ++counted[mark.substr(at + sweep::kCounted.size())];
+      if (const std::size_t at = mark.find(results::kCountedBecause); at != std::string::npos) {
+        ++counted[mark.substr(at + results::kCountedBecause.size())];
         continue;
       }
       // Neither the estimate nor the ordinary run had a moment in which a node was judged.

@@ -71,7 +71,7 @@ std::string tune_command(const std::string& made_by, const std::string& folder,
     options.clear();
   }
   for (const scenario::Target& target : targets) options += " " + option_for(target);
-  return "flatline tune " + file + options;
+  return "flatline tune " + file + options + " --search between";
 }
 
 }  // namespace flatline::study

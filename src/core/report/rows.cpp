@@ -8,6 +8,7 @@
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/judged_state.hpp"
+#include "results/counted_mark.hpp"
 #include "situation.hpp"
 
 namespace flatline::report {
@@ -234,8 +235,9 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
   row.has_record = !text_at(more.evidence).empty();
   row.assumed = text_at(more.evidence) == "assumed";
   row.estimated = text_at(more.estimated);
-  if (const std::size_t mark = row.estimated.find(kCountedBecause); mark != std::string::npos) {
-    row.counted_because = row.estimated.substr(mark + kCountedBecause.size());
+  if (const std::size_t mark = row.estimated.find(results::kCountedBecause);
+      mark != std::string::npos) {
+    row.counted_because = row.estimated.substr(mark + results::kCountedBecause.size());
     row.estimated.resize(mark);
   }
   row.tripped_by = text_at(more.tripped_by);

@@ -12,6 +12,7 @@
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "results/counted_mark.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -149,7 +150,7 @@ std::vector<results::Cell> Estimated::cells(std::size_t row, const qos::Tally& t
   const bool is_tight = why.empty() && rare::is_tight(rate.monthly, down_to_);
   std::vector<results::Cell> out;
   out.emplace_back(std::string(is_tight ? kTight : kNotTight) + rate_text(down_to_) +
-                   (why.empty() ? "" : std::string(kCounted) + why));
+                   (why.empty() ? "" : std::string(results::kCountedBecause) + why));
   for (const double share : rate.shares)
     out.push_back(why.empty() && rate.monthly.mean ? results::Cell(share) : results::Cell());
   out.emplace_back(joined(one_offs(row, tally), "; "));
