@@ -48,7 +48,11 @@ std::string conclusion_json(const Conclusion& c) {
                         {"example_troubles", c.doubts.examples},
                         {"margins", margins},
                         {"untried", gap_json(c)}};
-  return all.dump(2, ' ', false, OrderedJson::error_handler_t::replace) + "\n";
+  // The file is served beside the page, so no name in it may read as markup.
+  std::string out;
+  for (const char letter : all.dump(2, ' ', false, OrderedJson::error_handler_t::replace))
+    out += letter == '<' ? "\\u003c" : std::string(1, letter);
+  return out + "\n";
 }
 
 }  // namespace flatline::report
