@@ -91,10 +91,11 @@ class MarginFinder {
     }
     if (!slight.empty()) jobs.insert(jobs.begin(), [&] { try_together(slight); });
     run_jobs(jobs, threads_);
-    std::stable_sort(margins_.begin(), margins_.end(), [](const Margin& a, const Margin& b) {
-      return std::tuple(a.end == Margin::End::unknown, a.factor) <
-             std::tuple(b.end == Margin::End::unknown, b.factor);
-    });
+    const auto place = [](const Margin& margin) {
+      return std::tuple(margin.end == Margin::End::unknown && margin.factor == 1, margin.factor);
+    };
+    std::stable_sort(margins_.begin(), margins_.end(),
+                     [&](const Margin& a, const Margin& b) { return place(a) < place(b); });
     return std::move(margins_);
   }
 

@@ -137,7 +137,7 @@ class Margins(ProgramTest):
     @slow
     def test_a_detector_that_learns_can_miss_its_time_first(self):
         phi = {"phi_normal": {"threshold": 8, "window": 100, "min_deviation": "100ms"}}
-        self.write("s.json", small(duration="1d", detectors=[phi], targets=["detection_time p99 <= 4s"]))
+        self.write("s.json", small(duration="1d", detectors=[phi], targets=["detection_time p99 <= 2.8s"]))
         _, conclusion = self.conclude()
         self.assertEqual(conclusion["margins"][0]["end"], "found")
         self.hold_against_runs(conclusion)
