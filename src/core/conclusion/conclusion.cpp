@@ -18,7 +18,6 @@
 namespace flatline::study {
 namespace {
 
-// The room report cannot see the room that writes the column.
 // Leaves the numbers unknown if an axis changes them.
 void add_sample(const scenario::Scenario& scenario, report::GridInput& input) {
   const auto changes_nodes = [](const std::string& column) {
