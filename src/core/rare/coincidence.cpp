@@ -1,7 +1,11 @@
 #include "rare/coincidence.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <vector>
+
+#include "base/time_units.hpp"
+#include "flatline/base/plain_math.hpp"
 
 namespace flatline::rare {
 
@@ -18,6 +22,15 @@ double monthly_coincidences(std::span<const Suspicion> monitors, std::size_t eno
     }
   }
   return monthly.back();
+}
+
+double monthly_runs(double failure, Duration interval, Duration patience) {
+  constexpr double kUnmeasured = 0.3;  // intervals by which the measured patience may be too short
+  if (failure <= 0 || patience.ns == 0) return 0;
+  const double needed =
+      std::max(1.0, std::floor(patience.seconds() / interval.seconds() + kUnmeasured));
+  return units::kSecondsPerMonth / interval.seconds() * (1 - failure) *
+         plain_exp(needed * plain_log(failure));
 }
 
 }  // namespace flatline::rare

@@ -1,9 +1,11 @@
 #pragma once
-// How often several monitors would err together by chance alone. Troubles that they share only add
-// to that. So an estimate that lies far below it has missed a way to a false alarm.
+// How often independent mishaps would make a false alarm by chance alone. Troubles that last, or
+// that monitors share, only add to that. So an estimate far below it has missed a way to one.
 
 #include <cstddef>
 #include <span>
+
+#include "flatline/base/time.hpp"
 
 namespace flatline::rare {
 
@@ -16,5 +18,9 @@ struct Suspicion {
 /// How often in a month the number of independent monitors that suspect the node rises to `enough`.
 /// REQUIRES: enough >= 1.
 double monthly_coincidences(std::span<const Suspicion> monitors, std::size_t enough);
+
+/// How often in a month so many attempts in a row fail that a detector loses its `patience`, if
+/// each fails by itself with this chance.
+double monthly_runs(double failure, Duration interval, Duration patience);
 
 }  // namespace flatline::rare

@@ -4,6 +4,7 @@
 
 #include "base/time_units.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "rare/groups.hpp"
 #include "rare/tails.hpp"
 #include "rare/timetables.hpp"
 
@@ -19,13 +20,6 @@ random::Sampler lengths_of(const AnyFault& fault) {
                              ? *fault.length
                              : random::Distribution::constant(*fault.set_length))
       .value();
-}
-
-double mean_gap_s(const AnyFault& fault) {
-  if (fault.at) return fault.repeat->every.seconds();
-  const std::optional<random::Distribution>& between = fault.variation->between;
-  return between ? random::compile(*between).value().mean_seconds()
-                 : fault.mean_time_between->seconds();
 }
 
 // The episodes give each hour an equilibrium of its own. That is wrong for a fault that is often
@@ -70,7 +64,20 @@ std::string doubt_about_setting(const scenario::Scenario& steady, Duration patie
                Tails(lengths_of(fault)).above(reconnect->after).share;
   }
   if (monthly * std::min(kUnseen, too_long) <= tolerated) return {};
-  return "a reconnection can take rarely long, and that cannot be forced";
+  return "a reconnection now and then takes very long, and that cannot be forced";
+}
+
+// A fault at a set time has a random phase in each episode, whatever the hour is.
+std::string doubt_about_meetings(const scenario::Scenario& steady) {
+  const std::vector<AnyFault> faults = list_of(steady.world.faults);
+  for (const AnyFault& varying : faults) {
+    if (varying.at || !varying.variation->diurnal) continue;
+    for (const AnyFault& scheduled : faults) {
+      if (scheduled.at && scheduled.repeat->every.ns % varying.variation->diurnal->period.ns == 0)
+        return "a fault at a set time meets one that follows the hour, always at the same hour";
+    }
+  }
+  return {};
 }
 
 }  // namespace flatline::rare

@@ -8,6 +8,7 @@
 #include "base/time_units.hpp"
 #include "flatline/world/clock.hpp"
 #include "flatline/world/extra_delay.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -184,6 +185,7 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
     if (!struck.empty() && !is_common(troubles[t].stream) && troubles[t].forced->lengths.size() > 0)
       pairs[struck.front()].troubles.push_back(t);
   }
+  for (Pair& pair : pairs) pair.struck_briefly = share_struck_briefly(making, pair.monitor);
   // The hidden chain of a link is all that a single monitor of heartbeats needs.
   if (!push.asks && pairs.size() == 1) return;
   for (Pair& pair : pairs) add_attempts(making, pair);
@@ -232,6 +234,36 @@ void FaultSources::add_link(const Making& making, NodeId from, NodeId to, std::s
   if (same != troubles.end()) return;
   add_trouble(making, stream, &forced, bursts_of(*law.bursts),
               forced.chain ? Placement::window_begin : Placement::window, false);
+}
+
+double FaultSources::share_struck_briefly(const Making& making, NodeId monitor) const {
+  const protocol::PushSettings& push = probe_->scenario.push;
+  if (has_tcp(probe_->scenario.world)) return 0;
+  const NodeId node = push.from[sender];
+  SourceRecorder cuts, stalls;
+  world::Truth truth = probe_->world.truth({0, 0});
+  truth.steer(&cuts);
+  static_cast<void>(truth.partitions(node, monitor));
+  if (push.asks) static_cast<void>(truth.partitions(monitor, node));
+  truth.steer(&stalls);
+  if (push.asks) static_cast<void>(truth.stalls(node));
+  double share = 0;
+  for (const RecurringFault& trouble : troubles) {
+    const Recurrence& law = trouble.forced->law;
+    if (cuts.troubles.contains(trouble.stream)) share += law.share_of_time({}, push.interval);
+    if (stalls.troubles.contains(trouble.stream))
+      share += law.share_of_time(making.group.wait, push.interval);
+  }
+  for (const Link& link : links) {
+    if (!link.bursts || link.forced->chain || (link.from != monitor && link.to != monitor))
+      continue;
+    share += link.forced->loss_in_burst *
+             troubles[*link.bursts].forced->law.share_of_time({}, push.interval);
+  }
+  // Each try of a check has to fail.
+  double of_check = share = std::min(share, 0.5);
+  for (std::int64_t retry = 0; push.asks && retry < push.asks->retries; ++retry) of_check *= share;
+  return of_check;
 }
 
 void FaultSources::add_attempts(const Making& making, Pair& pair) {

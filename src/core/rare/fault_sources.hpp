@@ -57,6 +57,8 @@ class FaultSources {
     const Lateness* lateness = nullptr;  ///< Null without replies.
     /// The troubles that strike this pair, but no earlier pair and not all pairs.
     std::vector<std::size_t> troubles;
+    /// The share of its attempts that troubles shorter than the interval make fail. 0 over tcp.
+    double struck_briefly = 0;
   };
 
   std::size_t sender = 0;
@@ -71,6 +73,7 @@ class FaultSources {
   void add_trouble(const Making& making, const std::string& stream, const void* entry,
                    const world::Process& process, Placement placement, bool is_common);
   void add_link(const Making& making, NodeId from, NodeId to, std::size_t all_links);
+  [[nodiscard]] double share_struck_briefly(const Making& making, NodeId monitor) const;
   void add_attempts(const Making& making, Pair& pair);
 
   const Probe* probe_;

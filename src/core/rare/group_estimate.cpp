@@ -19,7 +19,7 @@ constexpr double kWorkInWindow = 10, kWorkAlone = 6, kWorkOfEvent = 4, kWorkOfRu
 // Up to kWorkForSmooth, a group aims at kSmooth, which gives a smooth curve. After that it aims at
 // kPromised, up to kMostWork (about a minute). It seeks ways that it has hardly seen up to
 // kWorkForSeeking.
-constexpr double kWorkForSmooth = 8e6, kWorkForSeeking = 1e8, kMostWork = 8e8;
+constexpr double kWorkForSmooth = 8e6, kWorkForSeeking = 5e7, kMostWork = 8e8;
 // Effective counts of false alarms at which the ends of an interval differ by a factor of 1.25 and
 // of 1.8.
 constexpr double kSmooth = 400, kPromised = 60;
@@ -28,9 +28,10 @@ constexpr double kFewestToBound = 12;
 // No interval is trusted before each kind of trouble has been forced in many ways. Cheap episodes
 // go on up to kLeastWork, because a trouble may have to hit one short moment between heartbeats.
 constexpr double kFewestEpisodes = 4000, kFewestRuns = 24, kLeastWork = 3e6;
+constexpr double kPartIfLarge = 0.25;  // of these, if they would take half of kMostWork
 // A row that has seen next to nothing needs kExploring times as many, and must lie kSafety times
 // below its bound.
-constexpr double kExploring = 2.5, kSafety = 100;
+constexpr double kExploring = 2.5, kSafety = 30;
 // An estimate may lie this much below the coincidences, which are rough themselves.
 constexpr double kBelowChance = 3;
 
@@ -64,20 +65,44 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
       progress_(classes.size()),
       rows_(sim::rows_of(settings_, sim::has_several_monitors(steady.push)).size(),
             RateEstimator(classes.size())),
-      coincidences_(rows_.size()) {
+      coincidences_(rows_.size()),
+      troubles_of_run_(troubles_per_second(steady) * episodes_.whole_run().seconds()) {
   for (const SenderClass& one : classes)
     sources_.emplace_back(probe_, one.sender, group, kRarest * down_to);
   can_troubles_meet_ = std::any_of(sources_.begin(), sources_.end(), [](const FaultSources& one) {
     return !one.troubles.empty() || one.pairs.size() > 1;
   });
-  runs_needed_ = part_of_class(classes.size()) *
-                 std::max({kFewestRuns, kFewestEpisodes / static_cast<double>(episodes_.count),
-                           kLeastWork / work_of_run(0)});
+  double work_of_round = 0;
+  for (std::size_t c = 0; c < classes.size(); ++c) work_of_round += work_of_run(c);
+  const double wanted =
+      part_of_class(classes.size()) *
+      std::max({kFewestRuns, kFewestEpisodes / static_cast<double>(episodes_.count),
+                kLeastWork / work_of_run(0)});
+  runs_needed_ = std::min(wanted, kMostWork / 2 / work_of_round);
+  is_too_large_ = runs_needed_ < kPartIfLarge * wanted;
+  expect_runs(group);
+}
+
+// Aimed troubles miss heartbeats that jitter or drift. The row of a setting that counts deaths has
+// the setting's patience, and its row of suspicions needs less.
+void GroupEstimate::expect_runs(const Group& group) {
+  for (const auto& [setting, state, row] :
+       sim::rows_of(settings_, sim::has_several_monitors(scenario_.push))) {
+    if (state == State::majority || state == State::all) continue;
+    for (std::size_t c = 0; c < classes_.size(); ++c) {
+      const auto pairs = static_cast<double>(sources_[c].pairs.size());
+      for (const FaultSources::Pair& pair : sources_[c].pairs) {
+        coincidences_[row] +=
+            classes_[c].share_of_pairs / pairs *
+            monthly_runs(pair.struck_briefly, episodes_.interval, group.patience[setting]);
+      }
+    }
+  }
 }
 
 bool GroupEstimate::run(const GoOn& go_on) {
   double done = 0;
-  while (work_ < kMostWork) {
+  while (work_ < kMostWork && !is_too_large_) {
     const std::vector<std::size_t> runs = next_runs();
     if (runs.empty()) break;
     done = std::max(done, std::min(share_tried(), share_known()));
@@ -94,11 +119,11 @@ bool GroupEstimate::run(const GoOn& go_on) {
 
 VouchedRate GroupEstimate::rate(std::size_t row) const {
   if (share_tried() < 1)
-    return {{}, "the estimate reached its limit of work before it had tried every kind of trouble"};
+    return {{}, "trying every kind of trouble would take the estimate too long"};
   if (rows_[row].heard() <= 0) return {};
   const Rate found = rows_[row].rate();
   if (lies_below_chance(row))
-    return {found, "the estimate found too few ways in which several monitors err together"};
+    return {found, "the estimate found fewer false alarms than chance alone would make"};
   if (found.monthly.hi.value_or(0) < kLowest * down_to_)
     return {{{{}, {}, kLowest * down_to_}, {}}, {}};
   if (rows_[row].effective_count() < kFewestToBound)
@@ -125,7 +150,7 @@ void GroupEstimate::add_run(std::size_t of_class) {
       progress.suspicions[row][pair].share_of_time += found.suspicions[row][pair].share_of_time;
     }
   }
-  work_ += work_of_run(of_class) + kWorkOfEvent * static_cast<double>(found.events);
+  work_ += work_of_run(of_class) + kWorkOfEvent * static_cast<double>(found.alarms);
 }
 
 double GroupEstimate::work_of_run(std::size_t of_class) const {
@@ -134,7 +159,7 @@ double GroupEstimate::work_of_run(std::size_t of_class) const {
       each * episodes_.length().seconds() + kWorkInWindow * episodes_.window().seconds();
   return seconds / episodes_.interval.seconds() *
              static_cast<double>(episodes_.count * sources_[of_class].links.size()) +
-         kWorkOfRun;
+         kWorkOfEvent * troubles_of_run_ + kWorkOfRun;
 }
 
 // Adapts the proposals. The rows with the least precise rates have the most influence.

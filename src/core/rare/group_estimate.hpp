@@ -40,6 +40,7 @@ class GroupEstimate {
   void add_run(std::size_t of_class);
   [[nodiscard]] double work_of_run(std::size_t of_class) const;
   void learn();
+  void expect_runs(const Group& group);
   void update_coincidences();
   [[nodiscard]] double fewest_runs() const;
   [[nodiscard]] double share_tried() const;
@@ -60,7 +61,8 @@ class GroupEstimate {
   // By row of the group's tally.
   std::vector<RateEstimator> rows_;
   std::vector<double> urgency_, coincidences_;
-  bool can_troubles_meet_ = false;
+  bool can_troubles_meet_ = false, is_too_large_ = false;
+  double troubles_of_run_;
   double runs_needed_ = 0;  // of each class, before any rate is trusted
   std::uint32_t runs_ = 0;
   double work_ = 0;

@@ -22,7 +22,7 @@ constexpr std::uint32_t kSilences = 4;  // silences tried on each class of sende
 // A silence is made longer until every setting has noticed it. In intervals.
 constexpr double kFirstSilence = 256, kLongestSilence = 1 << 20, kLongerSilence = 16;
 constexpr double kSpread = 3;  // largest ratio of leads, or of pasts, within a group
-constexpr double kHeartbeatsOfRun = 50'000, kMostAlarmsOfRun = 4e6;
+constexpr double kHeartbeatsOfRun = 50'000, kMostAlarmsOfRun = 4e6, kMostTroublesOfRun = 2e5;
 constexpr double kShortestRun = 4, kLongestRun = 200;  // in episodes
 
 template <typename Use>
@@ -101,7 +101,9 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
                        static_cast<double>(scenario.push.most_monitors());
   const double count =
       std::min(kHeartbeatsOfRun, kMostAlarmsOfRun / static_cast<double>(settings)) / beats;
-  const double fit = (kLongestTime / 2).seconds() / out.length().seconds();
+  const double fit = std::min((kLongestTime / 2).seconds(),
+                              kMostTroublesOfRun / std::max(1e-9, troubles_per_second(scenario))) /
+                     out.length().seconds();
   out.count = static_cast<std::size_t>(
       std::max(1.0, std::min(fit, std::clamp(count, kShortestRun, kLongestRun))));
   return out;
@@ -182,6 +184,31 @@ Wait wait_of(const protocol::PushSettings& push, const JudgedSetting& judged) {
 
 }  // namespace
 
+double mean_gap_s(const world::FaultIn<const world::Faults>& fault) {
+  if (fault.at) return fault.repeat->every.seconds();
+  const std::optional<random::Distribution>& between = fault.variation->between;
+  return between ? random::compile(*between).value().mean_seconds()
+                 : fault.mean_time_between->seconds();
+}
+
+double troubles_per_second(const Scenario& steady) {
+  double of_link = 0, of_faults = 0;
+  for_each_rule(steady.world, [&](const world::LinkRule& rule) {
+    if (!rule.loss || !rule.loss->bursts) return;
+    const world::GilbertElliott& bursts = *rule.loss->bursts;
+    const auto mean_s = [](const auto& law) { return random::compile(law).value().mean_seconds(); };
+    of_link =
+        std::max(of_link, 1 / (bursts.laws ? mean_s(bursts.laws->good) + mean_s(bursts.laws->bad)
+                                           : (bursts.good_mean + bursts.bad_mean).seconds()));
+  });
+  for (const auto& fault : list_of(steady.world.faults)) {
+    const double length_s =
+        fault.length != nullptr ? random::compile(*fault.length).value().mean_seconds() : 0;
+    of_faults = std::max(of_faults, 1 / (mean_gap_s(fault) + length_s + 1e-9));
+  }
+  return (of_link + of_faults) * static_cast<double>(steady.push.most_monitors());
+}
+
 double lingering_s(const Scenario& scenario) {
   const world::Model& model = scenario.world;
   double longest = correlation_s(model);
@@ -217,6 +244,7 @@ std::vector<Group> groups_of(const Scenario& steady, const std::vector<JudgedSet
   constexpr double kMargin = 1.25, kMarginInIntervals = 2;
   struct Needs {
     std::vector<std::size_t> settings;
+    std::vector<Duration> patience;
     double lead_s = 0, memory_s = 0;
     Duration wait = kLongestTime;
   };
@@ -239,6 +267,7 @@ std::vector<Group> groups_of(const Scenario& steady, const std::vector<JudgedSet
                              wait.needs_runs ? wait.length : Duration{}}];
     needs.wait = std::min(needs.wait, wait.length);
     needs.settings.push_back(s);
+    needs.patience.push_back(patience[s]);
     needs.lead_s = std::max(needs.lead_s, lead_s);
     needs.memory_s = std::max(needs.memory_s, memory);
   }
@@ -246,7 +275,7 @@ std::vector<Group> groups_of(const Scenario& steady, const std::vector<JudgedSet
   for (auto& [steps, needs] : by_steps) {
     const Episodes episodes =
         episodes_for(steady, needs.lead_s, needs.memory_s, needs.settings.size());
-    groups.push_back({std::move(needs.settings), episodes, needs.wait});
+    groups.push_back({std::move(needs.settings), std::move(needs.patience), episodes, needs.wait});
   }
   return groups;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "flatline/scenario/scenario.hpp"
+#include "flatline/world/fault_list.hpp"
 #include "rare/episodes.hpp"
 #include "rare/senders.hpp"
 
@@ -16,9 +17,16 @@ inline constexpr std::size_t kAllMistakes = std::size_t{1} << 30;
 
 struct Group {
   std::vector<std::size_t> settings;  ///< Indices into the list of all settings.
+  std::vector<Duration> patience;     ///< Of each of them.
   Episodes episodes;
   Duration wait{};  ///< Where monitors ask: the shortest time after which a check has failed.
 };
+
+/// The mean time from the end of a fault to the start of the next, in seconds.
+double mean_gap_s(const world::FaultIn<const world::Faults>& fault);
+
+/// About how many occurrences of troubles concern one watched node in a second.
+double troubles_per_second(const scenario::Scenario& steady);
 
 /// How much later than a plain silence a trouble may cause its false alarm, in seconds.
 double lingering_s(const scenario::Scenario& scenario);

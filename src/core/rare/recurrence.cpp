@@ -73,6 +73,13 @@ double Recurrence::rate_at(SimInstant hour) const {
   return hazard / (1 + hazard * process.length.mean_seconds());
 }
 
+double Recurrence::share_of_time(Duration left, Duration longest) const {
+  const auto beyond = [&](Duration length) {
+    return length > left && length <= longest ? (length - left).seconds() : 0;
+  };
+  return has_hazard() ? mean_over(process.length, beyond) / cycle_s : 0;
+}
+
 double Recurrence::hazard_after(Duration gap) const {
   constexpr std::int64_t kSteps = 32;
   const Duration step = gap / kSteps + microseconds(1);
@@ -92,6 +99,19 @@ Duration Recurrence::gap_met(SequentialDraws& draws) const {
     const Duration gap = gap_after({process.length(draws.bits())}, draws);
     if (draws.within(process.repeat.every) < gap) return gap;
   }
+}
+
+double Recurrence::share_of_crowded_gaps(Duration longest) const {
+  constexpr std::int64_t kParts = 8;  // of which exponential gaps fill each about evenly
+  constexpr double kCrowded = 0.2;
+  if (process.at || has_varying_rate()) return 0;
+  const double share = 1 - gaps_.above(longest).share;
+  const bool is_crowded = 1 - gaps_.above(longest / kParts).share > kCrowded * share;
+  return has_fixed_gaps_ || is_crowded ? share : 0;
+}
+
+Duration Recurrence::gap_up_to(Duration longest, SequentialDraws& draws) const {
+  return gaps_.draw(gaps_.above(nanoseconds(-1)), gaps_.above(longest), draws).time;
 }
 
 double Recurrence::busy_after(bool is_busy, Duration later) const {

@@ -23,6 +23,9 @@ struct Recurrence {
 
   /// How many occurrences begin per second at this time of day.
   [[nodiscard]] double rate_at(SimInstant hour) const;
+  /// The share of the time in which an occurrence of at most `longest` has more than `left` to go.
+  /// 0 if the gaps have no density, because the occurrences may then avoid the heartbeats.
+  [[nodiscard]] double share_of_time(Duration left, Duration longest) const;
   /// With a varying rate: the rate at which the next occurrence begins, at its highest.
   [[nodiscard]] double highest_hazard() const { return 1 / process.gap.mean_seconds(); }
   /// With a schedule: the rate at which the next occurrence begins, so long after the last ended.
@@ -31,6 +34,10 @@ struct Recurrence {
   [[nodiscard]] Duration gap_after(Duration length, SequentialDraws& draws) const;
   /// With a schedule: the gap that a random moment between two occurrences lies in.
   [[nodiscard]] Duration gap_met(SequentialDraws& draws) const;
+  /// The share of gaps up to `longest` if they crowd near 0 or have no density, else 0.
+  [[nodiscard]] double share_of_crowded_gaps(Duration longest) const;
+  /// REQUIRES: the share of such gaps is above 0.
+  [[nodiscard]] Duration gap_up_to(Duration longest, SequentialDraws& draws) const;
   /// The chance that the times are busy `later`, if they are busy now or not.
   [[nodiscard]] double busy_after(bool is_busy, Duration later) const;
 

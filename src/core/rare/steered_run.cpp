@@ -42,8 +42,6 @@ class SteeredRun final : public world::Steering {
 
   world::LinkSteering* link(NodeId from, NodeId to) override { return script_of(from, to); }
 
-  [[nodiscard]] std::size_t occurrences() const { return troubles_.occurrences(); }
-
   // Replaces the likelihood ratios of each episode by their running products. Call it once, after
   // the run.
   void settle() {
@@ -239,7 +237,6 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
   out.heard.resize(tally.rows.size());
   out.suspicions.resize(tally.pair_rows);
   out.pair_rows = tally.pair_rows;
-  out.events = run.occurrences();
   const auto pairs_of = [&](std::size_t row) {
     return row < tally.pair_rows ? static_cast<double>(sources.pairs.size()) : 1;
   };
@@ -257,7 +254,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                            static_cast<double>(episodes.whole_run().ns);
     out.heard[row] = 1 - std::round(unheard) / pairs_of(row);
     const std::vector<qos::Mistake> alarms = tally.first_mistakes.of(row);
-    out.events += alarms.size();
+    out.alarms += alarms.size();
     if (row < tally.pair_rows && sources.pairs.size() > 1)
       out.suspicions[row] = suspicions_of(run, episodes, sources, alarms);
     for (const qos::Mistake& alarm : alarms) {

@@ -21,7 +21,7 @@ struct WeightedAlarms {
   /// By row of pairs, and pair. Empty with a single monitor.
   std::vector<std::vector<Suspicion>> suspicions;
   std::size_t pair_rows = 0;  ///< The first rows count per pair, the others per node.
-  std::size_t events = 0;     ///< The simulated false alarms and occurrences of troubles.
+  std::size_t alarms = 0;     ///< The number of simulated false alarms, without weights.
 };
 
 /// Also charges each false alarm to the proposals of its episode: its rate squared, times

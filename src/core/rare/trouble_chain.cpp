@@ -10,9 +10,11 @@ constexpr double kGoesOn = 0.65;    // the chance that a third, fourth ... occur
 constexpr double kSameAgain = 0.3;  // the chance to take the same trouble without a draw
 constexpr double kUsualLength = 0.5;
 constexpr double kAimedAtNext =
-    0.65;  // the chance that a short occurrence covers the next heartbeat
-// More frequent troubles follow each other often enough by themselves.
-constexpr double kMostInWindow = 30;
+    0.65;                       // the chance that a short occurrence covers the next heartbeat
+constexpr double kFlaps = 0.6;  // the chance that a trouble that flaps does so
+// Of a more frequent trouble, only the occurrences that cover a heartbeat take part. The others
+// would cost much time.
+constexpr double kMostInWindow = 20;
 
 // Where the next occurrence may begin, counted from the end of the last.
 struct Range {
@@ -47,20 +49,42 @@ std::vector<double> tail_chances(const Tails& lengths) {
 
 TroubleChain::TroubleChain(const FaultSources& sources, const Episodes& episodes,
                            const BeatGrid& beats)
-    : sources_(&sources), episodes_(&episodes), beats_(&beats) {
+    : sources_(&sources), episodes_(&episodes), beats_(&beats), short_gap_(episodes.interval) {
   for (const FaultSources::RecurringFault& trouble : sources.troubles) {
     const ForcedTrouble& forced = *trouble.forced;
+    const bool is_drawn = forced.placement == Placement::window && forced.lengths.size() > 0;
     const double in_window = episodes.window().seconds() / forced.law.cycle_s / trouble.share;
-    const bool can_follow = forced.placement == Placement::window && forced.law.has_hazard() &&
-                            forced.lengths.size() > 0 && in_window <= kMostInWindow;
-    shares_.push_back(can_follow ? trouble.share : 0);
+    parts_.push_back({is_drawn ? forced.law.share_of_crowded_gaps(short_gap_) : 0,
+                      in_window > kMostInWindow, tail_chances(forced.lengths)});
+    has_flapping_ = has_flapping_ || parts_.back().share_of_short_gaps > 0;
+    shares_.push_back(is_drawn && forced.law.has_hazard() ? trouble.share : 0);
     all_shares_ += shares_.back();
   }
 }
 
+bool TroubleChain::takes(std::size_t trouble, const Occurrence& occurrence) const {
+  if (!parts_[trouble].is_frequent) return true;
+  for (std::size_t sender = 0; sender < beats_->senders(); ++sender) {
+    if (beats_->next(sender, occurrence.start) < occurrence.end()) return true;
+  }
+  return false;
+}
+
+double TroubleChain::chance_to_flap(std::size_t trouble) const {
+  if (parts_[trouble].share_of_short_gaps == 0) return 0;
+  return all_shares_ > 0 ? kFlaps : 1;
+}
+
 double TroubleChain::chance_of(std::size_t next, std::size_t last) const {
   const double again = shares_[last] > 0 ? kSameAgain : 0;
-  return (next == last ? again : 0) + (1 - again) * shares_[next] / all_shares_;
+  return (1 - chance_to_flap(last)) *
+         ((next == last ? again : 0) + (1 - again) * shares_[next] / all_shares_);
+}
+
+Duration TroubleChain::length_of(std::size_t trouble, SequentialDraws& draws) const {
+  const Tails& lengths = sources_->troubles[trouble].forced->lengths;
+  if (draws.hits(kUsualLength)) return lengths.draw(draws).time;
+  return lengths.draw(lengths[draws.pick(parts_[trouble].tail_chances)], draws).time;
 }
 
 // The next instants of the senders that `last` has struck; of all senders if it has struck none.
@@ -111,18 +135,24 @@ double TroubleChain::density_after(const Occurrence& last, bool is_same,
 bool TroubleChain::extend(std::span<TroubleHistory> histories, std::size_t trouble,
                           Occurrence first, std::size_t episode, SequentialDraws& draws) const {
   Occurrence last = first;
+  if (!takes(trouble, first)) return false;
   do {
-    const bool is_again = shares_[trouble] > 0 && draws.hits(kSameAgain);
+    const bool flaps = draws.hits(chance_to_flap(trouble));
+    if (!flaps && all_shares_ == 0) return false;
+    const bool is_again = flaps || (shares_[trouble] > 0 && draws.hits(kSameAgain));
     const std::size_t next = is_again ? trouble : draws.pick(shares_, all_shares_);
-    const Tails& lengths = sources_->troubles[next].forced->lengths;
-    const Duration length =
-        draws.hits(kUsualLength)
-            ? lengths.draw(draws).time
-            : lengths.draw(lengths[draws.pick(tail_chances(lengths))], draws).time;
-    const Occurrence more{start_after(last, next == trouble, length, draws), length};
+    const Duration length = length_of(next, draws);
+    const Recurrence& law = sources_->troubles[next].forced->law;
+    const Occurrence more{flaps ? last.end() + law.gap_up_to(short_gap_, draws)
+                                : start_after(last, next == trouble, length, draws),
+                          length};
     // The members of a chain begin one after the other, and each reaches into the window.
     if (more.start <= last.start || more.start >= episodes_->end(episode) ||
-        more.end() < episodes_->window_begin(episode) || !histories[next].insert(more))
+        more.end() < episodes_->window_begin(episode) || !takes(next, more))
+      return false;
+    if (flaps)
+      histories[next].follow(last.start, more);
+    else if (!histories[next].insert(more))
       return false;
     last = more;
     trouble = next;
@@ -144,22 +174,26 @@ double TroubleChain::likelihood_ratio(std::span<const TroubleHistory> histories,
   double all = 0;
   for (const Member& member : members) {
     const Occurrence& own = occurrence_of(member);
-    double density = 0;
-    for (std::size_t j = 0; j < goes_on.size() && shares_[member.trouble] > 0; ++j) {
-      if (goes_on[j] == 0) continue;
-      density +=
-          goes_on[j] * chance_of(member.trouble, members[j].trouble) *
-          density_after(occurrence_of(members[j]), members[j].trouble == member.trouble, own);
+    const Part& part = parts_[member.trouble];
+    double density = 0, as_further = 0;
+    for (std::size_t j = 0; j < goes_on.size(); ++j) {
+      const Occurrence& last = occurrence_of(members[j]);
+      if (goes_on[j] == 0 || last.start == own.start) continue;
+      const bool is_same = members[j].trouble == member.trouble;
+      if (shares_[member.trouble] > 0) {
+        density += goes_on[j] * chance_of(member.trouble, members[j].trouble) *
+                   density_after(last, is_same, own);
+      }
+      if (part.share_of_short_gaps > 0 && is_same && members[j].number + 1 == member.number &&
+          own.start - last.end() <= short_gap_)
+        as_further = goes_on[j] * chance_to_flap(member.trouble) / part.share_of_short_gaps;
     }
-    double as_further = 0;
-    if (density > 0) {
-      const Tails& lengths = sources_->troubles[member.trouble].forced->lengths;
-      const double of_length =
-          kUsualLength +
-          (1 - kUsualLength) * lengths.likelihood_ratio(own.length, tail_chances(lengths));
-      as_further = density * of_length /
-                   std::max(kLeastRate, histories[member.trouble].hazard_of(member.number));
-    }
+    if (density > 0)
+      as_further +=
+          density / std::max(kLeastRate, histories[member.trouble].hazard_of(member.number));
+    const Tails& lengths = sources_->troubles[member.trouble].forced->lengths;
+    as_further *=
+        kUsualLength + (1 - kUsualLength) * lengths.likelihood_ratio(own.length, part.tail_chances);
     goes_on.push_back(member.as_first + kGoesOn * as_further);
     all += (1 - kGoesOn) * as_further;
   }

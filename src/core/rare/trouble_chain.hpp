@@ -3,7 +3,8 @@
 // ends. A chain forces that: after a first occurrence it begins further ones, of any trouble.
 //
 // A further occurrence replaces what would have happened, from its start on. So its likelihood
-// ratio is its forced density divided by its hazard.
+// ratio is its forced density divided by its hazard. A trouble that flaps can also come back after
+// one of its own short gaps.
 
 #include <cstddef>
 #include <span>
@@ -20,14 +21,16 @@ class TroubleChain {
   TroubleChain(const FaultSources& sources, const Episodes& episodes, const BeatGrid& beats);
 
   /// Whether any trouble can continue a chain.
-  [[nodiscard]] bool is_possible() const { return all_shares_ > 0; }
+  [[nodiscard]] bool is_possible() const { return all_shares_ > 0 || has_flapping_; }
+  /// Whether an occurrence that reaches into the window can be part of a chain.
+  [[nodiscard]] bool takes(std::size_t trouble, const Occurrence& occurrence) const;
 
   /// Continues a chain that begins with `first`, an occurrence of `trouble`. Returns false if the
   /// chain came to something impossible, so that the episode does not count.
   [[nodiscard]] bool extend(std::span<TroubleHistory> histories, std::size_t trouble,
                             Occurrence first, std::size_t episode, SequentialDraws& draws) const;
 
-  /// An occurrence in the window, or near it.
+  /// An occurrence that can be part of a chain.
   struct Member {
     std::size_t trouble = 0, number = 0;  ///< The number is its place in its trouble's history.
     double as_first = 0;                  ///< Its likelihood ratio as the first of a chain.
@@ -37,7 +40,14 @@ class TroubleChain {
                                         std::vector<Member> members) const;
 
  private:
+  struct Part {
+    double share_of_short_gaps = 0;  // 0 if it does not flap
+    bool is_frequent = false;
+    std::vector<double> tail_chances;
+  };
+  [[nodiscard]] double chance_to_flap(std::size_t trouble) const;
   [[nodiscard]] double chance_of(std::size_t next, std::size_t last) const;
+  [[nodiscard]] Duration length_of(std::size_t trouble, SequentialDraws& draws) const;
   [[nodiscard]] std::vector<SimInstant> aims_after(const Occurrence& last) const;
   [[nodiscard]] SimInstant start_after(const Occurrence& last, bool is_same, Duration length,
                                        SequentialDraws& draws) const;
@@ -47,8 +57,11 @@ class TroubleChain {
   const FaultSources* sources_;
   const Episodes* episodes_;
   const BeatGrid* beats_;
+  Duration short_gap_;
+  std::vector<Part> parts_;     // by trouble
   std::vector<double> shares_;  // by trouble: its weight as the next one; 0 if it cannot follow
   double all_shares_ = 0;
+  bool has_flapping_ = false;
 };
 
 }  // namespace flatline::rare

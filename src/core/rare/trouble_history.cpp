@@ -39,6 +39,12 @@ bool TroubleHistory::insert(const Occurrence& more) {
   return true;
 }
 
+void TroubleHistory::follow(SimInstant last, const Occurrence& more) {
+  std::erase_if(occurrences_, [&](const Occurrence& one) { return one.start > last; });
+  occurrences_.push_back(more);
+  add_later();
+}
+
 double TroubleHistory::hazard_of(std::size_t occurrence) const {
   const SimInstant start = occurrences_[occurrence].start;
   if (law_->has_varying_rate()) return law_->highest_hazard() * share_of_highest(start);

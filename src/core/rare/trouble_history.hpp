@@ -40,6 +40,9 @@ class TroubleHistory {
   /// Begins a further occurrence, and draws the later ones anew. Returns false if the trouble
   /// cannot begin then. REQUIRES: the law has a hazard, and the start lies in the span.
   [[nodiscard]] bool insert(const Occurrence& more);
+  /// Lets `more` be the next occurrence after the one that begins at `last`, and draws the later
+  /// ones anew.
+  void follow(SimInstant last, const Occurrence& more);
 
   /// In the order of time. Each touches the span, or is the given one.
   [[nodiscard]] const std::vector<Occurrence>& occurrences() const { return occurrences_; }

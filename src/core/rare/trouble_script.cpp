@@ -150,8 +150,9 @@ double TroubleScript::likelihood_ratio() const {
       const double ratio = ratio_of(t, one) / all_weights_;
       past += ratio * density_of(one, Placement::past, scene());
       if (one.end() < episodes_->window_begin(episode_)) continue;
-      members.push_back({t, i, ratio * density_of(one, placement, scene())});
-      own += members.back().as_first;
+      const double as_first = ratio * density_of(one, placement, scene());
+      if (chain_.takes(t, one)) members.push_back({t, i, as_first});
+      own += as_first;
     }
     // A trouble that is picked twice is forced once.
     of_shape[index_of(Shape::pair)] += own * (2 * single + weights_[t] / all_weights_);
@@ -172,7 +173,6 @@ void TroubleScript::keep_intervals() {
       const SimInstant from = std::max(one.start, span_.from), to = std::min(one.end(), span_.to);
       if (from < to) intervals_[t].push_back({from, to, on_wake, intervals_[t].size(), {}});
     }
-    occurrences_ += histories_[t].occurrences().size();
   }
 }
 

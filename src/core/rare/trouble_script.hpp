@@ -40,8 +40,6 @@ class TroubleScript {
   }
   /// By trouble: the sum of the weights of its proposals.
   [[nodiscard]] const std::vector<double>& weights() const { return weights_; }
-  /// How many occurrences all episodes have had.
-  [[nodiscard]] std::size_t occurrences() const { return occurrences_; }
 
  private:
   struct Forced {
@@ -66,7 +64,7 @@ class TroubleScript {
   std::vector<double> weights_;  // by trouble
   double all_weights_ = 0, chance_of_any_ = 0;
   std::array<double, kShapes> shape_chances_{};
-  std::size_t episode_ = SIZE_MAX, occurrences_ = 0;
+  std::size_t episode_ = SIZE_MAX;
   Span span_;
   std::vector<TroubleHistory> histories_;  // by trouble, of the episode
   std::vector<bool> is_drawn_;

@@ -44,10 +44,9 @@ class CrashExperiments {
       : judge_(&judge),
         sample_(std::move(sample)),
         books_(&books),
-        view_(view),
+        view_(books.times_detection() ? view : nullptr),
         true_time_(true_time),
-        // What the monitors of a node find together hangs on each of them.
-        works_(books.times_detection() || view != nullptr) {}
+        works_(books.times_detection()) {}
 
   /// Crashes in [from, to), after which those of `flights` that were sent before the crash, with a
   /// number below `below`, would still come. The last one was read at `taken_in`.

@@ -95,6 +95,25 @@ class Ways(ProgramTest):
         self.assert_estimates(720 * 0.5 / 3600, world("3.5s", faults=[cut("1h", "2s")]))
 
     @slow
+    def test_frequent_short_pauses_fail_four_checks_in_a_row(self):
+        """A pause of 0.6 s fails a check that comes in its first 0.1 s, which is one check in 30."""
+        scenario = world(watch=pull("10s", "501ms", 4), faults=[stall("2.4s", "0.6s")])
+        self.assert_estimates(MONTH / 10 / 30 ** 4, scenario)
+
+    def test_a_partition_flaps(self):
+        """Each comes back at once with a chance of 1 %, and a silence of 6.5 s needs four of them."""
+        gaps = {"mixture": [{"weight": 0.01, "of": "1ms"}, {"weight": 0.99, "of": {"uniform": ["20s", "60s"]}}]}
+        flaps = {"partition": {"a": "node", "b": "monitor", "time_between": gaps, "length": "1.5s"}}
+        self.assert_estimates(MONTH / 41 * 0.01 ** 3, world("6.5s", faults=[flaps]))
+
+    @slow
+    def test_short_partitions_are_not_missed_beside_jitter(self):
+        """They lose one heartbeat in 20. Steering cannot aim them, so the row must be right or only counted."""
+        scenario = world("5.5s", faults=[cut("380ms", "20ms")])
+        scenario["watch"]["push"]["jitter"] = {"ratio": 0.2}
+        self.assertGreater(self.row(scenario)[RATE + "_hi"], MONTH * 0.95 * 0.05 ** 5 / 1.5)
+
+    @slow
     def test_a_window_remembers_a_hold_up(self):
         scenario = world(link={"order": "fifo"}, detectors=[{"phi_exponential": {"threshold": 1, "window": 50}}])
         hold_up = {"from": "node", "to": "monitor", "length": "40s"}
@@ -137,6 +156,12 @@ class Ways(ProgramTest):
 
     def test_a_fault_that_outlasts_its_hour_is_only_counted(self):
         self.assert_only_counted("follows the hour", world("3s", faults=[cut("4h", "3h", diurnal={"amplitude": 1})]))
+
+    def test_a_nightly_fault_beside_a_diurnal_one_is_only_counted(self):
+        nightly = {"partition": {"a": "node", "b": "monitor/0", "at": "10s", "every": "1d", "length": "10m"}}
+        scenario = world("2.5s", monitors=2, faults=[nightly, cut("1h", "20s", "monitor/1", diurnal={"amplitude": 1})])
+        self.assertEqual(self.row(scenario)["estimated"], "down to 1/year")
+        self.assertIn("counted, because a fault at a set time meets", self.row(scenario, "all")["estimated"])
 
     def test_rarely_long_reconnections_are_only_counted(self):
         reconnect = {"after": "1s", "takes": {"lognormal": {"median": "1s", "sigma": 1}}}
