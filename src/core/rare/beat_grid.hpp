@@ -9,14 +9,16 @@
 #include <vector>
 
 #include "flatline/base/time.hpp"
+#include "rare/sequential_draws.hpp"
 
 namespace flatline::rare {
 
 class BeatGrid {
  public:
   /// `firsts`: one due instant of each sender of heartbeats or checks.
-  BeatGrid(Duration interval, std::vector<SimInstant> firsts)
-      : interval_(interval), firsts_(std::move(firsts)) {}
+  /// `wait`: how long a check may take; 0 for heartbeats.
+  BeatGrid(Duration interval, Duration wait, std::vector<SimInstant> firsts)
+      : interval_(interval), wait_(wait), firsts_(std::move(firsts)) {}
 
   [[nodiscard]] std::size_t senders() const { return firsts_.size(); }
   /// Whether a trouble of this length is aimed.
@@ -29,8 +31,25 @@ class BeatGrid {
     return t + Duration{rest < 0 ? rest + interval_.ns : rest};
   }
 
+  /// Draws the start of a trouble that covers `beat`. Mostly it covers the wait too, because a
+  /// pause has to.
+  [[nodiscard]] SimInstant start_at(SimInstant beat, Duration length,
+                                    SequentialDraws& draws) const {
+    return beat - draws.within(length > wait_ && draws.hits(kCoversWait) ? length - wait_ : length);
+  }
+  /// The density of start_at(), per second.
+  [[nodiscard]] double density_at(SimInstant beat, SimInstant start, Duration length) const {
+    const Duration before = beat - start, spare = length - wait_;
+    if (before.ns < 0 || before >= length) return 0;
+    if (spare.ns <= 0) return 1 / length.seconds();
+    return (1 - kCoversWait) / length.seconds() +
+           (before < spare ? kCoversWait / spare.seconds() : 0);
+  }
+
  private:
-  Duration interval_;
+  static constexpr double kCoversWait = 0.7;
+
+  Duration interval_, wait_;
   std::vector<SimInstant> firsts_;
 };
 

@@ -152,7 +152,8 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
       is_connected(probe.scenario.push.asks && probe.scenario.push.asks->connected),
       proposals({group.episodes.is_remembered, probe.scenario.push.asks.has_value(),
                  probe.scenario.push.monitors_of(sender).size() > 1}),
-      probe_(&probe) {
+      probe_(&probe),
+      wait_(group.wait) {
   const Making making{probe, group, rarest};
   const protocol::PushSettings& push = probe.scenario.push;
   const NodeId node = push.from[sender];
@@ -185,7 +186,7 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
     if (!struck.empty() && !is_common(troubles[t].stream) && troubles[t].forced->lengths.size() > 0)
       pairs[struck.front()].troubles.push_back(t);
   }
-  for (Pair& pair : pairs) pair.struck_briefly = share_struck_briefly(making, pair.monitor);
+  for (Pair& pair : pairs) pair.struck_briefly = share_struck_briefly(pair.monitor);
   // The hidden chain of a link is all that a single monitor of heartbeats needs.
   if (!push.asks && pairs.size() == 1) return;
   for (Pair& pair : pairs) add_attempts(making, pair);
@@ -196,7 +197,7 @@ BeatGrid FaultSources::beats_in(std::uint32_t replication) const {
   FirstSends sends(push.from[sender], push.asks.has_value());
   if (!troubles.empty())
     sim::run_steered(probe_->world, {probe_->setting}, {replication, sender, sender + 1}, &sends);
-  return {push.interval, sends.instants()};
+  return {push.interval, wait_, sends.instants()};
 }
 
 void FaultSources::add_trouble(const Making& making, const std::string& stream, const void* entry,
@@ -236,7 +237,7 @@ void FaultSources::add_link(const Making& making, NodeId from, NodeId to, std::s
               forced.chain ? Placement::window_begin : Placement::window, false);
 }
 
-double FaultSources::share_struck_briefly(const Making& making, NodeId monitor) const {
+double FaultSources::share_struck_briefly(NodeId monitor) const {
   const protocol::PushSettings& push = probe_->scenario.push;
   if (has_tcp(probe_->scenario.world)) return 0;
   const NodeId node = push.from[sender];
@@ -251,8 +252,7 @@ double FaultSources::share_struck_briefly(const Making& making, NodeId monitor) 
   for (const RecurringFault& trouble : troubles) {
     const Recurrence& law = trouble.forced->law;
     if (cuts.troubles.contains(trouble.stream)) share += law.share_of_time({}, push.interval);
-    if (stalls.troubles.contains(trouble.stream))
-      share += law.share_of_time(making.group.wait, push.interval);
+    if (stalls.troubles.contains(trouble.stream)) share += law.share_of_time(wait_, push.interval);
   }
   for (const Link& link : links) {
     if (!link.bursts || link.forced->chain || (link.from != monitor && link.to != monitor))
@@ -288,8 +288,7 @@ void FaultSources::add_attempts(const Making& making, Pair& pair) {
   pair.lateness =
       known != latenesses_.end()
           ? &known->second
-          : &latenesses_.emplace_back(key, Lateness(request, reply, making.group.wait, negligible))
-                 .second;
+          : &latenesses_.emplace_back(key, Lateness(request, reply, wait_, negligible)).second;
 }
 
 }  // namespace flatline::rare

@@ -73,10 +73,11 @@ class FaultSources {
   void add_trouble(const Making& making, const std::string& stream, const void* entry,
                    const world::Process& process, Placement placement, bool is_common);
   void add_link(const Making& making, NodeId from, NodeId to, std::size_t all_links);
-  [[nodiscard]] double share_struck_briefly(const Making& making, NodeId monitor) const;
+  [[nodiscard]] double share_struck_briefly(NodeId monitor) const;
   void add_attempts(const Making& making, Pair& pair);
 
   const Probe* probe_;
+  Duration wait_;
   // Alike faults and links share what forces them. The lists are short, so a search will do.
   std::deque<std::pair<std::tuple<const void*, Placement, bool>, ForcedTrouble>> forced_troubles_;
   std::deque<std::pair<world::LinkLaw, ForcedLink>> forced_links_;

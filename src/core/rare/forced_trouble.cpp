@@ -33,13 +33,13 @@ std::int64_t beats_in_window(const Episodes& episodes) {
 double aimed_density(const Occurrence& occurrence, const Scene& scene) {
   const SimInstant begin = scene.episodes.window_begin(scene.episode);
   const std::int64_t beats = beats_in_window(scene.episodes);
-  double covered = 0;
+  double sum = 0;
   for (std::size_t sender = 0; sender < scene.beats.senders(); ++sender) {
     const SimInstant beat = scene.beats.next(sender, std::max(begin, occurrence.start));
-    if (beat < occurrence.end() && beat < begin + scene.episodes.interval * beats) covered += 1;
+    if (beat < begin + scene.episodes.interval * beats)
+      sum += scene.beats.density_at(beat, occurrence.start, occurrence.length);
   }
-  return covered / static_cast<double>(scene.beats.senders()) / static_cast<double>(beats) /
-         occurrence.length.seconds();
+  return sum / static_cast<double>(scene.beats.senders()) / static_cast<double>(beats);
 }
 
 }  // namespace
@@ -58,8 +58,9 @@ ForcedTrouble::ForcedTrouble(const world::Process& process, Placement where,
     const bool is_last = next.share >= tail.share ||
                          tail.share * units::kSecondsPerMonth / law.cycle_s * alarms < rarest ||
                          (placement == Placement::window_begin && next.share < kRarestAtBegin);
-    // A length that occurs in every window anyway need not be forced.
-    const bool is_usual = next.share * episodes.window().seconds() > law.cycle_s;
+    // A length that covers a heartbeat of every window anyway need not be forced.
+    const double covers = std::min(1.0, next.above.seconds() / episodes.interval.seconds());
+    const bool is_usual = next.share * covers * episodes.window().seconds() > law.cycle_s;
     if (is_last || !is_usual) lengths.add(std::move(tail));
     if (is_last) break;
     tail = std::move(next);
@@ -78,7 +79,8 @@ SimInstant forced_start(Placement placement, Duration length, const Scene& scene
   if (draws.hits(chance_to_aim(length, scene))) {
     const SimInstant first = beats.next(draws.below(beats.senders()), begin);
     const auto number = draws.below(static_cast<std::size_t>(beats_in_window(episodes)));
-    return first + episodes.interval * static_cast<std::int64_t>(number) - draws.within(length);
+    return beats.start_at(first + episodes.interval * static_cast<std::int64_t>(number), length,
+                          draws);
   }
   const Duration window = episodes.window();
   const std::size_t place = draws.pick(kPlaces);

@@ -105,7 +105,7 @@ SimInstant TroubleChain::start_after(const Occurrence& last, bool is_same, Durat
   if (beats_->aims(length) && draws.hits(kAimedAtNext)) {
     const std::vector<SimInstant> aims = aims_after(last);
     const SimInstant aim = aims[draws.below(aims.size())];
-    return aim - draws.within(length);
+    return beats_->start_at(aim, length, draws);
   }
   const Range range = ranges_after(last, is_same, *episodes_)[draws.pick(kRangeChances)];
   return last.end() + range.from + draws.within(range.to - range.from) + nanoseconds(1);
@@ -126,8 +126,8 @@ double TroubleChain::density_after(const Occurrence& last, bool is_same,
   if (gap >= episodes_->interval) return density;
   const std::vector<SimInstant> aims = aims_after(last);
   for (const SimInstant aim : aims) {
-    if (next.start <= aim && aim < next.end())
-      density += kAimedAtNext / static_cast<double>(aims.size()) / next.length.seconds();
+    density += kAimedAtNext / static_cast<double>(aims.size()) *
+               beats_->density_at(aim, next.start, next.length);
   }
   return density;
 }

@@ -135,6 +135,7 @@ void CrashExperiments::pass_over(SimInstant from, SimInstant to) {
 }
 
 void CrashExperiments::report(const Verdicts& verdicts, SimInstant from, SimInstant to) {
+  if (!works_) return;
   const CrashMoments& moments = view_->moments();
   const SimInstant end = std::min(to, books_->end());
   const SimInstant first = std::max({from, reported_until_, SimInstant{}});
