@@ -103,11 +103,11 @@ Duration Recurrence::gap_met(SequentialDraws& draws) const {
 
 double Recurrence::share_of_crowded_gaps(Duration longest) const {
   constexpr std::int64_t kParts = 8;  // of which exponential gaps fill each about evenly
-  constexpr double kCrowded = 0.2;
+  constexpr double kCrowded = 0.2, kCommon = 0.4;
   if (process.at || has_varying_rate()) return 0;
   const double share = 1 - gaps_.above(longest).share;
   const bool is_crowded = 1 - gaps_.above(longest / kParts).share > kCrowded * share;
-  return has_fixed_gaps_ || is_crowded ? share : 0;
+  return share < kCommon && (has_fixed_gaps_ || is_crowded) ? share : 0;
 }
 
 Duration Recurrence::gap_up_to(Duration longest, SequentialDraws& draws) const {

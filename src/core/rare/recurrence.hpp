@@ -34,7 +34,8 @@ struct Recurrence {
   [[nodiscard]] Duration gap_after(Duration length, SequentialDraws& draws) const;
   /// With a schedule: the gap that a random moment between two occurrences lies in.
   [[nodiscard]] Duration gap_met(SequentialDraws& draws) const;
-  /// The share of gaps up to `longest` if they crowd near 0 or have no density, else 0.
+  /// The share of gaps up to `longest` if they are rare, and crowd near 0 or have no density.
+  /// Otherwise 0.
   [[nodiscard]] double share_of_crowded_gaps(Duration longest) const;
   /// REQUIRES: the share of such gaps is above 0.
   [[nodiscard]] Duration gap_up_to(Duration longest, SequentialDraws& draws) const;
