@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace flatline::rare {
 namespace {
@@ -39,8 +40,8 @@ std::array<Range, kRangeChances.size()> ranges_after(const Occurrence& last, boo
 std::vector<double> tail_chances(const Tails& lengths) {
   std::vector<double> chances;
   double sum = 0;
-  for (std::size_t i = 0; i < lengths.size(); ++i)
-    sum += chances.emplace_back(1 / static_cast<double>(i + 1));
+  for (double rank = 1; chances.size() < lengths.size(); ++rank)
+    sum += chances.emplace_back(1 / (rank * std::sqrt(rank)));
   for (double& chance : chances) chance /= sum;
   return chances;
 }
@@ -85,6 +86,12 @@ Duration TroubleChain::length_of(std::size_t trouble, SequentialDraws& draws) co
   const Tails& lengths = sources_->troubles[trouble].forced->lengths;
   if (draws.hits(kUsualLength)) return lengths.draw(draws).time;
   return lengths.draw(lengths[draws.pick(parts_[trouble].tail_chances)], draws).time;
+}
+
+double TroubleChain::ratio_of_length(std::size_t trouble, Duration length) const {
+  const Tails& lengths = sources_->troubles[trouble].forced->lengths;
+  return kUsualLength +
+         (1 - kUsualLength) * lengths.likelihood_ratio(length, parts_[trouble].tail_chances);
 }
 
 // The next instants of the senders that `last` has struck; of all senders if it has struck none.
@@ -191,9 +198,7 @@ double TroubleChain::likelihood_ratio(std::span<const TroubleHistory> histories,
     if (density > 0)
       as_further +=
           density / std::max(kLeastRate, histories[member.trouble].hazard_of(member.number));
-    const Tails& lengths = sources_->troubles[member.trouble].forced->lengths;
-    as_further *=
-        kUsualLength + (1 - kUsualLength) * lengths.likelihood_ratio(own.length, part.tail_chances);
+    as_further *= ratio_of_length(member.trouble, own.length);
     goes_on.push_back(member.as_first + kGoesOn * as_further);
     all += (1 - kGoesOn) * as_further;
   }

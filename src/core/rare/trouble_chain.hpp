@@ -24,6 +24,10 @@ class TroubleChain {
   [[nodiscard]] bool is_possible() const { return all_shares_ > 0 || has_flapping_; }
   /// Whether an occurrence that reaches into the window can be part of a chain.
   [[nodiscard]] bool takes(std::size_t trouble, const Occurrence& occurrence) const;
+  /// Draws the length of an occurrence in a chain, which is seldom one of the rarest.
+  [[nodiscard]] Duration length_of(std::size_t trouble, SequentialDraws& draws) const;
+  /// The likelihood ratio of that draw.
+  [[nodiscard]] double ratio_of_length(std::size_t trouble, Duration length) const;
 
   /// Continues a chain that begins with `first`, an occurrence of `trouble`. Returns false if the
   /// chain came to something impossible, so that the episode does not count.
@@ -47,7 +51,6 @@ class TroubleChain {
   };
   [[nodiscard]] double chance_to_flap(std::size_t trouble) const;
   [[nodiscard]] double chance_of(std::size_t next, std::size_t last) const;
-  [[nodiscard]] Duration length_of(std::size_t trouble, SequentialDraws& draws) const;
   [[nodiscard]] std::vector<SimInstant> aims_after(const Occurrence& last) const;
   [[nodiscard]] SimInstant start_after(const Occurrence& last, bool is_same, Duration length,
                                        SequentialDraws& draws) const;

@@ -5,6 +5,12 @@
 #include <utility>
 
 namespace flatline::rare {
+namespace {
+
+// The chance that the first occurrence of a chain has a length like the others.
+constexpr double kBeginsAsChain = 0.65;
+
+}  // namespace
 
 TroubleScript::TroubleScript(const FaultSources& sources, const Episodes& episodes,
                              const BeatGrid& beats, const random::StreamFactory& streams)
@@ -54,11 +60,10 @@ void TroubleScript::begin_episode() {
   is_drawn_.assign(histories_.size(), false);
 }
 
-Occurrence TroubleScript::force(const Forced& forced, Placement placement) {
-  const Duration length = length_of(forced);
+Occurrence TroubleScript::force(std::size_t trouble, Duration length, Placement placement) {
   const Occurrence occurrence{forced_start(placement, length, scene(), draws_), length};
-  histories_[forced.trouble].draw_around(span_, occurrence);
-  is_drawn_[forced.trouble] = true;
+  histories_[trouble].draw_around(span_, occurrence);
+  is_drawn_[trouble] = true;
   return occurrence;
 }
 
@@ -78,12 +83,15 @@ TroubleScript::Steered TroubleScript::add_episode() {
     const ForcedTrouble& forced = *sources_->troubles[first.trouble].forced;
     out.proposal = forced.first_proposal + first.tail;
     out.shape = static_cast<Shape>(draws_.pick(shape_chances_));
+    const Duration length = out.shape == Shape::chain && draws_.hits(kBeginsAsChain)
+                                ? std::max(nanoseconds(1), chain_.length_of(first.trouble, draws_))
+                                : length_of(first);
     const Occurrence occurrence =
-        force(first, out.shape == Shape::past ? Placement::past : forced.placement);
+        force(first.trouble, length, out.shape == Shape::past ? Placement::past : forced.placement);
     if (out.shape == Shape::pair) {
       const Forced second = pick(draws_.pick(weights_, all_weights_));
-      if (second.trouble != first.trouble)
-        force(second, sources_->troubles[second.trouble].forced->placement);
+      const Placement placement = sources_->troubles[second.trouble].forced->placement;
+      if (second.trouble != first.trouble) force(second.trouble, length_of(second), placement);
     }
     draw_others();
     if (out.shape == Shape::chain &&
@@ -100,11 +108,11 @@ TroubleScript::Steered TroubleScript::add_meeting(const MeetingPlan& plan) {
   for (const std::size_t trouble : plan.troubles) {
     const Forced forced = pick(trouble);
     const Placement placement = sources_->troubles[trouble].forced->placement;
+    const Duration length = length_of(forced);
     if (placement == Placement::window_begin) {
-      force(forced, placement);
+      force(trouble, length, placement);
       continue;
     }
-    const Duration length = length_of(forced);
     histories_[trouble].draw_around(
         span_, {start_for_meeting(plan.at, length, *episodes_, draws_), length});
     is_drawn_[trouble] = true;
@@ -150,9 +158,14 @@ double TroubleScript::likelihood_ratio() const {
       const double ratio = ratio_of(t, one) / all_weights_;
       past += ratio * density_of(one, Placement::past, scene());
       if (one.end() < episodes_->window_begin(episode_)) continue;
-      const double as_first = ratio * density_of(one, placement, scene());
-      if (chain_.takes(t, one)) members.push_back({t, i, as_first});
-      own += as_first;
+      const double density = density_of(one, placement, scene());
+      own += ratio * density;
+      if (!chain_.takes(t, one)) continue;
+      const double as_in_chain = weights_[t] / all_weights_ *
+                                 chain_.ratio_of_length(t, one.length) /
+                                 histories_[t].rate_at(one.start);
+      members.push_back(
+          {t, i, (kBeginsAsChain * as_in_chain + (1 - kBeginsAsChain) * ratio) * density});
     }
     // A trouble that is picked twice is forced once.
     of_shape[index_of(Shape::pair)] += own * (2 * single + weights_[t] / all_weights_);

@@ -50,7 +50,7 @@ class TroubleScript {
   Forced pick(std::size_t trouble);
   Duration length_of(const Forced& forced);
   void begin_episode();
-  Occurrence force(const Forced& forced, Placement placement);
+  Occurrence force(std::size_t trouble, Duration length, Placement placement);
   void draw_others();
   [[nodiscard]] double ratio_of(std::size_t trouble, const Occurrence& occurrence) const;
   [[nodiscard]] double likelihood_ratio() const;
