@@ -112,12 +112,13 @@ std::string AdviceWriter::assumed_need(const Candidate& one) const {
   if (!needed_s) return "";
   const bool is_timeout = one.detector == "fixed_timeout" && system_ == nullptr;
   const double shorter = *needed_s / outlasted_s(one);
+  // The setting would do by this assumption, but the cautious estimate beside it says otherwise.
+  if (shorter <= 1) return "";
   return fmt::format(
       "Assumed, not measured: if longer silences get rarer at the pace of this record, your limit "
-      "needs {} about {}{}.",
+      "needs {} about {}, or silences that are {} times shorter.",
       is_timeout ? "a timeout of" : "a setting that outlasts silences of", silence_text(*needed_s),
-      shorter > 1 ? fmt::format(", or silences that are {} times shorter", rounded_up(shorter))
-                  : "");
+      rounded_up(shorter));
 }
 
 }  // namespace flatline::study

@@ -265,9 +265,8 @@ class Adviser {
     }
   }
 
-  // If the limit on false alarms is missed anyway, a shorter interval has to spare some of them.
+  // If the limit on false alarms is missed anyway, a shorter interval has to spare some for sure.
   Selection with_useful_interval(Selection searched) {
-    constexpr double kSameRate = 1.1;
     const Shown& found = searched.all[searched.chosen];
     const Duration interval = found.step.site->interval();
     if (!request_.search_interval || interval >= request_.base().push.interval ||
@@ -281,7 +280,7 @@ class Adviser {
     const Shown& own = plain.all[plain.chosen];
     if (own.step.site->interval() <= interval || own.figures.always_suspects ||
         question_.standing(own.figures, 1, false) != Standing::met ||
-        own.figures.monthly.mean > kSameRate * *found.figures.monthly.mean)
+        own.figures.monthly.lo > found.figures.monthly.hi)
       return searched;
     advice_.reasons.push_back(why_not_more_often(request_));
     return plain;

@@ -64,12 +64,11 @@ report::Doubts doubts_of(const std::string& folder, const report::Conclusion& c,
   Judging asked = judging;
   // Without targets, the choice is the fastest setting that keeps this limit.
   if (asked.targets.empty()) asked.targets = given_targets({}, {"1/month"});
-  const auto dial = c.grid.detectors[c.choice.best->detector].dial;
-  if (dial) {
-    const report::Parameter& parameter = c.grid.table.parameters[*dial];
+  if (const std::optional<report::GridGap> gap = report::gap_beside_choice(c)) {
+    const report::Parameter& dial = c.grid.table.parameters[gap->parameter];
+    const std::string axis = dial.name == "wait" ? "timeout" : dial.name;
     doubts.tune_command =
-        tune_command(source.command, folder, parameter.name == "wait" ? "timeout" : parameter.name,
-                     asked.targets);
+        tune_command(source.command, folder, axis, asked.targets, search_option(dial, axis, *gap));
   }
   std::vector<sweep::World> worlds = worlds_of_choice(c, plan);
   if (worlds.empty()) return doubts;

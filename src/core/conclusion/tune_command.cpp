@@ -1,9 +1,13 @@
 #include "conclusion/tune_command.hpp"
 
+#include <algorithm>
+#include <cmath>
 #include <set>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "scenario/target_period.hpp"
 
 namespace flatline::study {
@@ -42,7 +46,8 @@ std::string option_for(const scenario::Target& target) {
 }  // namespace
 
 std::string tune_command(const std::string& made_by, const std::string& folder,
-                         const std::string& dial, const std::vector<scenario::Target>& targets) {
+                         const std::string& dial, const std::vector<scenario::Target>& targets,
+                         const std::string& search) {
   static const std::set<std::string> kWithoutValue{"--summary", "--all", "--quiet",
                                                    "--until-decided", "--no-detection-csv"};
   const std::vector<std::string> words = shell_words(made_by);
@@ -60,7 +65,8 @@ std::string tune_command(const std::string& made_by, const std::string& folder,
     const std::string whole = has_next && i + 1 < words.size() ? word + " " + words[++i] : word;
     const bool is_other_axis =
         bare.starts_with("--axis") && whole.find(dial + "=") == std::string::npos;
-    if (bare.starts_with("--set") || bare.starts_with("--plugin") || is_other_axis)
+    if (bare.starts_with("--set") || bare.starts_with("--seed") || bare.starts_with("--plugin") ||
+        is_other_axis)
       options += " " + whole;
   }
   const bool is_simulation = words.size() > 2 && (words[1] == "sweep" || words[1] == "run");
@@ -71,7 +77,24 @@ std::string tune_command(const std::string& made_by, const std::string& folder,
     options.clear();
   }
   for (const scenario::Target& target : targets) options += " " + option_for(target);
-  return "flatline tune " + file + options + " --search between";
+  return "flatline tune " + file + options + " " + search;
+}
+
+std::string search_option(const report::Parameter& dial, const std::string& axis,
+                          const report::GridGap& gap) {
+  constexpr int kSteps = 6, kDigits = 2;
+  if (dial.name != "fall" && dial.name != "wait") return "--search between";
+  const double chosen = gap.chosen.number;
+  const double other = gap.neighbour ? gap.neighbour->number : chosen * (gap.is_below ? 0.25 : 2);
+  std::vector<std::string> values;
+  for (int step = 0; step < kSteps; ++step) {
+    const double value = chosen + (other - chosen) * step / kSteps;
+    const std::string text = dial.is_time ? format_number(value, step == 0 ? 12 : kDigits) + "s"
+                                          : std::to_string(std::max(1LL, std::llround(value)));
+    if (!holds(values, text)) values.push_back(text);
+  }
+  if (gap.is_below) std::reverse(values.begin(), values.end());
+  return "--axis " + axis + "=" + joined(values, ",");
 }
 
 }  // namespace flatline::study

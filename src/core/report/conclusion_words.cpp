@@ -179,7 +179,8 @@ class ConclusionWriter {
     text += alarms_said(best);
     if (const std::string note = average_note(c_); !note.empty()) text += " " + note;
     if (!is_fleet(c_) && best.messages > 0)
-      text += " All nodes together send " + messages_cell(best) + " messages a second.";
+      text += " All nodes together send " + messages_cell(best) +
+              (messages_cell(best) == "1" ? " message" : " messages") + " a second.";
     if (is_fleet(c_)) text += fleet_figures(c_, best);
     out_.answer.push_back({Priority::essential, text});
     if (has_conditions())

@@ -84,13 +84,14 @@ bool Judge::keeps_deadline(Verdicts& verdicts, std::size_t c, const detect::Line
 SimInstant Judge::at_any_phase(const Curve& curve, const detect::Line& line,
                                SimInstant since) const {
   constexpr std::uint64_t kGolden = 0x9e3779b97f4a7c15, kBlock = 32;
-  const auto beat = static_cast<std::uint64_t>(line.base.ns / panel_->interval().ns);
+  const SimInstant due = unchecked_due(curve, line, 0, since);
+  if (due == SimInstant::never() || due == SimInstant::before_all()) return due;
+  const auto beat = static_cast<std::uint64_t>(due.ns / panel_->interval().ns);
   const auto own = static_cast<std::uint64_t>(monitor_->check_phases[curve.rows.front()].ns);
   const std::uint64_t bits = random::rehash(random::rehash(own) + beat / kBlock) + beat * kGolden;
   const Duration wait{static_cast<std::int64_t>(
       uniform_below(bits, static_cast<std::uint64_t>(curve.check_every.ns)))};
-  const SimInstant due = unchecked_due(curve, line, 0, since);
-  return due == SimInstant::never() || due == SimInstant::before_all() ? due : due + wait;
+  return due + wait;
 }
 
 void Judge::settle_all(Verdicts& verdicts, SimInstant now) const {

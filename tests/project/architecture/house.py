@@ -69,8 +69,8 @@ OWNERS = {
 }
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusion/doubts.hpp",
-          "conclusion/lot_judge.hpp", "detect/ping_counter.hpp", "rare/vouched.hpp", "report/situation.hpp",
-          "results/counted_mark.hpp", "scenario/node_sample.hpp", "scenario/target_period.hpp",
+          "conclusion/lot_judge.hpp", "detect/ping_counter.hpp", "rare/vouched.hpp", "report/grid_gap.hpp",
+          "report/situation.hpp", "results/counted_mark.hpp", "scenario/node_sample.hpp", "scenario/target_period.hpp",
           "scenario/time_range.hpp", "sim/duration_statistics.hpp", "sim/ping_phases.hpp", "study/add_ons.hpp",
           "study/loading.hpp", "study/older_folder.hpp", "sweep/cells_in_memory.hpp", "sweep/estimated.hpp",
           "sweep/estimated_plan.hpp", "sweep/world_measurer.hpp", "tune/advice_json.hpp", "tune/set_values.hpp",
