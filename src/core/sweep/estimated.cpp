@@ -42,6 +42,14 @@ bool starts_calm(const world::Model& model) {
                      [](const auto& fault) { return fault.at || fault.variation->between; });
 }
 
+// Whether a count depends on phases that a run keeps from start to end, so that it is only one case
+// of those that the estimate averages.
+bool keeps_phases(const World& world, bool is_of_nodes) {
+  return (is_of_nodes && world.scenario.push.asks) ||
+         std::any_of(world.cells.begin(), world.cells.end(),
+                     [](const Cell& cell) { return cell.judged.check_every.has_value(); });
+}
+
 // Whether so many separate events are too unlikely if `expected` are expected (Chernoff's bound).
 bool is_too_many(double events, double expected) {
   constexpr double kUnlikely = 1e-4;
@@ -88,12 +96,12 @@ std::vector<std::string> Estimated::one_offs(std::size_t row, const qos::Tally& 
 // and a count of a few false alarms must be very unlikely too.
 bool Estimated::disagrees(std::size_t row, const qos::Tally& tally, const qos::Estimate& counted,
                           double months) const {
-  constexpr double kApart = 1.25;
+  constexpr double kApart = 1.25, kApartByPhases = 4;
   const qos::Estimate& estimate = rates_[row].rate.monthly;
   if (!estimate.hi || !counted.hi) return false;
-  if (*counted.hi * kApart < estimate.lo.value_or(0)) return !starts_calm(world_->scenario.world);
-  if (counted.lo.value_or(0) <= kApart * *estimate.hi || !one_offs(row, tally).empty())
-    return false;
+  const double apart = keeps_phases(*world_, row >= tally.pair_rows) ? kApartByPhases : kApart;
+  if (*counted.hi * apart < estimate.lo.value_or(0)) return !starts_calm(world_->scenario.world);
+  if (counted.lo.value_or(0) <= apart * *estimate.hi || !one_offs(row, tally).empty()) return false;
   const std::vector<qos::RowBatch>& batches = tally.rows[row].batches;
   const auto struck = std::count_if(batches.begin(), batches.end(),
                                     [](const qos::RowBatch& batch) { return batch.mistakes > 0; });
