@@ -7,7 +7,6 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
 #include "scenario/target_period.hpp"
 
 namespace flatline::study {
@@ -94,7 +93,9 @@ std::string search_option(const report::Parameter& dial, const std::string& axis
     if (!holds(values, text)) values.push_back(text);
   }
   if (gap.is_below) std::reverse(values.begin(), values.end());
-  return "--axis " + axis + "=" + joined(values, ",");
+  std::string list;
+  for (const std::string& value : values) list += (list.empty() ? "" : ",") + value;
+  return "--axis " + axis + "=" + list;
 }
 
 }  // namespace flatline::study

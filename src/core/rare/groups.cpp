@@ -45,6 +45,28 @@ double correlation_s(const world::Model& model) {
   return longest.seconds();
 }
 
+// A cut connection stays silent until its next retry, for up to as long again as the cut lasted. If
+// monitors have to agree, such a silence from the past takes part.
+double backoff_memory_s(const Scenario& scenario) {
+  if (!has_tcp(scenario.world) || scenario.push.most_monitors() < 2) return 0;
+  double cut_s = 0;
+  Duration backoff = world::Tcp{}.longest_timeout;
+  for (const auto& fault : list_of(scenario.world.faults)) {
+    if (fault.kind != world::FaultKind::partition) continue;
+    cut_s = std::max(
+        cut_s, fault.length != nullptr ? longest_s(*fault.length) : fault.set_length->seconds());
+  }
+  for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
+    if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
+    if (!rule.loss || !rule.loss->bursts) return;
+    constexpr double kLongInMeans = 9;
+    const world::GilbertElliott& bursts = *rule.loss->bursts;
+    cut_s = std::max(cut_s, bursts.laws ? longest_s(bursts.laws->bad)
+                                        : kLongInMeans * bursts.bad_mean.seconds());
+  });
+  return 2 * std::min(cut_s, backoff.seconds());
+}
+
 // How long a setting remembers heartbeats and troubles.
 double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
   // Moving averages forget more slowly than their windows.
@@ -249,7 +271,7 @@ std::vector<Group> groups_of(const Scenario& steady, const std::vector<JudgedSet
     Duration wait = kLongestTime;
   };
   const double interval_s = steady.push.interval.seconds();
-  const double lingering = lingering_s(steady);
+  const double lingering = lingering_s(steady), of_backoff = backoff_memory_s(steady);
   // Over tcp, a retry may end one silence and begin the next. So the losses behind a false alarm
   // can begin a whole silence earlier.
   const double silences = has_tcp(steady.world) ? 2 : 1;
@@ -269,7 +291,7 @@ std::vector<Group> groups_of(const Scenario& steady, const std::vector<JudgedSet
     needs.settings.push_back(s);
     needs.patience.push_back(patience[s]);
     needs.lead_s = std::max(needs.lead_s, lead_s);
-    needs.memory_s = std::max(needs.memory_s, memory);
+    needs.memory_s = std::max({needs.memory_s, memory, of_backoff});
   }
   std::vector<Group> groups;
   for (auto& [steps, needs] : by_steps) {

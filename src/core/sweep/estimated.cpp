@@ -6,7 +6,6 @@
 #include "base/time_units.hpp"
 #include "flatline/base/plain_math.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/qos/scaled.hpp"
 #include "flatline/rare/one_offs.hpp"
@@ -161,7 +160,9 @@ std::vector<results::Cell> Estimated::cells(std::size_t row, const qos::Tally& t
                    (why.empty() ? "" : std::string(results::kCountedBecause) + why));
   for (const double share : rate.shares)
     out.push_back(why.empty() && rate.monthly.mean ? results::Cell(share) : results::Cell());
-  out.emplace_back(joined(one_offs(row, tally), "; "));
+  std::string text;
+  for (const std::string& fault : one_offs(row, tally)) text += (text.empty() ? "" : "; ") + fault;
+  out.emplace_back(text);
   return out;
 }
 
