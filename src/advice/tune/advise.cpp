@@ -269,9 +269,11 @@ class Adviser {
   Selection with_useful_interval(Selection searched) {
     const Shown& found = searched.all[searched.chosen];
     const Duration interval = found.step.site->interval();
+    bool is_missed = false;
+    for (std::size_t t = 0; t < request_.targets.size(); ++t)
+      is_missed = is_missed || question_.standing_of_wish(found.figures, t) == Standing::missed;
     if (!request_.search_interval || interval >= request_.base().push.interval ||
-        !(found.figures.monthly.mean > 0) ||
-        question_.standing(found.figures, 1, true) != Standing::missed ||
+        !(found.figures.monthly.mean > 0) || !is_missed ||
         question_.standing(found.figures, 1, false) != Standing::met)
       return searched;
     TuneRequest as_it_is = request_;

@@ -71,7 +71,8 @@ class CellRows {
  private:
   [[nodiscard]] const report::Row& or_usual(const std::string& state) const {
     const report::Row* row = find(state);
-    return row != nullptr ? *row : *find("");
+    if (row == nullptr) row = find("");
+    return row != nullptr ? *row : rows_.front();
   }
 
   static Sight sight(const report::Row& row) {

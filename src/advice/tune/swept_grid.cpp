@@ -20,7 +20,7 @@ namespace {
 std::string grid_key(const Chosen& chosen, std::size_t detector,
                      const scenario::JudgedSetting& judged) {
   std::string key = std::to_string(detector) + judged.info->name;
-  for (const auto& [name, value] : chosen) key += "\n" + name + "=" + value;
+  for (const auto& [name, value] : chosen) key.append("\n").append(name).append("=").append(value);
   for (const auto& value : judged.setting)
     key += "\n" + (value ? detect::format_value(*value) : "");
   const detect::PauseGuard guard = judged.guard.value_or(detect::PauseGuard{});

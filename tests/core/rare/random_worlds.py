@@ -171,7 +171,8 @@ class World:
                           "sample_size": window, "min_std_deviation": time(wait / 6)},
             "chitchat": {"phi_threshold": round(wait, 2), "sampling_window_size": window, "max_interval": time(10),
                          "initial_interval": time(1)},
-            "session": {"timeout": time(wait), "tick": time(0.5), "min_timeout": time(1), "max_timeout": time(100),
+            # A tick in step with the heartbeats would keep one phase for the whole count.
+            "session": {"timeout": time(wait), "tick": time(0.53), "min_timeout": time(1), "max_timeout": time(100),
                         "after_expiry": "reopen"},
             "election_timer": {"product": self.pick("etcd", "hashicorp"), "election_timeout": time(math.ceil(wait)),
                                "heartbeat_interval": time(1)},
