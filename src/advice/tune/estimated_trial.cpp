@@ -336,7 +336,7 @@ std::string depth_for(double monthly) {
 
 bool is_worth_pooling(const Figures& figures) {
   // A wide interval shows that the estimate ran into its limit of work.
-  constexpr double kWide = 1.5;
+  constexpr double kWide = 2;
   const qos::Estimate& rate = figures.monthly;
   return !figures.is_swept && figures.counted_because.empty() && rate.lo && rate.hi &&
          *rate.hi < kWide * *rate.lo;

@@ -16,6 +16,7 @@ namespace {
 // Ratios of detection times. Nobody needs a step below kFineStep, and a bracket below kNarrow is
 // not worth another look.
 constexpr double kFineStep = 1.015, kNarrow = 1.03;
+constexpr int kLooksToConfirm = 3;
 
 }  // namespace
 
@@ -155,7 +156,14 @@ std::vector<detect::Value> Narrower::values_to_try(const Bracket& bracket) const
     if (is_open && matters && question_.is_within(at(i), true) && may_pool(at(i)))
       open.push_back(line.values[i]);
   }
-  if (out.empty() && open.empty()) return {};
+  // The first value that passes is often one whose estimate is low by chance.
+  const Figures& passed = at(bracket.last);
+  const bool is_unconfirmed =
+      meets(passed, true) && may_pool(passed) &&
+      passed.estimates<kLooksToConfirm&& * passed.monthly.hi* * passed.monthly.hi> question_
+              .monthly *
+          *passed.monthly.mean;
+  if (out.empty() && open.empty() && !is_unconfirmed) return {};
   for (std::size_t i = bracket.first; i <= bracket.last; ++i) {
     if (may_pool(at(i))) out.push_back(line.values[i]);
   }

@@ -20,7 +20,7 @@ class Narrower {
   Narrower(const TuneRequest& request, const Question& question, const TrialOptions& options,
            Space space);
 
-  static constexpr int kAllLooks = 8;
+  static constexpr int kAllLooks = 14;
   /// Takes at most so many further looks. Returns false once no look can tell more.
   bool narrow(int looks);
   /// Tries slower values too, unless the line lists its values or has one that is quiet enough.

@@ -35,7 +35,8 @@ TargetPeriod period_of(const Target& target) {
     const std::string name = unit.name, many = format_number(units);
     if (units == 1) return {target.count, factor, (name == "hour" ? "an " : "a ") + name, name};
     if (unit.symbol != nullptr)
-      return {target.count, factor, "in " + many + " " + name + "s", many + unit.symbol};
+      return {target.count, factor, std::string("in ").append(many).append(" ").append(name) + "s",
+              many + unit.symbol};
   }
   const std::string name = target.of_cluster() ? "week" : "month";
   return {target.most, 1, "a " + name, name};
