@@ -52,6 +52,7 @@ class World:
         time = self.time
         bounded = [time(usual), {"uniform": [time(usual * 0.3), time(usual * 1.7)]},
                    {"empirical": self.record(usual)}]
+        is_long = usual > 20 or usual * self.interval_s > 500  # A heavy tail would pass the longest time.
         if not has_tail:
             return self.pick(*bounded)
         return self.pick(
@@ -61,7 +62,7 @@ class World:
             {"lognormal": {"median": time(usual), "sigma": self.between(0.3, 1.3)}},
             {"gamma": {"shape": self.between(0.5, 3), "scale": time(usual)}},
             {"weibull": {"shape": self.between(0.6, 2), "scale": time(usual)}},
-            {"pareto": {"shape": self.between(2.6, 4) + (usual > 20) * 3, "scale": time(usual * 0.7)}},
+            {"pareto": {"shape": self.between(2.6, 4) + 3 * is_long, "scale": time(usual * 0.7)}},
             {"mixture": [{"weight": 0.95, "of": time(usual / 3)},
                          {"weight": 0.05, "of": {"exponential": {"mean": time(usual * 4)}}}]})
 
