@@ -164,7 +164,7 @@ struct Advice {
 
   /// What the chosen setting would do to usual neighbours that have their defaults.
   std::vector<systems::Conflict> conflicts;
-  std::optional<Traffic> traffic;  ///< Of the chosen setting, if its product says what it sends.
+  std::optional<Traffic> traffic;    ///< Of the chosen setting, if its product says what it sends.
   std::vector<std::string> reasons;  ///< What is wrong with a setting, and what held the search.
 
   /// REQUIRES: chosen.
