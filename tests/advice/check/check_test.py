@@ -18,7 +18,7 @@ class Changes(CheckTest):
     def test_each_target_can_be_broken(self):
         self.judged(HELD, self.sentinel(30000), *TARGETS)
         self.assertRegex(self.judged(BROKEN, self.sentinel(3000), "--at-most", "1/year")["sentence"],
-                         r"on usual machines come to about 0\.\d a month; the limit is")
+                         r"on usual machines come to about \d a year; the limit is 1\.")
         self.judged(BROKEN, self.sentinel(3000), "--survives", "azure-migration")
         self.assertIn("the limit is 40 s", self.judged(BROKEN, self.sentinel(60000), *TARGETS)["sentence"])
         self.assertIn("--within", self.judged(CANNOT_TELL, self.sentinel(30000))["sentence"])

@@ -146,6 +146,16 @@ class OneAnswer(ProgramTest):
         between = self.tuned(*MONTHLY, "--search", "between")[1]
         self.assertTrue(4.52 <= float(between["setting"]["timeout"].removesuffix("s")) <= 4.75, between["setting"])
 
+    @slow
+    def test_the_command_that_a_sweep_names_for_a_gap_between_counts_finds_a_better_one(self):
+        """A check fails one time in ten, so 7 in a row come 0.23 times a month, and 6 ten times as often."""
+        scenario = checks({"fall": [4, 10]}, {"loss": 0.0513}, fall=3)
+        self.write("s.json", {**scenario, "faults": [], "duration": "10m", "down_to": "1/month"})
+        text = flowing(self.succeed("sweep", "s.json", *MONTHLY, "--seed", "5", "--summary").out)
+        command = "tune s.json --seed 5 --at-most 1/month --axis fall=5,6,7,8,9,10"
+        self.assertIn("flatline " + command, text)
+        self.assertIn("Set fall to 7.", self.succeed(*command.split()).out)
+
     def test_the_figures_are_those_of_the_state_that_the_target_names(self):
         self.write("s.json", grid(nodes=THREE, link=BURSTS, faults=[], sweep={"timeout": ["3500ms"]}))
         answer = self.tuned("--within", "8s", "--at-most", "1/month of majority")[1]

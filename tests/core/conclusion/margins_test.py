@@ -84,18 +84,6 @@ class Margins(ProgramTest):
         self.assertEqual(flowing(self.succeed("report", "r", "--summary").out) + " Every row: add --all", text)
         self.assertIn('id="margins"', (self.folder / "r/report.html").read_text(encoding="utf-8"))
 
-    @slow
-    def test_the_command_for_a_gap_between_counts_of_checks_finds_a_better_one(self):
-        """A check fails one time in ten, so 7 in a row come 0.23 times a month, and 6 ten times as often."""
-        watch = {"pull": {"from": "monitor", "to": "worker", "interval": "1s", "timeout": "500ms", "fall": 3}}
-        scenario = small(watch=watch, link={"loss": 0.0513}, duration="10m", down_to="1/month", sweep={"fall": [4, 10]})
-        del scenario["detectors"]
-        self.write("s.json", scenario)
-        text, _ = self.conclude("--at-most", "1/month", "--seed", "5")
-        command = "tune s.json --seed 5 --at-most 1/month --axis fall=5,6,7,8,9,10"
-        self.assertIn("flatline " + command, text)
-        self.assertIn("Set fall to 7.", self.succeed(*command.split()).out)
-
     def test_a_choice_that_misses_has_no_margins(self):
         self.write("s.json", small(targets=["false_alarms <= 1 per node-month"]))
         self.assertEqual(self.flatline("run", "s.json", "--summary", "--out", "r").code, 10)
