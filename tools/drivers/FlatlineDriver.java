@@ -100,7 +100,7 @@ public final class FlatlineDriver {
         String[] words = line.split(" ");
         if (words[0].equals("start")) {
           if (isLevel && line.equals("start 0"))
-            throw new IllegalArgumentException("a level needs thresholds: add --axis NAME.setting=1,2,4");
+            throw new IllegalArgumentException("a level needs a threshold: give NAME.setting with --axis or --set");
           settings = Arrays.stream(words).skip(1).mapToDouble(Double::parseDouble).toArray();
           waits = new long[settings.length];
           detectors.clear();

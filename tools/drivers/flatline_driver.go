@@ -123,7 +123,7 @@ func flatlineServe[D any](tick time.Duration, isLevel bool, create func(float64)
 	for lines.Scan() {
 		words := strings.Fields(lines.Text())
 		if isLevel && lines.Text() == "start 0" {
-			panic("a level needs thresholds: add --axis NAME.setting=1,2,4")
+			panic("a level needs a threshold: give NAME.setting with --axis or --set")
 		} else if words[0] == "start" {
 			detectors, settings, waits = nil, nil, make([]float64, len(words)-1)
 			for i, word := range words[1:] {

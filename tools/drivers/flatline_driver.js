@@ -77,7 +77,9 @@ function serve({make, heartbeat, isAvailable, level, milliseconds}) {
   function answer(word, ...values) {
     if (word === "start") {
       [settings, detectors] = [values.map(Number), null];
-      if (level && values.join() === "0") throw new Error("a level needs thresholds: add --axis NAME.setting=1,2,4");
+      if (level && values.join() === "0") {
+        throw new Error("a level needs a threshold: give NAME.setting with --axis or --set");
+      }
       return "";
     }
     [seconds, clock] = values[0].split(".").map(Number);
@@ -110,6 +112,7 @@ function serve({make, heartbeat, isAvailable, level, milliseconds}) {
     }
   })().catch((error) => {
     console.error(error);
+    console.error(String(error)); // flatline shows the last lines.
     process.exitCode = 1;
   }).then(flush).then(() => process.exit()); // A timer of the detector must not keep the process alive.
 }

@@ -118,7 +118,7 @@ def begin(make: Callable[..., Any], settings: list[float]) -> tuple[list[Callabl
     if any(takes) or not any(hasattr(first, name) for name in LEVEL):
         raise TypeError("expected Class(setting) with is_available(now), or Class() with phi(now) or level(now)")
     if not has_axis:
-        raise ValueError("a level needs thresholds: add --axis NAME.setting=1,2,4")
+        raise ValueError("a level needs a threshold: give NAME.setting with --axis or --set")
     return [method(first, "heartbeat")], [Search(first, threshold) for threshold in settings]
 
 
