@@ -9,6 +9,7 @@
     answer = flatline.tune("kubernetes", within="65s", at_most="20/month per cluster", set={"nodes": 300})
     print(answer.setting, answer.sentences)
 
+    flatline.sweep("scenario.json", program={"mine": MyDetector}, axis={"mine.setting": [1, 2, 4]})
     flatline.plot(flatline.read("results/mine").rows)
     flatline.table(flatline.replay("mine.csv.gz", detector="fixed_timeout", axis={"timeout": ["1s", "2s"]}))
 
@@ -24,9 +25,16 @@ import json
 import math
 import os
 import re
+import shlex
 import shutil
+import socket
+import socketserver
 import subprocess
+import sys
 import tempfile
+import threading
+import traceback
+from contextlib import ExitStack
 from decimal import Decimal
 from functools import cached_property
 from itertools import groupby
@@ -44,6 +52,9 @@ EXIT_NOT_MET = 10  # an answer as well: no setting does what was asked
 # Columns of words, also where one looks like a number.
 TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting", "estimated", "tripped_by"}
 NUMBER = re.compile(r"-?(\d+(\.\d*)?(e[-+]?\d+)?|inf)")
+# flatline starts this for a class. It hands its streams to a fork of this process, and waits for the exit code.
+RELAY = ("import socket, sys; s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); "
+         "socket.send_fds(s, [sys.argv[2].encode()], [0, 1, 2]); sys.exit(s.recv(1) != b'0')")
 
 # As in the charts of flatline's own reports.
 COLOURS = ["#0b6bb8", "#c8500a", "#0a7f5a", "#a2398f", "#8a6d00", "#5b4bc4", "#b0243a", "#4d5b66"]
@@ -86,26 +97,56 @@ def find_program():
     return found
 
 
-def run(command, *inputs, stdin=None, **options):
+def run(command, *inputs, stdin=None, program=None, **options):
     """Runs `flatline COMMAND INPUTS` and gives back what it prints. Options are those of the command line:
 
         run("sweep", "s.json", at_most="1/month", axis={"interval": ["1s", "2s"]}, quiet=True)
         flatline sweep s.json --at-most 1/month --axis interval=1s,2s --quiet
-    """
-    words = [find_program(), *command.split(), *map(str, inputs)]
-    for name, value in options.items():
-        words += _option("--" + name.replace("_", "-"), value)
-    done = subprocess.run(words, input=stdin, capture_output=True, text=True, encoding="utf-8", check=False)
+
+    `program`: a detector's class (see `flatline driver python`), "NAME=COMMAND", a list of them, or a dict by name."""
+    some = program if isinstance(program, (list, tuple)) else [program] if program else []
+    pairs = program.items() if isinstance(program, dict) else [(getattr(one, "__name__", ""), one) for one in some]
+    options["program"] = [f'{name}=eval "$FLATLINE_RELAY" {shlex.quote(name)}' if callable(one)
+                          else f"{name}={one}" if name else one for name, one in pairs]
+    words = [word for name, value in options.items() for word in _option("--" + name.replace("_", "-"), value)]
+    with ExitStack() as stack:
+        classes = {name: one for name, one in pairs if callable(one)}
+        environment = {**os.environ, "FLATLINE_RELAY": _offer(classes, stack)} if classes else None
+        done = subprocess.run([find_program(), *command.split(), *map(str, inputs), *words], input=stdin,
+                              capture_output=True, encoding="utf-8", errors="replace", env=environment, check=False)
     if done.returncode not in (0, EXIT_NOT_MET):
         raise Failed(done.stderr.strip(), done.returncode)
     return done.stdout
 
 
+def _offer(classes, stack):
+    """Serves the classes until `stack` ends, and gives the relay's command. Only a fork knows a notebook's class."""
+    driver = {"__name__": "flatline_driver"}
+    exec(compile(run("driver python"), "flatline_driver.py", "exec"), driver)
+
+    def serve(relay, *_):
+        name, streams = socket.recv_fds(relay, 4096, 3)[:2]
+        threading.Thread(target=lambda: (relay.recv(1), os._exit(1))).start()  # The fork ends with its relay.
+        for number, stream in enumerate(streams):
+            os.dup2(stream, number)
+        sys.stderr = open(2, "w", buffering=1, errors="backslashreplace")
+        try:
+            driver["serve"](classes[name.decode()])
+            relay.send(b"0")
+        except BaseException:
+            traceback.print_exc()
+
+    path = stack.enter_context(tempfile.TemporaryDirectory(prefix="flatline-")) + "/socket"
+    server = type("Server", (socketserver.ForkingMixIn, socketserver.UnixStreamServer),
+                  {"max_children": math.inf, "request_queue_size": socket.SOMAXCONN})(path, serve)
+    threading.Thread(target=stack.enter_context(server).serve_forever, args=[0.02], daemon=True).start()
+    stack.callback(lambda: (server.shutdown(), [os.kill(fork, 9) for fork in server.active_children or ()]))
+    return shlex.join([sys.executable, "-I", "-S", "-c", RELAY, path])
+
+
 def _option(name, value):
-    if value is None or value is False:
-        return []
-    if value is True:
-        return [name]
+    if value is None or isinstance(value, bool):
+        return [name] if value else []
     if isinstance(value, dict):
         several = {key: v if isinstance(v, (list, tuple)) else [v] for key, v in value.items()}
         value = [f"{key}={','.join(map(str, some))}" for key, some in several.items()]
@@ -166,11 +207,10 @@ def tune(*inputs, out=None, **options):
 def read_answer(folder):
     """What `flatline tune --out` has left: everything of answer.json (`verdict`, `setting`, `sentences`, ...), and in
     `settings` a row for each setting that was simulated."""
-    folder = Path(folder)
-    said = json.loads(_text(folder / "answer.json"))
+    said = json.loads(_existing(Path(folder, "answer.json")).read_bytes())
     if isinstance(said, list):  # Values side by side, without a target: there is no verdict.
         return SimpleNamespace(settings=_from_json(said))
-    return SimpleNamespace(**said, settings=read_rows(folder / "settings.csv"))
+    return SimpleNamespace(**said, settings=read_rows(Path(folder, "settings.csv")))
 
 
 class _Results(SimpleNamespace):
@@ -191,7 +231,7 @@ def read(folder):
     `detection`: for (cell, label, state) the points (seconds since the crash, share of crashes noticed by then),
     or none after --no-detection-csv."""
     folder = Path(folder).absolute()
-    manifest = json.loads(_text(folder / "manifest.json"))
+    manifest = json.loads(_existing(folder / "manifest.json").read_bytes())
     return _Results(folder=folder, manifest=manifest, rows=read_rows(folder / "cells.csv"))
 
 
@@ -224,10 +264,6 @@ def _existing(path):
     if not path.is_file():
         raise FileNotFoundError(f"{path.parent} has no {path.name}: flatline has not written it, or is not done")
     return path
-
-
-def _text(path):
-    return _existing(path).read_text(encoding="utf-8")
 
 
 def _value(name, text):
@@ -351,7 +387,7 @@ def _panels(rows: list[Row]) -> dict[tuple[str, Optional[str]], dict[str, list[R
     for row in sorted(_placed(rows, NOTICED, ALARMS), key=lambda row: row.get("interval_s") or 0):
         who = row[_who(row)]
         names = [name for name in row if (who, name) in varied]
-        own = [name for name in names if name.startswith(f"{row.get('kind')}.")]
+        own = [name for name in names if name.startswith((f"{row.get('kind')}.", f"{who}."))]
         knob = max(own, key=lambda name: varied[who, name], default="interval_s" if "interval_s" in names else None)
         others = [_setting(name, row[name]) for name in names if name not in (knob, "interval_s")]
         line = f"every {row['interval_s']:g} s" if "interval_s" in names and knob != "interval_s" else ""
