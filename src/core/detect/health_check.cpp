@@ -1,5 +1,6 @@
 // Checkers that count: down after so many failures in a row, up after so many successes in a row.
 
+#include <algorithm>
 #include <array>
 
 #include "detect/family_of_each.hpp"
@@ -63,7 +64,7 @@ class ConsecutiveResults {
       up_ = true;
     }
     first_success_ = false;
-    if (!seen_ && !up_) down_since_ = now;
+    if (!seen_ && !up_) down_since_ = std::min(now, due_before_restart_);
     seen_ = true;
     last_ = now;
     refresh();
@@ -86,7 +87,10 @@ class ConsecutiveResults {
   }
 
   void reset() {
-    if (rule_.knows_restarts) *this = ConsecutiveResults(rule_);
+    if (!rule_.knows_restarts) return;
+    const LocalInstant due = deadline_;
+    *this = ConsecutiveResults(rule_);
+    due_before_restart_ = due;
   }
   [[nodiscard]] LocalInstant view() const { return deadline_; }
 
@@ -140,6 +144,8 @@ class ConsecutiveResults {
   std::int64_t successes_ = 0;
   LocalInstant last_{};
   LocalInstant down_since_{};
+  /// A target that was down stays down through a restart, until it has risen.
+  LocalInstant due_before_restart_ = LocalInstant::never();
   LocalInstant deadline_ = LocalInstant::never();
 };
 
