@@ -37,11 +37,13 @@ def first_step(excess: Callable[[int], float], guess: int, last: int) -> int:
     while high - low > 1:
         over = excess(at)
         low, high = (at, high) if over < 0 else (low, at)
-        aim, before, was = at - over * (at - before) / (over - was or nan), at, over
+        aim, before, was = nan if abs(over) == inf else at - over * (at - before) / (over - was or nan), at, over
         if aims and low < aim <= min(high, 2 * at):
             at, aims = min(ceil(aim), high - 1), aims - 1
+        elif low >= 0 and high <= last:
+            at = (low + high) // 2
         else:
-            at = min(low + stride, last) if high > last else max(high - stride, 0) if low < 0 else (low + high) // 2
+            at = min(low + stride, last) if high > last else max(high - stride, 0)
             stride = min(8 * stride, at + 1)
     return high
 
@@ -101,7 +103,8 @@ def method(detector: Any, *names: str) -> Callable[..., Any]:
 
     def call(now: int, *number: int) -> Any:
         clock.now = now - now % 10**6 + 1000 if milliseconds else now  # So int(time.time() * 1000) is not one short.
-        answer = found(*(now // 10**6 if milliseconds else now / 1e9, *number)[:taken])
+        told = now // 10**6 if milliseconds else now / 1e9
+        answer = found(told) if taken == 1 else found(*(told, *number)[:taken])
         if not taken and not clock.was_read:
             raise TypeError(f"{names[0]}() takes no time, and reads no clock that the driver can set")
         return answer
