@@ -91,7 +91,7 @@ flatline_room(core/sweep      USES base random detect engine world protocol qos 
 flatline_room(core/report     USES base qos results                PRIVATE ${json} COLD -Og)
 flatline_room(core/study      USES base random detect world qos oracle scenario sim results sweep report
                               PRIVATE ${json} ${fmt} COLD -Og IN_STUDY)
-flatline_room(core/conclusion USES base random world qos scenario sim rare results sweep report study
+flatline_room(core/conclusion USES base random detect world qos scenario sim rare results sweep report study
                               PRIVATE Threads::Threads COLD -Og IN_STUDY)
 
 flatline_embed_shipped(flatline_base)
@@ -128,7 +128,7 @@ if(NOT FLATLINE_CORE_ONLY)
   flatline_room(extras/evidence        USES base qos scenario sim results sweep report study product_study
                                        PRIVATE ${json} COLD -Og)
   flatline_room(extras/shards          USES base results sweep report study product_study PRIVATE ${json} COLD -Og)
-  flatline_room(extras/paper           USES base world protocol qos oracle scenario sim results sweep report study
+  flatline_room(extras/paper           USES base detect world protocol qos oracle scenario sim results sweep report study
                                             product_study recordings PRIVATE ${json} COLD -Og)
 
   add_library(flatline_all INTERFACE)

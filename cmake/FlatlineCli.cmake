@@ -23,9 +23,10 @@ if(NOT FLATLINE_CORE_ONLY)
   add_executable(flatline $<TARGET_OBJECTS:flatline_core_commands>)
   if(EMSCRIPTEN)
     # A browser has no sockets and starts no programs. whole_program.cpp lists the commands that remain.
-    list(FILTER other_sources EXCLUDE REGEX "/(record|watch|submit|compare|bound|figure|verify)\\.cpp$")
+    list(FILTER other_sources EXCLUDE REGEX "/(record|watch|submit|compare|bound|figure|verify|driver)\\.cpp$")
   endif()
   flatline_commands(flatline ${other_sources})
+  target_include_directories(flatline PRIVATE ${PROJECT_SOURCE_DIR}/src/extras)
   target_link_libraries(flatline PRIVATE flatline_all)
 endif()
 

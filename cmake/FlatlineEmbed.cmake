@@ -16,7 +16,7 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
     set_source_files_properties(${source} PROPERTIES COMPILE_OPTIONS -Wno-overlength-strings)
   endfunction()
 
-  # flatline_embed_shipped(TARGET): scenarios/, and the licences of what is linked in. A page needs only the products.
+  # flatline_embed_shipped(TARGET): scenarios/, the drivers, and the licences of what is linked in. A page needs only the products.
   function(flatline_embed_shipped target)
     set(patterns *.json traces/*)
     if(EMSCRIPTEN)
@@ -26,6 +26,9 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
     file(GLOB_RECURSE names CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${patterns})
     list(SORT names)
     if(NOT EMSCRIPTEN)
+      foreach(driver IN ITEMS FlatlineDriver.java flatline_driver.go flatline_driver.js flatline_driver.py)
+        list(APPEND names tools/drivers/${driver})
+      endforeach()
       set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/cmake/notices.txt)
       file(READ ${PROJECT_SOURCE_DIR}/cmake/notices.txt notices)
       foreach(file IN ITEMS doc/libfmt-dev/copyright doc/libyaml-dev/copyright doc/nlohmann-json3-dev/copyright

@@ -10,6 +10,7 @@
 #include "cli/core/deliver.hpp"
 #include "cli/core/folder.hpp"
 #include "cli/core/output.hpp"
+#include "cli/core/program_runs.hpp"
 #include "cli/core/shard.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/logs/alarm_input.hpp"
@@ -151,6 +152,7 @@ void take_scenario(const std::string& input, study::Overrides overrides,
     }
   }
   study::Loaded loaded = study::load(input, overrides);
+  require_programs(loaded.scenario, {});
   request.plans = {study::plan_of(loaded, true)};
   request.targets = study::with_given(loaded.scenario.targets, given);
   if (request.choices.empty()) remark_on_search(overrides.set, loaded, request);

@@ -4,6 +4,7 @@
 #include <ctime>
 #include <vector>
 
+#include "cli/core/programs.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/sweep/slice.hpp"
@@ -24,7 +25,7 @@ struct Cost {
 };
 
 double core_seconds() {
-  return static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
+  return static_cast<double>(std::clock()) / CLOCKS_PER_SEC + seconds_in_programs();
 }
 
 // How long `work` takes. What is short is done again: what else runs on the machine may slow it

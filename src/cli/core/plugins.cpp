@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cli/core/command.hpp"
+#include "detect/program.hpp"
 #include "flatline/detect/names.hpp"
 #include "flatline/detect/plugin.hpp"
 #include "flatline/plugin/load.hpp"
@@ -24,7 +25,13 @@ std::vector<LoadedPlugin> load_plugins(const po::variables_map& values) {
   std::vector<LoadedPlugin> loaded;
   for (const std::string& path : texts_of(values, "plugin")) {
     const std::string bytes = value_or_fail(results::read_file(path), kInputOutput);
-    const flatline_plugin* plugin = value_or_fail(plugin::load(path), kUsage);
+    const Result<const flatline_plugin*> library = plugin::load(path);
+    if (!library)
+      fail(kUsage,
+           text_of(library.problems()) +
+               "\nA detector in any language can run as a program: --program "
+               "'NAME=COMMAND'. See \"Test your own detector\", docs/guide/own-detector.md");
+    const flatline_plugin* plugin = library.value();
     const std::vector<std::string> reserved = scenario::shape_names();
     const auto* info = value_or_fail(detect::add_plugin(plugin, path, reserved), kUsage);
     loaded.push_back({info, results::sha256_hex(bytes)});
@@ -68,7 +75,8 @@ std::map<std::string, std::string> digests_of(const scenario::Scenario& scenario
                                               const std::vector<LoadedPlugin>& plugins) {
   std::map<std::string, std::string> out;
   for (const LoadedPlugin& plugin : plugins) {
-    if (is_used(plugin, scenario, results::kEdition)) out[plugin.info->name] = plugin.sha256;
+    if (is_used(plugin, scenario, results::kEdition) && !detect::is_program(*plugin.info))
+      out[plugin.info->name] = plugin.sha256;
   }
   return out;
 }

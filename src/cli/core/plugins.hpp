@@ -15,7 +15,7 @@ namespace flatline::cli {
 /// Adds --plugin.
 void add_plugin_option(boost::program_options::options_description& options);
 
-/// A plug-in that was loaded, and the SHA-256 of its file.
+/// A plug-in that was loaded, and the SHA-256 of its file; or a program, and that of its answers.
 struct LoadedPlugin {
   const detect::DetectorInfo* info = nullptr;
   std::string sha256;

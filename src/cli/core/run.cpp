@@ -13,6 +13,8 @@
 #include "cli/core/folder.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/plugins.hpp"
+#include "cli/core/program_runs.hpp"
+#include "cli/core/programs.hpp"
 #include "cli/core/shard.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
@@ -46,6 +48,8 @@ struct RunRequest {
   std::optional<results::Shard> shard;
   std::string command_line;          // of all shards
   std::vector<std::string> plugins;  // as they were named
+  Arguments program_options;
+  std::vector<study::ProgramRecord> programs;  // once they have answered their sample
 
   bool dry_run = false;
   bool axes = false;
@@ -61,6 +65,7 @@ void add_options(po::options_description& options, bool sweep) {
   add_shard_option(options);
   add_set_option(options);
   add_plugin_option(options);
+  add_program_options(options);
   if (!sweep) {
     options.add_options()("record", takes("FILE"),
                           "also write the heartbeats of the first pair as a recording")(
@@ -101,6 +106,8 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   request.with_detection = !values.contains(kNoDetection);
   request.shard = shard_of(values);
   request.plugins = texts_of(values, "plugin");
+  load_programs(values);
+  request.program_options = program_arguments(values);
   request.command_line = command_line(command, without_shard(arguments));
   return request;
 }
@@ -181,6 +188,7 @@ std::string command_to_go_on(const RunRequest& request, const std::string& folde
   std::string line = std::string("flatline ") + (request.axes ? "sweep " : "run ") +
                      for_shell(folder + "/scenario.json") + " --out " + for_shell(folder);
   for (const std::string& path : request.plugins) line += " --plugin " + for_shell(path);
+  for (const std::string& word : request.program_options) line += " " + for_shell(word);
   if (!request.with_detection) line += std::string(" --") + kNoDetection;
   return line;
 }
@@ -219,6 +227,12 @@ sweep::Plan with_replications(const LoadedScenario& loaded, std::uint32_t replic
   return study::plan_of(more, false);
 }
 
+int show_finished(const RunRequest& request, const results::ResultsFolder& folder,
+                  const sweep::Plan& plan) {
+  require_same_rows(folder.path(), plan, request.simulation, request.view.quiet);
+  return show_stored(folder, plan, request.view);
+}
+
 // Shows what --out already holds of the same question, however long that was simulated. Refuses a
 // folder that could not take the result.
 std::optional<int> decided_before(const RunRequest& request, const PlanOf& plan_of,
@@ -237,7 +251,7 @@ std::optional<int> decided_before(const RunRequest& request, const PlanOf& plan_
                            "nothing; expected another folder");
   }
   if (!study::has_all_tables(request.out, plan)) return std::nullopt;
-  return show_stored(folder.value(), plan, request.view);
+  return show_finished(request, folder.value(), plan);
 }
 
 int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
@@ -256,7 +270,8 @@ int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
   const auto [folder, taken] =
       study::claim_folder(request.out, done.plan, digest_of(done.plan, request.simulation.plugins));
   if (taken == results::ResultsFolder::Taken::complete)
-    return show_stored(folder, done.plan, request.view);
+    return show_finished(request, folder, done.plan);
+  keep_programs(folder, request.programs);
   value_or_fail(sweep::keep_inputs(done.plan, folder), kInputOutput);
   for (std::size_t w = 0; w < done.worlds.size(); ++w)
     value_or_fail(sweep::keep_world(done.plan, folder, w, done.worlds[w]), kInputOutput);
@@ -295,8 +310,47 @@ std::optional<LoadedScenario> load_to_judge(const RunRequest& request) {
   }
 }
 
-int simulate(const RunRequest& request, LoadedScenario loaded) {
+int simulate_into(const results::ResultsFolder& folder, const RunRequest& request,
+                  const LoadedScenario& loaded, const sweep::Plan& plan) {
+  const sweep::Engine engine = engine_of(request.simulation, plan);
+  value_or_fail(results::note_begun(
+                    folder.path(),
+                    {plan.worlds.size(), command_to_go_on(request, folder.path()), FLATLINE_VERSION,
+                     name_of(engine), results::kEdition, plan.with_detection}),
+                kInputOutput);
+  keep_programs(folder, request.programs);
+  if (const std::string earlier = study::earlier_rows(folder.path());
+      !earlier.empty() && !request.view.quiet)
+    print_remark(
+        "an earlier flatline began this, whose numbers differ: all is simulated again, "
+        "and its rows stay in " +
+        earlier);
+  if (!request.view.quiet && !request.shard) remark_on_fleet(loaded, plan, engine);
+  ProgressMeter meter(request.view.quiet);
+  auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
+  meter.finish();
+  if (!executed) {
+    const bool is_ours = results::plan_begun_in(folder.path()) == folder.plan_sha256();
+    fail(kInputOutput,
+         text_of(executed.problems()) +
+             (is_ours ? "\nfinished work was saved; the same command continues from there" : ""));
+  }
+  const sweep::Executed& done = executed.value();
+  if (done.outcome == sweep::Outcome::interrupted) {
+    fail(kInterrupted, "interrupted; " + std::to_string(done.worlds_done) + " of " +
+                           std::to_string(done.worlds) + " worlds are done and saved in " +
+                           folder.path() + ", the same command continues from there");
+  }
+  if (request.shard) return report_shard(request, folder.path(), "is done");
+  const int code = finish_folder(folder, plan, sweep::executed_files(plan, folder, done),
+                                 made_by(request, plan), request.view);
+  print_notes(request, loaded);
+  return code;
+}
+
+int simulate(RunRequest request, LoadedScenario loaded) {
   using Taken = results::ResultsFolder::Taken;
+  require_programs(loaded.scenario, request.simulation.overrides);
   if (request.until_decided && loaded.scenario.down_to) {
     if (request.simulation.overrides.down_to)
       fail(kUsage,
@@ -328,6 +382,10 @@ int simulate(const RunRequest& request, LoadedScenario loaded) {
   }
   if (!request.record.empty()) write_recording(request.record, plan.world(0), request.view.quiet);
   if (!request.levels.empty()) write_levels(request.levels, plan, request.view.quiet);
+  request.programs =
+      sample_programs(plan, request.shard ? 1 / static_cast<double>(request.shard->of) : 1);
+  request.simulation.plugins = with_answers(request.simulation.plugins, request.programs);
+  require_same_answers(request.out, plan, request.programs);
   if (request.until_decided) {
     const int code = run_until_decided(request, loaded, plan);
     print_notes(request, loaded);
@@ -345,44 +403,17 @@ int simulate(const RunRequest& request, LoadedScenario loaded) {
     return report_shard(request, folder.path(), "was done before");
   }
   if (taken == Taken::complete) {
-    const int code = show_stored(folder, plan, request.view);
+    const int code = show_finished(request, folder, plan);
     print_notes(request, loaded);
     return code;
   }
-  const sweep::Engine engine = engine_of(request.simulation, plan);
-  value_or_fail(results::note_begun(
-                    folder.path(),
-                    {plan.worlds.size(), command_to_go_on(request, folder.path()), FLATLINE_VERSION,
-                     name_of(engine), results::kEdition, plan.with_detection}),
-                kInputOutput);
-
-  if (const std::string earlier = study::earlier_rows(folder.path());
-      !earlier.empty() && !request.view.quiet)
-    print_remark(
-        "an earlier flatline began this, whose numbers differ: all is simulated again, "
-        "and its rows stay in " +
-        earlier);
-  if (!request.view.quiet && !request.shard) remark_on_fleet(loaded, plan, engine);
-  ProgressMeter meter(request.view.quiet);
-  auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
-  meter.finish();
-  if (!executed) {
-    const bool is_ours = results::plan_begun_in(folder.path()) == folder.plan_sha256();
-    fail(kInputOutput,
-         text_of(executed.problems()) +
-             (is_ours ? "\nfinished work was saved; the same command continues from there" : ""));
+  const bool is_new = !request.shard && is_untouched(folder.path());
+  try {
+    return simulate_into(folder, request, loaded, plan);
+  } catch (const Failure&) {
+    if (is_new && has_program_failed()) discard_run(folder.path(), plan);
+    throw;
   }
-  const sweep::Executed& done = executed.value();
-  if (done.outcome == sweep::Outcome::interrupted) {
-    fail(kInterrupted, "interrupted; " + std::to_string(done.worlds_done) + " of " +
-                           std::to_string(done.worlds) + " worlds are done and saved in " +
-                           folder.path() + ", the same command continues from there");
-  }
-  if (request.shard) return report_shard(request, folder.path(), "is done");
-  const int code = finish_folder(folder, plan, sweep::executed_files(plan, folder, done),
-                                 made_by(request, plan), request.view);
-  print_notes(request, loaded);
-  return code;
 }
 
 int run_or_sweep(const Command& command, const Arguments& arguments) {
@@ -415,6 +446,7 @@ const Command commands::sweep{
     "  flatline sweep scenario.json --within 10s --at-most 1/month\n"
     "  flatline sweep timeout-multiples-lan --down-to 1/year\n"
     "  flatline sweep scenario.json --axis timeout=1s:10s:500ms --axis interval=500ms,1s,2s\n"
+    "  flatline sweep scenario.json --program 'mine=python3 mine.py' --axis mine.setting=1,2,4\n"
     "  flatline sweep scenario.json --axis timeout=log:1s:1m:64 --dry-run\n",
     run_or_sweep};
 

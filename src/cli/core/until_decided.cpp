@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cli/core/command.hpp"
+#include "detect/program.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/sweep/rows.hpp"
@@ -22,9 +23,19 @@ constexpr double kMostReplications = 10'000;  // The limit of a scenario.
 // The event engine's time for one message. The number of messages is known only after a run.
 constexpr double kMessageNs = 120;
 
+// A script's time for one heartbeat. It is assumed, because no clock may decide a result.
+constexpr double kProgramNs = 10'000;
+
+double programs_ns(const sweep::Plan& plan) {
+  const auto is_program = [](const auto& entry) { return detect::is_program(*entry.info); };
+  const auto programs = std::count_if(plan.judges.begin(), plan.judges.end(), is_program);
+  return static_cast<double>(programs) * kProgramNs * sweep::planned_heartbeats(plan);
+}
+
 // The estimated CPU time of the simulation behind these rows.
 double work_ns(const sweep::Plan& plan, const report::TableLots& rows) {
-  if (sweep::suitable_engine(plan) != sweep::Engine::event) return sweep::expected_ns(plan);
+  if (sweep::suitable_engine(plan) != sweep::Engine::event)
+    return sweep::expected_ns(plan) + programs_ns(plan);
   double per_second = 0;
   value_or_fail(rows([&](const results::Table& lot) -> Result<std::monostate> {
                   for (std::size_t r = 0; r < lot.rows.size(); ++r) {
@@ -35,7 +46,8 @@ double work_ns(const sweep::Plan& plan, const report::TableLots& rows) {
                 }),
                 kInputOutput);
   return per_second * plan.base.duration.seconds() * plan.base.replications * kMessageNs *
-         static_cast<double>(plan.base.team ? plan.cells : plan.worlds.size());
+             static_cast<double>(plan.base.team ? plan.cells : plan.worlds.size()) +
+         programs_ns(plan);
 }
 
 // How many replications to simulate next. Nothing if more would decide nothing, or if the budget
@@ -89,7 +101,8 @@ report::TableLots rows_of(const SimulatedPlan& done) {
 std::optional<Duration> longer_runs(const sweep::Plan& plan) {
   const Duration fair = sim::fair_duration(plan.base);
   const double times = fair.seconds() / plan.base.duration.seconds();
-  if (times <= 1 || times * sweep::expected_ns(plan) > kMostWorkNs) return std::nullopt;
+  if (times <= 1 || times * (sweep::expected_ns(plan) + programs_ns(plan)) > kMostWorkNs)
+    return std::nullopt;
   return fair;
 }
 

@@ -15,6 +15,7 @@
 #include "flatline/paper/usual_detectors.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/tune/conclusion.hpp"
+#include "paper/usual_grids.hpp"
 
 namespace flatline::cli {
 
@@ -67,8 +68,9 @@ std::string replay_for_figure(const po::variables_map& values,
                               const std::string& command_line) {
   study::ReplayRequest request = replay_request_of(values);
   const std::vector<study::TraceInput> traces = traces_of(values, paths);
-  if (request.detectors.empty() && !study::add_usual_detectors(traces, request) &&
-      !values.contains("quiet"))
+  if (!request.detectors.empty())
+    study::add_usual_grids(traces, request);
+  else if (!study::add_usual_detectors(traces, request) && !values.contains("quiet"))
     print_remark(
         "Chen's and Bertier's detectors are left out: they need sequence numbers and one "
         "interval");
@@ -142,7 +144,8 @@ const Command commands::figure{
     "  flatline figure results/paper --label nfd_e=Chen --columns 2\n"
     "  flatline figure recording.csv.gz                replays the usual detectors first\n"
     "  flatline figure traces/*.csv --detector phi_normal --axis threshold=1,2,4,8,16 \\\n"
-    "      --deadlines Mine=mine.csv --out results/paper\n",
+    "      --deadlines Mine=mine.csv --out results/paper\n"
+    "  flatline figure recording.csv.gz --program 'Mine=./mine' --axis Mine.setting=1,2,4,8\n",
     figure_command};
 
 }  // namespace flatline::cli

@@ -6,6 +6,7 @@
 #include "cli/core/command.hpp"
 #include "cli/core/folder.hpp"
 #include "cli/core/output.hpp"
+#include "cli/core/program_runs.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "flatline/results/begun.hpp"
@@ -93,7 +94,7 @@ int merge_command(const Command& command, const Arguments& arguments) {
   const std::string path = required(values, "folder", command);
   const View view = view_of(values);
   const bool quiet = view.quiet;
-  const auto plugins = load_plugins(values);
+  const auto plugins = with_answers(load_plugins(values), study::programs_in(path));
   const auto begun = results::read_begun(path);
   const bool is_finished = results::read_manifest(path).ok();
   if (!begun && !is_finished)

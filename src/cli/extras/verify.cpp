@@ -2,6 +2,7 @@
 
 #include "flatline/paper/verify.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <iostream>
 
@@ -10,7 +11,9 @@
 #include "cli/core/folder.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/plugins.hpp"
+#include "cli/core/programs.hpp"
 #include "cli/core/terminal.hpp"
+#include "flatline/base/shell.hpp"
 
 namespace flatline::cli {
 
@@ -44,10 +47,29 @@ std::string archive_folder(const std::string& archive) {
                          "run, sweep or replay");
 }
 
+// A program is code, so only the user may name its command.
+void require_programs_of(const std::string& folder, const std::vector<std::string>& given) {
+  const std::vector<study::ProgramRecord> programs = study::programs_in(folder);
+  for (const study::ProgramRecord& program : programs) {
+    const auto names_it = [&](const std::string& text) {
+      return text.starts_with(program.label + "=");
+    };
+    if (std::none_of(given.begin(), given.end(), names_it))
+      fail(kUsage, folder + " was made with the program " + program.label +
+                       ", and a results folder starts none; expected, if you trust it, --program " +
+                       for_shell(program.label + "=" + program.command));
+  }
+  if (given.size() > programs.size())
+    fail(kUsage, "--program: " + folder + " was made with " +
+                     (programs.empty() ? "no program" : "fewer programs") +
+                     "; expected only its own");
+}
+
 int verify_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   options.add_options()("jobs,j", takes("N"), "threads (default: all cores)");
   add_plugin_option(options);
+  add_program_options(options);
   add_format(options);
   options.add_options()("quiet,q", "no messages");
   po::variables_map values;
@@ -59,6 +81,7 @@ int verify_command(const Command& command, const Arguments& arguments) {
   request.folder = archive_folder(required(values, "folder", command));
   for (const LoadedPlugin& plugin : load_plugins(values))
     request.plugins[plugin.info->name] = plugin.sha256;
+  require_programs_of(request.folder, texts_of(values, "program"));
   request.repeat = [&](const std::string& out, bool with_axes, bool with_detection) {
     if (!delivery.quiet) print_remark("making " + request.folder + " again");
     const std::string scenario =
@@ -66,6 +89,7 @@ int verify_command(const Command& command, const Arguments& arguments) {
     Arguments again{scenario, "--out", out, "--quiet", "--format", "csv"};
     if (values.contains("jobs")) again.push_back("--jobs=" + option_or(values, "jobs"));
     if (!with_detection) again.push_back(std::string("--") + kNoDetection);
+    for (const std::string& word : program_arguments(values)) again.push_back(word);
     const Command& how = with_axes ? commands::sweep : commands::run;
     const MutedOutput muted;
     how.run(how, again);
@@ -83,7 +107,8 @@ const Command commands::verify{
     "verify FOLDER [options]",
     "  flatline verify results/paper                   exit code 0: the same; 10: not; 12: "
     "unknown\n"
-    "  flatline verify results/mine --plugin ./libmine.so --jobs 2\n",
+    "  flatline verify results/mine --plugin ./libmine.so --jobs 2\n"
+    "  flatline verify results/mine --program 'mine=python3 mine.py'\n",
     verify_command};
 
 }  // namespace flatline::cli

@@ -31,6 +31,7 @@ void require_query_alone(const po::variables_map& values) {
   if (texts_of(values, "detector").size() > 1) refuse("one --detector");
   if (texts_of(values, "trace").size() > 1) refuse("one trace");
   if (values.contains("deadlines")) refuse("no --deadlines");
+  if (values.contains("program")) refuse("no --program");
   if (values.contains("summary")) refuse("no --summary");
   if (values.contains("axis")) refuse("--set in place of --axis");
   if (values.contains("out")) refuse("no --out: the answers go to stdout");
@@ -102,8 +103,8 @@ int replay_and_print(study::Replay& replay, const po::variables_map& values) {
 }
 
 int print_arrivals(const po::variables_map& values, const Texts& paths) {
-  if (const auto option = first_given(
-          values, {"detector", "deadlines", "query", "out", "within", "at-most", "summary"}))
+  if (const auto option = first_given(values, {"detector", "deadlines", "program", "query", "out",
+                                               "within", "at-most", "summary"}))
     fail(kUsage, "--arrivals judges nothing; expected no " + *option);
   study::write_arrivals(traces_of(values, paths),
                         [](const std::string& text) { print_as("csv", text); });
@@ -129,7 +130,7 @@ int replay_command(const Command& command, const Arguments& arguments) {
   if (paths.empty()) fail(kUsage, "a trace is missing" + usage);
   view_of(values);
   if (values.contains("arrivals")) return print_arrivals(values, paths);
-  if (!values.contains("detector") && !values.contains("deadlines"))
+  if (!first_given(values, {"detector", "deadlines", "program"}))
     fail(kUsage, "--detector is missing" + usage);
   const std::vector<LoadedPlugin> plugins = load_plugins(values);
   const study::ReplayRequest request = replay_request_of(values);
@@ -157,6 +158,7 @@ const Command commands::replay{
     "      --axis timeout=log:50ms:2s:16 --axis threshold=1,2,4,8,16 --out results/mine\n"
     "  flatline replay a.csv b.csv --detector Short=fixed_timeout --set Short.timeout=2s \\\n"
     "      --deadlines Mine=deadlines.csv\n"
+    "  flatline replay recording.csv.gz --program 'Mine=java Mine' --axis Mine.setting=4,8,16\n"
     "  flatline replay arrivals.csv --detector akka --set acceptable_heartbeat_pause=3s \\\n"
     "      --query times.csv --unit ms --format json\n",
     replay_command};

@@ -6,6 +6,8 @@
 
 #include "cli/core/command.hpp"
 #include "cli/core/plugins.hpp"
+#include "cli/core/program_runs.hpp"
+#include "cli/core/programs.hpp"
 #include "cli/logs/trace_input.hpp"
 #include "flatline/recordings/many_traces.hpp"
 #include "flatline/study/input_file.hpp"
@@ -31,10 +33,12 @@ void add_replay_options(po::options_description& options) {
       "a,b,c, from:to:step or log:from:to:points: all values in one pass; bare numbers as with "
       "--set; repeatable");
   add_plugin_option(options);
+  add_program_options(options);
   add_trace_options(options);
 }
 
 study::ReplayRequest replay_request_of(const po::variables_map& values) {
+  load_programs(values);
   study::ReplayRequest request;
   request.detectors = texts_of(values, "detector");
   request.settings = texts_of(values, "set");
@@ -70,12 +74,16 @@ std::vector<study::TraceInput> traces_of(const po::variables_map& values,
 ReplayedInto replay_into(const std::string& out, study::Replay& replay,
                          const std::vector<LoadedPlugin>& plugins,
                          const std::string& command_line) {
+  const std::vector<study::ProgramRecord> programs = recorded_answers();
+  require_same_answers(out, replay.plan(), programs);
   const study::DigestOf digest = [&](std::uint64_t edition) {
-    return replay.identity(version_of(replay.plan().base, plugins, edition));
+    return replay.identity(
+        version_of(replay.plan().base, with_answers(plugins, programs), edition));
   };
   const auto [folder, taken] = study::claim_folder(out, replay.plan(), digest);
   if (taken == results::ResultsFolder::Taken::complete) return {folder, true};
   replay.run();
+  keep_programs(folder, programs);
   const auto keep = [into = folder](const char* name, const results::Table& table) {
     value_or_fail(into.keep_table(name, results::write_csv(table)), kInputOutput);
   };

@@ -15,11 +15,11 @@ std::optional<int> replay_again(const po::variables_map& values) {
           first_given(values, {"seed", "record", "levels", "shard", "dry-run", "down-to"}))
     fail(kUsage, *option + " is for simulations; this scenario replays " + stored->front());
   Arguments arguments = *stored;
-  for (const char* option : {"set", "axis", "plugin", "within", "at-most"}) {
+  for (const char* option : {"set", "axis", "plugin", "program", "within", "at-most"}) {
     for (const std::string& text : texts_of(values, option))
       arguments.insert(arguments.end(), {std::string("--") + option, text});
   }
-  for (const char* option : {"out", "format"}) {
+  for (const char* option : {"out", "format", "program-timeout"}) {
     if (values.contains(option) && !values[option].defaulted())
       arguments.insert(arguments.end(), {std::string("--") + option, option_or(values, option)});
   }

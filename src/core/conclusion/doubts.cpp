@@ -7,6 +7,7 @@
 #include "conclusion/tune_command.hpp"
 #include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
+#include "sim/programs.hpp"
 
 namespace flatline::study {
 namespace {
@@ -64,7 +65,8 @@ report::Doubts doubts_of(const std::string& folder, const report::Conclusion& c,
   Judging asked = judging;
   // Without targets, the choice is the fastest setting that keeps this limit.
   if (asked.targets.empty()) asked.targets = given_targets({}, {"1/month"});
-  if (const std::optional<report::GridGap> gap = report::gap_beside_choice(c)) {
+  const std::optional<report::GridGap> gap = report::gap_beside_choice(c);
+  if (gap && !sim::has_program(plan.base)) {
     const report::Parameter& dial = c.grid.table.parameters[gap->parameter];
     const std::string axis = dial.name == "wait" ? "timeout" : dial.name;
     doubts.tune_command =
@@ -75,11 +77,14 @@ report::Doubts doubts_of(const std::string& folder, const report::Conclusion& c,
   add_examples(worlds, doubts);
   const bool is_proved = c.choice.ground == report::Ground::met ||
                          (c.choice.ground == report::Ground::surely_quiet && c.choice.settings > 1);
-  // A trial of members that act on their verdicts costs as much as their whole row did.
-  const auto has_team = [](const sweep::World& world) { return world.scenario.team != nullptr; };
+  // A trial of members that act on their verdicts costs as much as their whole row did. So does
+  // that of a program, which a results folder must not start anyway.
+  const auto is_costly = [](const sweep::World& world) {
+    return world.scenario.team || detect::is_program(*world.cells.front().judged.info);
+  };
   if (is_proved && source.complete && !source.earlier &&
       c.grid.conditions.size() <= kMostConditions &&
-      std::none_of(worlds.begin(), worlds.end(), has_team))
+      std::none_of(worlds.begin(), worlds.end(), is_costly))
     doubts.margins = margins_of(c, std::move(worlds), asked, effort);
   return doubts;
 }

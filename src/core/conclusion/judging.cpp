@@ -7,6 +7,7 @@
 #include "flatline/rare/estimate.hpp"
 #include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
+#include "sim/programs.hpp"
 
 namespace flatline::study {
 namespace {
@@ -71,7 +72,8 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
   if (simulated) out.scenario = std::make_shared<const scenario::Scenario>(scenario);
   out.missing = missing_crashes(scenario);
   out.replications = scenario.replications;
-  out.can_estimate = simulated && rare::obstacle_in(scenario).empty();
+  out.can_estimate =
+      simulated && !sim::has_program(scenario) && rare::obstacle_in(scenario).empty();
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include "conclusion/lot_judge.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
+#include "results/outside_kind.hpp"
 #include "scenario/target_period.hpp"
 
 namespace flatline::study {
@@ -39,6 +40,7 @@ class Counted {
       const TargetJudged worst = judge.worst(setting);
       const std::size_t at = worst.row.value_or(setting.first);
       ++outcome_.settings;
+      can_tune_ = can_tune_ && !results::is_outside_kind(judge.row(at).kind);
       if (worst.standing == Standing::met) ++outcome_.meeting;
       // What suspects all the time notices every crash at once: nobody should run it.
       if (judge.row(at).always_suspects()) continue;
@@ -57,6 +59,7 @@ class Counted {
 
   [[nodiscard]] const Outcome& outcome() const { return outcome_; }
   [[nodiscard]] const std::optional<Named>& named() const { return named_; }
+  [[nodiscard]] bool can_tune() const { return can_tune_; }
 
  private:
   // The row that the first target on time judges.
@@ -76,6 +79,7 @@ class Counted {
   const Judging& judging_;
   Outcome outcome_;
   std::optional<Named> named_;
+  bool can_tune_ = true;
 };
 
 // How many times as long one would have to look for the bound to leave the interval.
@@ -104,8 +108,9 @@ std::string met(const Outcome& outcome, const std::string& name, const Named& na
          ".";
 }
 
-std::string not_met(const Judging& judging, const Outcome& outcome, const std::string& name,
+std::string not_met(const Judging& judging, const Counted& counted, const std::string& name,
                     const TargetJudged& worst) {
+  const Outcome& outcome = counted.outcome();
   const scenario::Target& target = judging.targets[worst.target];
   const std::string asked = "\"" + scenario::text_as_typed(target) + "\"";
   const bool is_alone = outcome.settings == 1;
@@ -133,7 +138,8 @@ std::string not_met(const Judging& judging, const Outcome& outcome, const std::s
   return (is_alone ? "" : none + "meets the targets. ") + who + " misses " + asked + " with " +
          (target.is_rate() ? plain_number(value * scenario::period_of(target).factor)
                            : report::readable_time(value)) +
-         ". Let flatline tune search for one that meets them.";
+         (counted.can_tune() ? ". Let flatline tune search for one that meets them."
+                             : ". Relax a target, or try other settings.");
 }
 
 }  // namespace
@@ -193,7 +199,7 @@ Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging
   const auto name = report::name_of_row(rows, named.row);
   if (!name) return name.problems();
   outcome.sentence = outcome.meeting > 0 ? met(outcome, name.value(), named)
-                                         : not_met(judging, outcome, name.value(), named.worst);
+                                         : not_met(judging, counted, name.value(), named.worst);
   return outcome;
 }
 

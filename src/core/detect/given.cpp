@@ -6,40 +6,33 @@
 #include <utility>
 
 #include "detect/entry.hpp"
+#include "detect/given_family.hpp"
 
 namespace flatline::detect {
 namespace {
 
-class GivenFamily final : public Family {
+// One column of a table of deadlines.
+class TableColumn final : public Answers {
  public:
-  GivenFamily(std::shared_ptr<const GivenWait> wait, std::size_t setting, std::size_t size)
-      : wait_(std::move(wait)), setting_(setting), size_(size) {}
+  TableColumn(std::shared_ptr<const GivenWait> wait, std::size_t column)
+      : wait_(std::move(wait)), column_(column) {}
 
-  void observe(LocalInstant now, const Observation& observation) override {
-    if (observation.kind != ObservationKind::heartbeat) return;
-    first_ = std::min(first_, now);
-    const std::optional<Duration> wait = (*wait_)(setting_, observation.seq, now - first_);
-    deadline_ = wait ? now + *wait : LocalInstant::never();
-    is_warm_ = is_warm_ || wait.has_value();
+  [[nodiscard]] std::span<const double> settings() const override { return {&kSetting, 1}; }
+  void next(const GivenBeat& beat, std::span<Duration> waits) override {
+    first_ = std::min(first_, beat.at);
+    ahead({{&beat, 1}}, waits);
   }
-  [[nodiscard]] std::size_t size() const override { return size_; }
-  void deadlines(std::span<LocalInstant> out) const override {
-    std::fill(out.begin(), out.end(), deadline_);
+  void ahead(const Trial& trial, std::span<Duration> waits) override {
+    const GivenBeat& beat = trial.beats.back();
+    waits[0] = (*wait_)(column_, beat.seq, beat.at - first_).value_or(kEndlessWait);
   }
-  [[nodiscard]] LocalInstant deadline(std::size_t) const override { return deadline_; }
-  [[nodiscard]] double suspicion(std::size_t, LocalInstant now) const override {
-    return now > deadline_ ? (now - deadline_).seconds() : 0;
-  }
-  [[nodiscard]] bool warmed_up(std::size_t) const override { return is_warm_; }
-  [[nodiscard]] std::unique_ptr<Family> clone() const override {
-    return std::make_unique<GivenFamily>(*this);
-  }
+
+  static constexpr double kSetting = 0;
 
  private:
   std::shared_ptr<const GivenWait> wait_;
-  std::size_t setting_, size_;
-  LocalInstant first_ = LocalInstant::never(), deadline_ = LocalInstant::never();
-  bool is_warm_ = false;
+  std::size_t column_;
+  LocalInstant first_ = LocalInstant::never();
 };
 
 }  // namespace
@@ -57,8 +50,11 @@ Result<const DetectorInfo*> add_given(const std::vector<double>& settings, const
     const auto column = settings.size() > 1 ? std::find(settings.begin(), settings.end(),
                                                         order.reader(0).number("setting"))
                                             : settings.begin();
-    return std::make_unique<GivenFamily>(
-        shared, static_cast<std::size_t>(column - settings.begin()), order.settings.size());
+    const auto open = [shared, place = static_cast<std::size_t>(column - settings.begin())] {
+      return std::make_shared<TableColumn>(shared, place);
+    };
+    return std::make_unique<GivenFamily>(std::vector(order.settings.size(), TableColumn::kSetting),
+                                         0, open);
   };
   entry.check = [settings](const DetectorInfo&, const Setting& setting,
                            const Surroundings&) -> std::optional<Problem> {

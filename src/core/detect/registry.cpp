@@ -8,6 +8,7 @@
 #include "detect/entry.hpp"
 #include "detect/fixed_point.hpp"
 #include "detect/ping_counter.hpp"
+#include "detect/program.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 
@@ -78,6 +79,7 @@ Table& table() {
 
 const Entry& entry_of(const DetectorInfo& info) {
   if (const Entry* const counter = ping_counter_entry(info)) return *counter;
+  if (const Entry* const program = program_entry(info)) return *program;
   const auto& entries = table().entries;
   const auto found = std::find_if(entries.begin(), entries.end(),
                                   [&](const Entry& entry) { return entry.info.name == info.name; });
@@ -207,7 +209,7 @@ const DetectorInfo* find_detector(std::string_view name) {
   for (const DetectorInfo& info : table().infos) {
     if (info.name == name) return &info;
   }
-  return nullptr;
+  return name == kProgram ? &program_named(std::string(kProgram)) : nullptr;
 }
 
 bool has_level(const DetectorInfo& info, const Setting& setting) {
@@ -239,7 +241,7 @@ std::int64_t samples_wanted(const DetectorInfo& info, const Setting& setting) {
 Result<const DetectorInfo*> add_entry(Entry entry) {
   Table& all = table();
   Problem problem;
-  if (find_detector(entry.info.name) != nullptr) {
+  if (const DetectorInfo* known = find_detector(entry.info.name); known && !is_program(*known)) {
     problem.message = "there is a detector \"" + entry.info.name + "\" already";
     return problem;
   }

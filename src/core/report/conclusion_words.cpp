@@ -11,6 +11,7 @@
 #include "fleet_words.hpp"
 #include "grid_counter.hpp"
 #include "grid_roles.hpp"
+#include "results/outside_kind.hpp"
 #include "setting_comparison.hpp"
 
 namespace flatline::report {
@@ -337,7 +338,10 @@ class ConclusionWriter {
                               ? "Quiet enough: "
                               : "Perhaps quiet enough: ") +
               name(*choice_.quiet_enough) + " (" + time_of(*choice_.quiet_enough) + "). ";
-    return (is_single() ? "" : text) + "Relax a target, or let flatline tune search further.";
+    const auto is_outside = [](const auto& one) { return results::is_outside_kind(one.kind); };
+    const bool can_tune = std::none_of(grid_.detectors.begin(), grid_.detectors.end(), is_outside);
+    return (is_single() ? "" : text) + "Relax a target, or " +
+           (can_tune ? "let flatline tune search further." : "try other settings.");
   }
 
   void add_advice(const GridPoint& best) {

@@ -397,8 +397,8 @@ Result<std::monostate> ResultsFolder::keep_file(const std::string& name,
 bool ResultsFolder::is_result(const std::string& name) {
   return std::find(kResultNames.begin(), kResultNames.end(), name) != kResultNames.end() ||
          name == "manifest.json" || name == "plan.json" || name == "report.html" ||
-         name == "figure.csv" || name.ends_with(".svg") || name.starts_with(kWorking) ||
-         shard_of(name);
+         name == "figure.csv" || name == "programs.json" || name.ends_with(".svg") ||
+         name.starts_with(kWorking) || shard_of(name);
 }
 
 Result<std::monostate> ResultsFolder::hand_over(const std::string& inside,

@@ -35,6 +35,12 @@ Problem refusal(const std::string& source, std::string_view pointer, std::string
 
 /// The member that `segment` names; an object that lacks it gets it, as an object for what follows.
 Result<Node*> step_into(Node& at, const std::string& segment) {
+  // As in JSON Patch, "-" is a new entry at the end of a list, which may be new itself.
+  const bool is_new = at.kind == Kind::object && at.members.empty() && at.line == 0;
+  if (segment == "-" && (at.kind == Kind::list || is_new)) {
+    at.kind = Kind::list;
+    return &at.members.emplace_back().value;
+  }
   if (at.kind == Kind::object) {
     if (Node* found = at.find(segment)) return found;
     at.members.push_back({segment, 0, {}});

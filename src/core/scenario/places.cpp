@@ -35,8 +35,8 @@ std::optional<Stand> step(const Stand& at, const std::string& segment) {
     case Takes::loss:
       return step_object(at, segment);
     case Takes::list:
-      return index_of(segment) ? std::optional(Stand{Takes::object, at.shape, at.is_setting})
-                               : std::nullopt;
+      if (!index_of(segment) && segment != "-") return std::nullopt;
+      return Stand{Takes::object, at.shape, at.is_setting};
     case Takes::groups:
       return Stand{Takes::count, "node_group"};
     case Takes::count:
@@ -181,6 +181,7 @@ class PlaceFinder {
         problem.expected = "a pointer to a key of the scenario";
         return problem;
       }
+      if (segment == "-" && &segment == &segments->back()) break;
       if (node != nullptr && node->kind == Kind::list) {
         const auto index = index_of(segment);
         if (!index || *index >= node->members.size()) {

@@ -4,6 +4,8 @@
 #include <map>
 
 #include "detect/ping_counter.hpp"
+#include "detect/program.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "scenario/shapes_scenario.hpp"
 
@@ -93,6 +95,8 @@ const detect::DetectorInfo* named_kind(Context& context, const Fields& fields) {
   for (const auto& info : detect::detectors()) {
     if (spot.node->find(info.name) != nullptr) named.push_back(info.name);
   }
+  if (spot.node->find(detect::kProgram) != nullptr && !holds(named, std::string(detect::kProgram)))
+    named.emplace_back(detect::kProgram);
   if (named.size() == 1) return detect::find_detector(named.front());
   if (named.empty()) {
     // A misspelt detector has been reported as an unknown key.
@@ -207,6 +211,7 @@ void read_list(Context& context, const Spot& list, Scenario& out) {
     entry.label = labels[i];
     entry.info = named_kind(context, fields);
     if (entry.info == nullptr) continue;
+    if (detect::is_program(*entry.info)) entry.info = &detect::program_named(entry.label);
     const Spot place = fields.get(entry.info->name);
     entry.setting = setting_at(context, place, *entry.info);
     check_together(context, place, entry, interval);
@@ -247,7 +252,17 @@ void read_detectors(Fields& scenario, Scenario& out) {
   if (!list && !has_judge) {
     scenario.missing("detectors", "a list");
   } else if (list && out.team) {
-    if (!is_one_of_many(context))
+    const auto is_program = [](const Member& entry) {
+      return entry.value.find(detect::kProgram) != nullptr;
+    };
+    const std::vector<Member>& entries = list.node->members;
+    if (std::any_of(entries.begin(), entries.end(), is_program))
+      context.refuse(list,
+                     "the members of " + watch->name +
+                         " act on their verdicts, and a program answers only after all "
+                         "heartbeats have arrived",
+                     "a way to watch such as push or pull");
+    else if (!is_one_of_many(context))
       context.refuse(
           list, "the protocol judges by itself",
           std::string("no \"detectors\" beside it") +

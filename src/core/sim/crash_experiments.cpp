@@ -67,7 +67,7 @@ class WhatIf {
 void CrashExperiments::book(const Verdicts& verdicts, const Flights& flights,
                             const NewestSeen& newest, SimInstant taken_in, SimInstant from,
                             SimInstant to, SeqNo below) {
-  if (!works_) return;
+  if (!works_ || to.ns <= 0) return;
   // Had it crashed before it sent a late heartbeat, that one would not come: the span is cut at
   // each such moment.
   std::vector<const Flight*> late;

@@ -43,6 +43,8 @@ Verdicts Judge::fresh(SimInstant now, std::uint32_t incarnation) const {
         *monitor_->streams, "detector/" + own_->name + "#" + std::to_string(incarnation));
   }
   verdicts.families = panel_->make_families(own_ ? own_->draws.get() : nullptr);
+  for (const auto& [family, answers] : answers_)
+    dynamic_cast<detect::GivenFamily&>(*verdicts.families[family]).listen_to(answers);
   verdicts.rows.reserve(panel_->rows().size());
   for (const Row& row : panel_->rows()) {
     Verdict& initial = verdicts.rows.emplace_back();

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "detect/given_family.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/detect/detector.hpp"
 #include "flatline/qos/cause.hpp"
@@ -74,6 +75,11 @@ class Judge {
   /// the clock and the name outlive this.
   Judge(const Panel& panel, const Monitor& monitor, world::TimelineView& stalls,
         const world::Clock& clock, const std::string& monitored, JudgeScratch& room);
+
+  /// Gives a family its answers, in all verdicts that fresh() makes. REQUIRES: it is a program's.
+  void listen_to(std::size_t family, std::shared_ptr<detect::Answers> answers) {
+    answers_.emplace_back(family, std::move(answers));
+  }
 
   /// Verdicts before the first heartbeat, for the monitor's `incarnation`-th process.
   [[nodiscard]] Verdicts fresh(SimInstant now, std::uint32_t incarnation) const;
@@ -286,6 +292,7 @@ class Judge {
   JudgeScratch* room_;
   // Const functions walk these forwards; that changes no answer.
   std::unique_ptr<Own> own_;
+  std::vector<std::pair<std::size_t, std::shared_ptr<detect::Answers>>> answers_;  // by family
   bool plain_clock_;
 };
 

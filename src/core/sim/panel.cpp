@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "detect/ping_counter.hpp"
+#include "detect/program.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -87,7 +88,7 @@ Panel::Panel(const std::vector<JudgedSetting>& settings, Duration interval,
     if (row.state != State::dead) continue;
     rows_.back().dead_after = *judged.dead_after;
     rows_.back().trust_after = 1;
-    rows_.back().follows_suspicion = judged.trust_after > 1;
+    rows_.back().follows_suspicion = judged.trust_after > 1 || detect::is_program(*judged.info);
     has_linked_curves_ = has_linked_curves_ || rows_.back().follows_suspicion;
   }
   for (const Group& group : groups_) {

@@ -27,7 +27,8 @@ struct Row {
   std::optional<detect::PauseGuard> guard = {};
   std::uint32_t shared = UINT32_MAX;  ///< Panel::shared_by().
   Duration dead_after{};              ///< What it adds to the deadline of its setting.
-  /// A row `dead` whose suspicion, the row before it, can outlast heartbeats (`trust_after`).
+  /// A row `dead` whose suspicion, the row before it, can outlast heartbeats: by `trust_after`, or
+  /// because a program says so.
   bool follows_suspicion = false;
 };
 
@@ -92,6 +93,9 @@ class Panel {
   /// `draws`, which outlives them (null: the same sequence always).
   [[nodiscard]] std::vector<std::unique_ptr<detect::Family>> make_families(
       const Draws* draws) const;
+  [[nodiscard]] const detect::DetectorInfo& detector_of(std::size_t family) const {
+    return *groups_[family].info;
+  }
   /// The clock that each family is told times of.
   [[nodiscard]] const std::vector<world::Face>& family_clocks() const { return family_clocks_; }
 

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "sim/event_engine.hpp"
+#include "sim/programs.hpp"
 #include "sim/sample.hpp"
 #include "sim/silence_tally.hpp"
 #include "sim/stop_flag.hpp"
@@ -75,9 +76,24 @@ world::Truth PreparedWorld::truth(const random::StreamFactory& streams) const {
 
 namespace {
 
-qos::Tally run_events(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
-                      const Block& block, Judging judging, const std::atomic<bool>* stop) {
+// Calls run(stage). If there are programs, an earlier call notes the heartbeats for them.
+template <typename Run>
+qos::Tally on_stage(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
+                    const Block& block, const std::atomic<bool>* stop, const Run& run) {
+  BlockPrograms programs(settings);
   Stage stage(world, settings, block.replication);
+  if (const std::vector<JudgedSetting> listeners = programs.listeners(); !listeners.empty()) {
+    Stage before(world, listeners, block.replication);
+    before.programs = stage.programs = &programs;
+    run(before);
+    if (is_set(stop) || !programs.ask()) return stage.make_tally();
+  }
+  return run(stage);
+}
+
+qos::Tally run_events(Stage& stage, const Block& block, Judging judging,
+                      const std::atomic<bool>* stop) {
+  const PreparedWorld& world = *stage.world;
   qos::Tally tally = stage.make_tally();
   const std::size_t size = part_size(world.scenario());
   Block part = block;
@@ -93,12 +109,15 @@ qos::Tally run_events(const PreparedWorld& world, const std::vector<JudgedSettin
 
 qos::Tally run_events(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
                       const Block& block, const std::atomic<bool>* stop) {
-  return run_events(world, settings, block, Judging::together, stop);
+  return on_stage(world, settings, block, stop,
+                  [&](Stage& stage) { return run_events(stage, block, Judging::together, stop); });
 }
 
 qos::Tally run_reference(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
                          const Block& block, const std::atomic<bool>* stop) {
-  return run_events(world, settings, block, Judging::one_by_one, stop);
+  return on_stage(world, settings, block, stop, [&](Stage& stage) {
+    return run_events(stage, block, Judging::one_by_one, stop);
+  });
 }
 
 namespace {
@@ -175,8 +194,8 @@ qos::Tally run_pairs(Stage& stage, const Block& block, const std::atomic<bool>* 
 
 qos::Tally run_stream(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
                       const Block& block, const std::atomic<bool>* stop) {
-  Stage stage(world, settings, block.replication);
-  return run_stream(stage, block, stop);
+  return on_stage(world, settings, block, stop,
+                  [&](Stage& stage) { return run_stream(stage, block, stop); });
 }
 
 qos::Tally run_steered(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,

@@ -6,6 +6,7 @@
 #include "flatline/base/draws.hpp"
 #include "flatline/world/steering.hpp"
 #include "sim/ledger.hpp"
+#include "sim/programs.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -194,6 +195,11 @@ std::unique_ptr<PairAccount> Stage::open_account(NodeId monitored, NodeId monito
                                                  NodeView* view, Listener* listener) {
   Judge judge(panel, monitor(monitor_id), stalls, truth.clock(monitor_id),
               world->scenario().world.cluster.name(monitored), judge_scratch);
+  for (std::size_t f = 0; programs != nullptr && f < panel.family_clocks().size(); ++f) {
+    const bool wall_clock = panel.family_clocks()[f] == world::Face::wall;
+    if (auto answers = programs->answers(panel.detector_of(f), wall_clock, monitored, monitor_id))
+      judge.listen_to(f, std::move(answers));
+  }
   const bool pings = pings_over_connections(world->scenario().push);
   auto account = std::make_unique<PairAccount>(
       PairSetup{monitored, monitor_id, pings || truth.clock(monitored).perfect(), truth.begin(),

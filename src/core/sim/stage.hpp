@@ -48,6 +48,8 @@ inline bool pings_over_connections(const protocol::PushSettings& push) {
   return push.asks && push.asks->connected;
 }
 
+class BlockPrograms;
+
 struct Stage {
   Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& settings,
         std::uint32_t replication, world::Steering* steering = nullptr);
@@ -83,6 +85,7 @@ struct Stage {
   world::Truth truth;
   Panel panel;
   JudgeScratch judge_scratch;
+  BlockPrograms* programs = nullptr;  ///< Null if no detector is a program.
   RunBuffer run_buffer;
   std::int64_t passed_over = 0;  ///< Heartbeats that were counted and not simulated.
   std::int64_t in_runs = 0;      ///< Heartbeats that the stream engine has handed over in runs.

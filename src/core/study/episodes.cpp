@@ -4,6 +4,7 @@
 #include <cmath>
 #include <optional>
 
+#include "detect/program.hpp"
 #include "flatline/random/distribution.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
@@ -42,6 +43,11 @@ std::optional<sweep::World> world_with(const sweep::Plan& plan, const report::Gr
       [&](const sweep::WorldOutline& one) { return first < one.first_cell + one.cells; });
   if (outline == plan.worlds.end()) return std::nullopt;
   sweep::World world = plan.world(static_cast<std::size_t>(outline - plan.worlds.begin()));
+  // A page starts no program.
+  const auto is_program = [&](std::size_t cell) {
+    return detect::is_program(*world.cells[cell].judged.info);
+  };
+  if (is_program(first - world.first_cell)) return std::nullopt;
   const double part =
       (world.warm_up.seconds() + 30 * settings.front().time.mean) /
       ((world.warm_up + world.scenario.duration).seconds() * world.scenario.replications);
@@ -50,7 +56,8 @@ std::optional<sweep::World> world_with(const sweep::Plan& plan, const report::Gr
   std::vector<scenario::DetectorEntry> detectors;
   for (const report::GridPoint& point : settings) {
     const std::size_t cell = static_cast<std::size_t>(point.cell) - world.first_cell;
-    if (cell >= world.cells.size() || (world.scenario.team && !cells.empty())) continue;
+    if (cell >= world.cells.size() || is_program(cell) || (world.scenario.team && !cells.empty()))
+      continue;
     detectors.push_back(world.scenario.detectors[world.cells[cell].detector]);
     detectors.back().label = report::setting_name(grid, point);
     cells.push_back({cells.size(), world.cells[cell].judged});

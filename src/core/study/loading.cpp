@@ -1,5 +1,6 @@
 #include "study/loading.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <map>
 #include <string_view>
@@ -9,6 +10,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
+#include "sim/programs.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::study {
@@ -122,9 +124,25 @@ LoadedScenario validated(scenario::Document document, const std::string& folder,
   return {std::move(document), std::move(scenario), folder, options, nullptr};
 }
 
+scenario::Document with_programs(scenario::Document document) {
+  for (const detect::DetectorInfo* program : sim::named_programs()) {
+    const std::string& label = detect::label_of(*program);
+    const scenario::Node* const list = document.root().find("detectors");
+    const auto has_label = [&](const scenario::Member& entry) {
+      const scenario::Node* const own = entry.value.find("label");
+      return entry.value.find(detect::kProgram) != nullptr && own != nullptr && own->text == label;
+    };
+    if (list != nullptr && std::any_of(list->members.begin(), list->members.end(), has_label))
+      continue;
+    const std::string entry = R"({"program":{},"label":)" + scenario::in_quotes(label) + "}";
+    document = value_or_fail(document.with("/detectors/-", entry, "--program " + label), kInvalid);
+  }
+  return document;
+}
+
 LoadedScenario load_file(ScenarioFile file, const Overrides& overrides) {
-  return validated(with_overrides(std::move(file.document), overrides.set), file.folder,
-                   add_on::file_readers(), overrides);
+  return validated(with_overrides(with_programs(std::move(file.document)), overrides.set),
+                   file.folder, add_on::file_readers(), overrides);
 }
 
 sweep::Plan plan_of(const LoadedScenario& loaded, bool axes) {

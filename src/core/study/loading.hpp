@@ -62,7 +62,11 @@ scenario::Document with_overrides(scenario::Document document, const std::vector
 LoadedScenario validated(scenario::Document document, const std::string& folder,
                          const scenario::ReadOptions& options, const Overrides& overrides);
 
-/// Applies all overrides to a file that names no product, and validates it. Throws Failure.
+/// Adds a detector for each --program that the scenario lacks. Throws Failure.
+scenario::Document with_programs(scenario::Document document);
+
+/// Applies --program and all overrides to a file that names no product, and validates it. Throws
+/// Failure.
 LoadedScenario load_file(ScenarioFile file, const Overrides& overrides);
 
 /// Plans all worlds and cells. Without `axes`, it plans only the scenario's own values. Throws

@@ -10,9 +10,11 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/version.hpp"
+#include "sim/programs.hpp"
 #include "study/add_ons.hpp"
 #include "study/differences.hpp"
 #include "study/older_folder.hpp"
+#include "study/program_records.hpp"
 
 namespace flatline::study {
 
@@ -148,6 +150,8 @@ results::Manifest finish_folder(const results::ResultsFolder& folder, const swee
   results::Manifest manifest = manifest_for(plan, made_by);
   for (const sweep::NamedFile& file : plan.files)
     manifest.inputs[file.name] = file_sha256(folder.path() + "/" + file.name);
+  if (sim::has_program(plan.base))
+    manifest.inputs[kProgramsFile] = file_sha256(folder.path() + "/" + kProgramsFile);
   return value_or_fail(
       made_by.missing.empty() ? folder.finish(files, manifest) : folder.preview(files, manifest),
       kInputOutput);

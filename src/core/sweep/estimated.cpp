@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/time_units.hpp"
+#include "detect/program.hpp"
 #include "flatline/base/plain_math.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/qos/measures.hpp"
@@ -71,16 +72,29 @@ std::vector<std::string> estimate_columns() {
 }
 
 std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_on) {
+  const auto is_program = [](const Cell& cell) { return detect::is_program(*cell.judged.info); };
   std::vector<sim::JudgedSetting> settings;
-  settings.reserve(world.cells.size());
-  for (const Cell& cell : world.cells) settings.push_back(cell.judged);
+  for (const Cell& cell : world.cells) {
+    if (!is_program(cell)) settings.push_back(cell.judged);
+  }
   Estimated out;
   out.world_ = &world;
   out.down_to_ = scenario::parse_down_to(*world.scenario.down_to).value();
+  const std::vector<sim::JudgedRow> rows = judged_rows(world);
+  out.rates_.assign(rows.size(), {{}, "the estimate cannot serve a program"});
+  out.tripped_by_.resize(rows.size());
+  if (settings.empty()) return out;
   auto rates = rare::estimate_with_doubts(world.scenario, settings, out.down_to_, go_on);
   if (!rates) return std::nullopt;
-  out.rates_ = *std::move(rates);
-  out.tripped_by_ = rare::tripped_by(world.scenario, settings, world.warm_up);
+  auto tripped = rare::tripped_by(world.scenario, settings, world.warm_up);
+  const auto estimated = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
+  auto own = estimated.begin();
+  for (const sim::JudgedRow& row : rows) {
+    if (is_program(world.cells[row.setting])) continue;
+    out.rates_[row.tallied] = std::move((*rates)[own->tallied]);
+    out.tripped_by_[row.tallied] = std::move(tripped[own->tallied]);
+    ++own;
+  }
   return out;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "detect/program.hpp"
 #include "flatline/base/text.hpp"
 #include "sweep/planner.hpp"
 
@@ -132,9 +133,14 @@ void Planner::for_each_own_cell(const World& world, const Choice& world_choice, 
     std::vector<std::size_t> sizes;
     std::vector<bool> affects;
     for (const PlacedAxis& axis : axes_) {
-      const bool writes_here = axis.of_detectors && !world.scenario.detectors[d].by_protocol &&
-                               std::any_of(axis.places.begin(), axis.places.end(),
-                                           [&](const auto& p) { return detector_of(p) == d; });
+      const DetectorEntry& entry = world.scenario.detectors[d];
+      // A program is never told its window, so an axis would only repeat its rows.
+      const auto is_here = [&](const std::string& place) {
+        return detector_of(place) == d &&
+               !(place.ends_with("/window") && detect::is_program(*entry.info));
+      };
+      const bool writes_here = axis.of_detectors && !entry.by_protocol &&
+                               std::any_of(axis.places.begin(), axis.places.end(), is_here);
       affects.push_back(writes_here);
       sizes.push_back(writes_here ? axis.axis.values.size() : 1);
     }

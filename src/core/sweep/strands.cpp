@@ -6,6 +6,7 @@
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/qos/tally_bytes.hpp"
+#include "sim/programs.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -17,6 +18,16 @@ constexpr std::size_t kLargestBlock = 128;
 // Strands of one replication.
 std::uint64_t strands_each(const scenario::Scenario& scenario) {
   return sim::needs_events(scenario) ? 1 : scenario.push.from.size();
+}
+
+// The answers of a program for a whole block lie in a temporary file.
+std::uint64_t largest_block(const scenario::Scenario& scenario) {
+  constexpr std::int64_t kMostAsked = 1'000'000;  // heartbeats
+  if (!sim::has_program(scenario)) return kLargestBlock;
+  const std::int64_t intervals = scenario.duration.ns / scenario.push.interval.ns;
+  const auto pairs = static_cast<std::uint64_t>(kMostAsked / (intervals + 1));
+  return std::clamp<std::uint64_t>(pairs / std::max<std::size_t>(1, scenario.push.most_monitors()),
+                                   1, kLargestBlock);
 }
 
 }  // namespace
@@ -138,7 +149,7 @@ std::vector<sim::Block> blocks_of(const scenario::Scenario& scenario, const Stra
   const std::uint64_t each = strands_each(scenario);
   const std::size_t senders = scenario.push.from.size();
   const std::uint64_t size = std::clamp<std::uint64_t>(
-      (each + kBlocksPerReplication - 1) / kBlocksPerReplication, 1, kLargestBlock);
+      (each + kBlocksPerReplication - 1) / kBlocksPerReplication, 1, largest_block(scenario));
   std::vector<sim::Block> blocks;
   for (const Strands::Range& range : strands.ranges()) {
     for (std::uint64_t at = range.first; at < range.last;) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "detect/program.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/sim/levels.hpp"
 #include "flatline/sweep/rows.hpp"
@@ -26,6 +27,7 @@ sim::Block shown_senders(const scenario::Scenario& scenario) {
 
 SimInstant first_shown(const sim::PreparedWorld& prepared, const Timeline& timeline,
                        const std::atomic<bool>* stop = nullptr) {
+  if (timeline.settings.empty()) return {};
   const scenario::Scenario& scenario = prepared.scenario();
   const sim::Block block = shown_senders(scenario);
   const auto pairs = static_cast<std::int64_t>(block.last * scenario.push.most_monitors());
@@ -51,6 +53,8 @@ Timeline timeline_of(const World& world) {
   timeline.entries = kTimelineEntries;
   std::set<std::size_t> shown;
   for (const Cell& cell : world.cells) {
+    // merge makes the timeline too, and starts no program.
+    if (detect::has_to_be_asked(*cell.judged.info)) continue;
     if (timeline.settings.size() == kTimelineSettings || !shown.insert(cell.detector).second) {
       continue;
     }

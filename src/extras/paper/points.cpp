@@ -7,6 +7,7 @@
 #include <set>
 #include <span>
 
+#include "detect/program.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
@@ -264,15 +265,24 @@ class PointReader {
       const sweep::World world = plan->world(w);
       const scenario::Scenario& scenario = world.scenario;
       std::vector<sim::JudgedSetting> settings;
-      for (const sweep::Cell& cell : world.cells) settings.push_back(cell.judged);
+      std::map<std::size_t, std::size_t> places;  // of each cell that is no program
+      for (std::size_t cell = 0; cell < world.cells.size(); ++cell) {
+        if (detect::is_program(*world.cells[cell].judged.info)) continue;
+        places[cell] = settings.size();
+        settings.push_back(world.cells[cell].judged);
+      }
+      if (w == 0 && settings.size() < world.cells.size())
+        out_.remarks.emplace_back(
+            "a program has no time from the last heartbeat here: a results folder starts none");
       sim::LastHeartbeatTimes times(settings);
       const bool pushes = !scenario.team && !scenario.push.asks && !scenario.push.gossips;
       if (pushes && out_.state == "suspected" && scenario.world.clocks.empty())
         times.add(scenario, world.warm_up, beats);
       for (; at < points.size() && points[at].cell < end; ++at) {
         const std::size_t cell = static_cast<std::size_t>(points[at].cell) - outline.first_cell;
-        const sim::JudgedSetting& judged = settings.at(cell);
-        points[at].from_heartbeat = times.mean_s(cell).value_or(kAbsent);
+        if (!places.contains(cell)) continue;
+        const sim::JudgedSetting& judged = settings[places[cell]];
+        points[at].from_heartbeat = times.mean_s(places[cell]).value_or(kAbsent);
         const bool is_told = out_.state == (scenario.team ? "first" : "suspected");
         if (!is_told || !std::binary_search(chosen.begin(), chosen.end(), at)) continue;
         if (is_slow_formula(scenario, judged) && ++slow > kMostSlowFormulas) {

@@ -14,6 +14,7 @@
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "flatline/study/version.hpp"
+#include "study/program_records.hpp"
 
 namespace flatline::study {
 namespace {
@@ -137,6 +138,9 @@ class Verifier {
     const ScratchFolder scratch;
     const std::string again = scratch.path() + "/again";
     request_.repeat(again, was_swept(manifest_), manifest_.has_detection());
+    const std::string other = with_other_answers(programs_in(request_.folder), programs_in(again));
+    if (!other.empty())
+      note(kProgramsFile, "repeated", "has other answers of the program " + other);
     for (const std::string name : {"cells.csv", "detection.csv", "mistakes.csv", "timeline.csv",
                                    kLastHeartbeatFile, kTracesFile, kWinsFile}) {
       const std::string made = (fs::path(again) / name).string();

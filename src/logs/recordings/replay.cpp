@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "detect/program.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/results/sha256.hpp"
@@ -80,9 +81,11 @@ std::string exact_seconds(LocalInstant at) {
       ": its " + std::to_string(scan.arrivals) + " arrivals do not fill ";
   const auto* parameter = detect::samples_parameter(*most->info, most->setting);
   if (parameter == nullptr) fail(kInvalid, few + "all windows; expected a longer trace");
+  const bool is_program = detect::is_program(*most->info);
+  const std::string name = is_program ? detect::label_of(*most->info) : most->info->name;
   fail(kInvalid, few + "the longest window (" + std::to_string(wanted(*most)) + "), that of " +
-                     most->info->name + "; expected a longer trace, or a smaller one with --set " +
-                     parameter->name + "=N");
+                     name + "; expected a longer trace, or a smaller one with --set " +
+                     (is_program ? name + "." : "") + parameter->name + "=N");
 }
 
 }  // namespace
@@ -112,7 +115,7 @@ Replay::Replay(Judged judged, std::vector<TraceInput> inputs)
   for (const sweep::Cell& cell : judged_.world.cells) settings_.push_back(cell.judged);
   std::size_t senders = 0;
   for (std::size_t trace = 0; trace < inputs_.size(); ++trace) add_parts(trace, senders);
-  for (const auto& given : judged_.given) given->require_all_matched();
+  for (const auto& given : judged_.given) given->finish();
   for (const TraceInput& input : inputs_) digests_[input.path] = input.sha256();
   for (const LabelledFile& file : judged_.request.deadlines)
     digests_[file.path] = file_sha256(file.path);
@@ -156,7 +159,7 @@ void Replay::add_parts(std::size_t trace, std::size_t& senders) {
     part.trace = trace;
     part.sender = senders++;
     for (const auto& given : judged_.given)
-      given->match(sender_name(inputs_, trace, sender), part.arrivals());
+      given->add_sender(sender_name(inputs_, trace, sender), part.arrivals());
     if (tried([&] { find_span(part); })) parts_.push_back(std::move(part));
   }
   if (parts_.empty() || parts_.back().trace != trace) throw Failure(*first);

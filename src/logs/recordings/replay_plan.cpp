@@ -5,11 +5,13 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/recordings/replay.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "recordings/given_detector.hpp"
+#include "sim/programs.hpp"
 
 namespace flatline::study {
 namespace {
@@ -153,6 +155,14 @@ Duration interval_of(const std::string& value, const std::string& unit, const st
   return interval.value();
 }
 
+ReplayRequest with_named_programs(ReplayRequest request) {
+  for (const detect::DetectorInfo* program : sim::named_programs()) {
+    const std::string detector = detect::label_of(*program) + "=" + program->name;
+    if (!holds(request.detectors, detector)) request.detectors.push_back(detector);
+  }
+  return request;
+}
+
 bool needs(const std::vector<sim::JudgedSetting>& settings, bool detect::DetectorInfo::*what) {
   return std::any_of(settings.begin(), settings.end(),
                      [&](const sim::JudgedSetting& one) { return one.info->*what; });
@@ -179,10 +189,9 @@ std::string name_in(const std::string& detector) {
 
 Judged judged_of(const ReplayRequest& asked) {
   Judged judged;
-  judged.request = asked;
-  ReplayRequest request = asked;
+  ReplayRequest request = judged.request = with_named_programs(asked);
   for (const LabelledFile& file : asked.deadlines)
-    judged.given.push_back(GivenDetector::add(file, request));
+    judged.given.push_back(add_deadlines(file, request));
   require_different_axes(request.axes);
   Written written{document_of(request.detectors), names_of(request.detectors), {}};
   for (const std::string& given : request.axes) {
@@ -219,6 +228,7 @@ Judged judged_of(const ReplayRequest& asked) {
   if (!judged.plan.world_axes.empty())
     fail(kUsage, "--axis " + judged.plan.world_axes.front() + ": a trace has one interval");
   judged.world = judged.plan.world(0);
+  for (auto& program : programs_of(judged.world)) judged.given.push_back(std::move(program));
   return judged;
 }
 

@@ -6,6 +6,7 @@
 #include <sstream>
 #include <utility>
 
+#include "detect/program.hpp"
 #include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
@@ -52,6 +53,7 @@ const CellSurvival::Survived& CellSurvival::survived(std::int64_t cell) {
                                          [&](const auto& one) { return one.first_cell <= number; });
   sweep::World world = plan_.world(static_cast<std::size_t>(next - plan_.worlds.begin()) - 1);
   world.cells = {world.cells[number - world.first_cell]};
+  if (detect::is_program(*world.cells.front().judged.info)) return entry->second;
   std::vector<std::string> states;
   for (const sim::JudgedRow& row : sweep::judged_rows(world))
     states.emplace_back(name_of(row.state));

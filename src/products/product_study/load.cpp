@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/product.hpp"
+#include "sim/programs.hpp"
 #include "study/add_ons.hpp"
 #include "study/loading.hpp"
 
@@ -112,6 +113,29 @@ Loaded loaded(scenario::Document document, const scenario::ReadOptions& options,
   return with_product(validated(std::move(document), "", options, overrides), std::move(system));
 }
 
+// Moves the KEY=VALUE that are for a program out of `texts`.
+std::vector<std::string> take_for_programs(std::vector<std::string>& texts) {
+  const auto is_for_product = [](const std::string& text) {
+    return std::ranges::none_of(sim::named_programs(), [&](const detect::DetectorInfo* program) {
+      return text.starts_with(detect::label_of(*program) + ".");
+    });
+  };
+  const auto first = std::stable_partition(texts.begin(), texts.end(), is_for_product);
+  std::vector<std::string> taken(first, texts.end());
+  texts.erase(first, texts.end());
+  return taken;
+}
+
+// A product knows nothing of --program, so programs join its finished scenario.
+Loaded load_beside_programs(const systems::System& product, Overrides overrides) {
+  if (sim::named_programs().empty()) return load(product, std::move(overrides));
+  const Overrides own{take_for_programs(overrides.set), take_for_programs(overrides.axes), ""};
+  Loaded alone = load(product, std::move(overrides));
+  scenario::Document document = with_overrides(with_programs(std::move(alone.document)), own.set);
+  return with_product(validated(std::move(document), alone.folder, alone.options, own),
+                      std::move(alone.system));
+}
+
 }  // namespace
 
 Loaded load(const systems::System& product, Overrides overrides) {
@@ -137,10 +161,11 @@ scenario::ReadOptions read_options() {
 }
 
 Loaded load(const std::string& given, const Overrides& overrides) {
-  if (is_system(given)) return load(system_named(given), overrides);
+  if (is_system(given)) return load_beside_programs(system_named(given), overrides);
   ScenarioFile file = read_scenario_file(require_input(given));
   if (file.document.root().find("system") != nullptr)
-    return load(value_or_fail(systems::System::parse(file.text, file.path), kInvalid), overrides);
+    return load_beside_programs(
+        value_or_fail(systems::System::parse(file.text, file.path), kInvalid), overrides);
   return with_product(load_file(std::move(file), overrides), std::nullopt);
 }
 

@@ -32,7 +32,7 @@ from tiers import slow
 SECOND = 10**9
 # The delays reorder about one heartbeat in 300, and every worker crashes about eight times.
 ROUGH = program.small(
-    link={"delay": {"exponential": {"mean": "200ms"}}, "loss": 0.1}, seed=7, duration="40m",
+    link={"delay": {"exponential": {"mean": "400ms"}}, "loss": 0.1}, seed=7, duration="40m",
     faults=[{"crash": {"nodes": "worker", "mean_time_between": "5m", "down": {"exponential": {"mean": "20s"}}}}])
 
 

@@ -31,7 +31,7 @@ GROUPS = {
         "sweep": "base random detect engine world protocol qos scenario sim rare results",
         "report": "base qos results",
         "study": "base random detect world qos oracle scenario sim results sweep report",
-        "conclusion": "base random world qos scenario sim rare results sweep report study",
+        "conclusion": "base random detect world qos scenario sim rare results sweep report study",
     },
     "products": {
         "config": "base",
@@ -55,7 +55,8 @@ GROUPS = {
         "explain": "base detect qos oracle scenario results sweep report study systems product_study",
         "evidence": "base qos scenario sim results sweep report study product_study",
         "shards": "base results sweep report study product_study",
-        "paper": "base world protocol qos oracle scenario sim results sweep report study product_study recordings",
+        "paper": "base detect world protocol qos oracle scenario sim results sweep report study product_study "
+                 "recordings",
     },
 }
 ARROWS = {room: uses for rooms in GROUPS.values() for room, uses in rooms.items()}
@@ -69,13 +70,14 @@ OWNERS = {
 }
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusion/doubts.hpp",
-          "conclusion/lot_judge.hpp", "detect/ping_counter.hpp", "rare/vouched.hpp", "report/grid_gap.hpp",
-          "report/situation.hpp", "results/counted_mark.hpp", "scenario/node_sample.hpp", "scenario/target_period.hpp",
-          "scenario/time_range.hpp", "sim/duration_statistics.hpp", "sim/ping_phases.hpp", "study/add_ons.hpp",
-          "study/loading.hpp", "study/older_folder.hpp", "sweep/cells_in_memory.hpp", "sweep/estimated.hpp",
-          "sweep/estimated_plan.hpp", "sweep/world_measurer.hpp", "tune/advice_json.hpp", "tune/set_values.hpp",
-          "tune/spare_sentences.hpp", "world/connection.hpp", "world/link_rules.hpp", "world/own_cuts.hpp",
-          "world/process.hpp", "world/wire.hpp"}
+          "conclusion/lot_judge.hpp", "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp",
+          "paper/usual_grids.hpp", "rare/vouched.hpp", "report/grid_gap.hpp", "report/situation.hpp",
+          "results/counted_mark.hpp", "results/outside_kind.hpp", "scenario/node_sample.hpp",
+          "scenario/target_period.hpp", "scenario/time_range.hpp", "sim/dialogue.hpp", "sim/duration_statistics.hpp",
+          "sim/ping_phases.hpp", "sim/programs.hpp", "study/add_ons.hpp", "study/loading.hpp", "study/older_folder.hpp",
+          "study/program_records.hpp", "sweep/cells_in_memory.hpp", "sweep/estimated.hpp", "sweep/estimated_plan.hpp",
+          "sweep/world_measurer.hpp", "tune/advice_json.hpp", "tune/set_values.hpp", "tune/spare_sentences.hpp",
+          "world/connection.hpp", "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

@@ -1,4 +1,4 @@
-#include "recordings/given_detector.hpp"
+// A file of deadlines as a detector of a replay.
 
 #include <algorithm>
 #include <cmath>
@@ -8,6 +8,8 @@
 #include "flatline/base/text.hpp"
 #include "flatline/detect/given.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/trace/deadlines.hpp"
+#include "recordings/given_detector.hpp"
 
 namespace flatline::study {
 namespace {
@@ -41,15 +43,41 @@ void require_later(const std::string& path, const trace::Deadlines& file) {
   }
 }
 
+class GivenDeadlines final : public GivenDetector {
+ public:
+  GivenDeadlines(std::string path, trace::Deadlines file)
+      : path_(std::move(path)), file_(std::move(file)) {}
+
+  // The next rows of the file must have the arrivals of that sender.
+  void add_sender(const std::string& sender, const sim::Arrivals& next) override;
+  void finish() override;
+  void turn_to(std::size_t sender) override { current_ = sender; }
+
+  [[nodiscard]] std::optional<Duration> wait(std::size_t setting, SeqNo seq,
+                                             Duration since_first) const;
+
+ private:
+  struct Beat {
+    std::int64_t seq = 0;
+    Duration since_first{};
+    std::size_t row = 0;
+  };
+
+  [[noreturn]] void refuse(std::size_t row, const std::string& found) const;
+
+  std::string path_;
+  trace::Deadlines file_;
+  std::vector<std::vector<Beat>> senders_;  // each sorted by sequence number
+  std::size_t matched_ = 0, current_ = 0;
+};
+
 }  // namespace
 
-std::shared_ptr<GivenDetector> GivenDetector::add(const LabelledFile& file,
-                                                  ReplayRequest& request) {
-  auto given = std::make_shared<GivenDetector>();
-  given->path_ = file.path;
-  given->file_ = value_or_fail(trace::read_deadlines(file.path, request.unit), kInvalid);
-  require_later(file.path, given->file_);
-  const std::vector<double> settings = settings_in(given->file_.names);
+std::shared_ptr<GivenDetector> add_deadlines(const LabelledFile& file, ReplayRequest& request) {
+  trace::Deadlines table = value_or_fail(trace::read_deadlines(file.path, request.unit), kInvalid);
+  require_later(file.path, table);
+  const std::vector<double> settings = settings_in(table.names);
+  auto given = std::make_shared<GivenDeadlines>(file.path, std::move(table));
   const auto wait = [given](std::size_t setting, SeqNo seq, Duration since_first) {
     return given->wait(setting, seq, since_first);
   };
@@ -62,7 +90,7 @@ std::shared_ptr<GivenDetector> GivenDetector::add(const LabelledFile& file,
   return given;
 }
 
-void GivenDetector::match(const std::string& sender, const sim::Arrivals& next) {
+void GivenDeadlines::add_sender(const std::string& sender, const sim::Arrivals& next) {
   // A double holds a time since 1970 to a quarter of a microsecond, and people print six decimals.
   constexpr double kRoundingNs = 2000;
   current_ = senders_.size();
@@ -87,17 +115,17 @@ void GivenDetector::match(const std::string& sender, const sim::Arrivals& next) 
                    [](const Beat& a, const Beat& b) { return a.seq < b.seq; });
 }
 
-void GivenDetector::require_all_matched() const {
+void GivenDeadlines::finish() {
   if (matched_ < file_.lines.size()) refuse(matched_, "the trace has ended before this row");
 }
 
-void GivenDetector::refuse(std::size_t row, const std::string& found) const {
+void GivenDeadlines::refuse(std::size_t row, const std::string& found) const {
   fail(kInvalid, path_ + ":" + std::to_string(file_.lines[row]) + ": " + found +
                      "; expected a row for each arrival, as replay --arrivals lists them");
 }
 
-std::optional<Duration> GivenDetector::wait(std::size_t setting, SeqNo seq,
-                                            Duration since_first) const {
+std::optional<Duration> GivenDeadlines::wait(std::size_t setting, SeqNo seq,
+                                             Duration since_first) const {
   const std::vector<Beat>& beats = senders_[current_];
   auto beat = std::partition_point(beats.begin(), beats.end(),
                                    [&](const Beat& one) { return one.seq < seq.value; });

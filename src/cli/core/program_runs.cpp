@@ -1,0 +1,131 @@
+#include "cli/core/program_runs.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "cli/core/command.hpp"
+#include "cli/core/programs.hpp"
+#include "cli/core/terminal.hpp"
+#include "flatline/base/holds.hpp"
+#include "flatline/base/open_input.hpp"
+#include "flatline/results/begun.hpp"
+#include "flatline/sweep/strands.hpp"
+#include "sim/programs.hpp"
+#include "sweep/cells_in_memory.hpp"
+
+namespace flatline::cli {
+namespace {
+
+// The first sender of a world, for a few thousand heartbeats.
+void ask_for_sample(sweep::World world, const std::vector<sim::JudgedSetting>& settings) {
+  constexpr std::size_t kSampled = 4000, kFewestIntervals = 20;
+  scenario::Scenario& scenario = world.scenario;
+  const std::size_t sender = scenario.push.first_watched();
+  const sim::Block block = sim::coupled(scenario, {0, sender, sender + 1});
+  const std::size_t pairs = (block.last - block.first) * scenario.push.most_monitors();
+  const auto intervals = static_cast<std::int64_t>(
+      std::max(kFewestIntervals, kSampled / std::max<std::size_t>(1, pairs)));
+  const Duration whole = scenario.duration + world.warm_up;
+  scenario.duration = std::min(whole / intervals, scenario.push.interval) * intervals;
+  scenario.replications = 1;
+  sim::run_events(sim::PreparedWorld(scenario, Duration{}), settings, block, &interrupted());
+}
+
+[[noreturn]] void refuse_other_answers(const std::string& folder, const std::string& program) {
+  fail(kInputOutput, folder + ": " + program +
+                         " gives other answers than it gave for the results in this folder; "
+                         "expected a new folder with --out");
+}
+
+}  // namespace
+
+void require_programs(const scenario::Scenario& scenario, const Overrides& overrides) {
+  for (const scenario::DetectorEntry& entry : scenario.detectors) {
+    if (!detect::is_program(*entry.info)) continue;
+    if (!is_named_program(entry.label)) fail(kUsage, detect::missing_program(*entry.info));
+    if (overrides.down_to && *overrides.down_to != scenario::kNoEstimate)
+      fail(kUsage,
+           "--down-to cannot serve a --program: the estimate steers its runs by the verdicts so "
+           "far, and a program answers only afterwards. Count the false alarms of a long run, as "
+           "with --set duration=30d");
+  }
+}
+
+std::vector<study::ProgramRecord> sample_programs(const sweep::Plan& plan, double share) {
+  std::vector<const detect::DetectorInfo*> open = sim::named_programs();
+  expect_heartbeats(share * sweep::planned_heartbeats(plan));
+  for (std::size_t w = 0; w < plan.worlds.size() && !open.empty(); ++w) {
+    const sweep::World world = plan.world(w);
+    std::vector<sim::JudgedSetting> settings;
+    for (const sweep::Cell& cell : world.cells) {
+      if (holds(open, cell.judged.info)) settings.push_back(cell.judged);
+    }
+    if (!settings.empty()) ask_for_sample(world, settings);
+    if (interrupted()) fail(kInterrupted, "interrupted; nothing is kept");
+    for (const sim::JudgedSetting& judged : settings) std::erase(open, judged.info);
+  }
+  return recorded_answers();
+}
+
+std::vector<LoadedPlugin> with_answers(std::vector<LoadedPlugin> plugins,
+                                       const std::vector<study::ProgramRecord>& programs) {
+  for (const study::ProgramRecord& program : programs)
+    plugins.push_back({&detect::program_named(program.label), program.answers_sha256});
+  return plugins;
+}
+
+void require_same_answers(const std::string& folder, const sweep::Plan& plan,
+                          const std::vector<study::ProgramRecord>& programs) {
+  if (folder.empty() || programs.empty()) return;
+  const auto stored = results::read_file(folder + "/scenario.json");
+  if (!stored || stored.value() != plan.resolved) return;
+  const std::string other = study::with_other_answers(study::programs_in(folder), programs);
+  if (!other.empty()) refuse_other_answers(folder, "the program " + other);
+}
+
+void require_same_rows(const std::string& folder, const sweep::Plan& plan,
+                       const Simulation& simulation, bool quiet) {
+  if (!sim::has_program(plan.base)) return;
+  if (!quiet)
+    print_remark("checking that the rows in " + folder + " still follow from the answers");
+  ProgressMeter meter(quiet);
+  const std::optional<results::Table> rows =
+      sweep::cells_in_memory(plan, execute_options(simulation, engine_of(simulation, plan), meter));
+  meter.finish();
+  if (!rows) fail(kInterrupted, "interrupted; flatline report shows what " + folder + " holds");
+  const std::string text = value_or_fail(results::read_file(folder + "/cells.csv"), kInputOutput);
+  if (write_csv(*rows) != write_csv(value_or_fail(results::read_csv(text), kInputOutput)))
+    refuse_other_answers(folder, "a program");
+}
+
+void keep_programs(const results::ResultsFolder& folder,
+                   const std::vector<study::ProgramRecord>& programs) {
+  if (programs.empty()) return;
+  value_or_fail(folder.keep_table(study::kProgramsFile, study::programs_json(programs)),
+                kInputOutput);
+}
+
+bool is_untouched(const std::string& folder) {
+  return !results::read_begun(folder) && !is_plain_file(folder + "/cells.csv");
+}
+
+void discard_run(const std::string& folder, const sweep::Plan& plan) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  std::vector<fs::path> own;
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
+    if (results::ResultsFolder::is_result(entry.path().filename().string()))
+      own.push_back(entry.path());
+  }
+  for (const sweep::NamedFile& file : plan.files) own.push_back(fs::path(folder) / file.name);
+  for (const fs::path& path : own) {
+    fs::remove_all(path, error);
+    // Only an empty folder goes.
+    for (fs::path above = path.parent_path(); above.string().size() >= folder.size();
+         above = above.parent_path()) {
+      if (!fs::remove(above, error)) break;
+    }
+  }
+}
+
+}  // namespace flatline::cli

@@ -1,0 +1,43 @@
+#pragma once
+// What run, sweep and replay do beside their usual work if a detector is a program.
+
+#include <string>
+#include <vector>
+
+#include "cli/core/simulation.hpp"
+#include "flatline/results/store.hpp"
+#include "study/program_records.hpp"
+
+namespace flatline::cli {
+
+/// Throws Failure(kUsage) if the scenario has a program that --program has not named, or if
+/// --down-to is asked of one.
+void require_programs(const scenario::Scenario& scenario, const Overrides& overrides);
+
+/// Asks each program for a sample of the plan's heartbeats. Its answers tell it from another
+/// program, before any folder is chosen. The run itself has this `share` of the plan to do.
+std::vector<study::ProgramRecord> sample_programs(const sweep::Plan& plan, double share);
+
+/// The plug-ins and the programs, as digest_of() takes them.
+std::vector<LoadedPlugin> with_answers(std::vector<LoadedPlugin> plugins,
+                                       const std::vector<study::ProgramRecord>& programs);
+
+/// Throws Failure(kInputOutput) if the folder has the same plan with other answers.
+void require_same_answers(const std::string& folder, const sweep::Plan& plan,
+                          const std::vector<study::ProgramRecord>& programs);
+
+/// A sample cannot show every change of a program. So this simulates a finished plan again, and
+/// throws Failure(kInputOutput) if other rows come out.
+void require_same_rows(const std::string& folder, const sweep::Plan& plan,
+                       const Simulation& simulation, bool quiet);
+
+/// Writes programs.json, unless there is no program.
+void keep_programs(const results::ResultsFolder& folder,
+                   const std::vector<study::ProgramRecord>& programs);
+
+/// Whether a folder that was just claimed holds no earlier work.
+bool is_untouched(const std::string& folder);
+/// Removes all that a run has put into such a folder.
+void discard_run(const std::string& folder, const sweep::Plan& plan);
+
+}  // namespace flatline::cli

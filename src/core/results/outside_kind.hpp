@@ -1,0 +1,13 @@
+#pragma once
+// The column "kind" of detectors that run outside of flatline.
+
+#include <string_view>
+
+namespace flatline::results {
+
+/// Whether the rows come from --program or --deadlines. tune cannot search such a detector.
+inline bool is_outside_kind(std::string_view kind) {
+  return kind == "program" || kind == "given" || kind.starts_with("given_");
+}
+
+}  // namespace flatline::results
