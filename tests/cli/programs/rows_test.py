@@ -124,7 +124,7 @@ class Lines(WithPrograms):
         self.write("s.json", rough(duration="10m"))
         plain = self.rows("sweep", "s.json", *mine("timeout"))
         awk = """awk '$1 == "beat" { printf " %.12E\\t%.14f\\r\\n", $2 + 2, $2 + 3.5 }'"""
-        self.assertEqual(self.rows("sweep", "s.json", "--program", f"mine={awk}", "--axis", "mine.setting=2,3.5"), plain)
+        self.assertEqual(self.rows("sweep", "s.json", "--program", f"mine={awk}", *mine()[2:]), plain)
 
     def test_the_window_of_another_detector_is_no_axis_of_the_program(self):
         self.write("s.json", rough(duration="10m", detectors=[PHI], sweep={"window": [10, 20]}))
