@@ -139,9 +139,10 @@ struct Row {
     return {720 * hourly.mean, 720 * hourly.lo, 720 * hourly.hi};
   }
   /// More than one mistake in ten heartbeats: a setting that suspects healthy nodes all the time,
-  /// as a timeout below the interval does between any two heartbeats. Nobody should run it.
+  /// as a timeout below the interval does between any two heartbeats. Or one that errs seldom only
+  /// because it hardly ever trusts again. Nobody should run it.
   [[nodiscard]] bool always_suspects() const {
-    return of(Measure::mistakes_per_heartbeat).mean > 0.1;
+    return of(Measure::mistakes_per_heartbeat).mean > 0.1 || of(Measure::query_accuracy).hi < 0.5;
   }
   /// More than one false alarm per node and day: no setting to recommend, whatever else it does.
   [[nodiscard]] bool is_unfit() const { return always_suspects() || monthly().mean > 30; }

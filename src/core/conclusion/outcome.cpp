@@ -191,7 +191,8 @@ Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging
     outcome.sentence =
         std::string(outcome.meeting > 0 ? "The targets are met only by settings that suspect"
                                         : "No setting meets the targets, and all suspect") +
-        " healthy nodes at more than one in ten heartbeats: try longer timeouts, and ask for few "
+        " healthy nodes at more than one in ten heartbeats, or most of the time: try longer "
+        "timeouts, and ask for few "
         "false alarms too (--at-most).";
     return outcome;
   }

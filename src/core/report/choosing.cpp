@@ -202,8 +202,11 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   const bool has_targets = !asked.limits.empty();
   for (const GridPoint* point : all)
     out.meeting += has_targets && point->apart.standing == Standing::met ? 1U : 0U;
-  const Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
+  Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
   if (usable.empty()) return out;
+  const auto is_blind = [](const GridPoint* point) { return std::isinf(point->time.mean); };
+  if (out.meeting == 0 && !std::all_of(usable.begin(), usable.end(), is_blind))
+    std::erase_if(usable, is_blind);
   const Shortlist shortlist = has_targets ? shortlist_with_targets(grid, asked, usable)
                                           : shortlist_without_targets(grid, usable);
   if (out.meeting > 0 && shortlist.ground != Ground::met) return out;

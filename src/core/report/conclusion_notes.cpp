@@ -201,8 +201,8 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
     out.push_back({Priority::page_only,
                    plural(always_suspecting, "setting") +
                        (always_suspecting == 1 ? " errs" : " err") +
-                       " at more than one heartbeat in ten, as a timeout below the interval does. "
-                       "Such a setting is never chosen."});
+                       " at more than one heartbeat in ten, as a timeout below the interval does, "
+                       "or most of the time. Such a setting is never chosen."});
   add_basis(c, out);
   return out;
 }

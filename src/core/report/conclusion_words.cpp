@@ -368,9 +368,9 @@ class ConclusionWriter {
                       : is_single() ? "The setting suspects healthy nodes all the time"
                                     : "Every setting suspects healthy nodes all the time";
       if (has_conditions()) out_.headline += " under some condition";
-      out_.answer.push_back(
-          {Priority::essential,
-           "That is more than one false alarm in ten heartbeats. Try longer timeouts."});
+      out_.answer.push_back({Priority::essential,
+                             "That is more than one false alarm in ten heartbeats, or suspicion "
+                             "most of the time. Try longer timeouts."});
     }
     if (!c_.asked.limits.empty()) out_.grounds.push_back({Priority::essential, asked_words()});
   }

@@ -259,7 +259,8 @@ std::string curves_caption(const Curves& curves) {
   add(curves.hidden_panels, "further panel", "");
   add(hidden_lines, "further line", "");
   add(curves.slow, "slower setting", " of the strip");
-  add(curves.always_suspecting, "setting", " with a false alarm at more than one heartbeat in ten");
+  add(curves.always_suspecting, "setting",
+      " with a false alarm at more than one heartbeat in ten, or most of the time");
   add(curves.untimed, "setting", " without a detection time or a rate");
   return situation_of(grid).worded(out + left_out + (left_out.empty() ? "" : "."));
 }

@@ -8,6 +8,14 @@
 
 namespace flatline::study {
 
+/// A false alarm that does not end counts only once. So a row is worse than the other, whatever
+/// their counts, if it suspects healthy nodes a tenth of the time, and at least twice as long.
+inline bool is_stuck(const SideRow& row, const SideRow& other) {
+  const double wrong = 1 - row.accuracy.hi.value_or(1);
+  return wrong > 0.1 && other.accuracy.lo && wrong > 2 * (1 - *other.accuracy.lo) &&
+         row.monthly.mean.value_or(0) <= other.monthly.hi.value_or(0);
+}
+
 /// Two rows held against each other.
 struct Contrast {
   const SideRow* a = nullptr;
@@ -17,8 +25,12 @@ struct Contrast {
   double least_s = 0;     ///< Nobody minds a smaller difference of these.
 
   /// Beyond chance, and large enough to matter.
-  [[nodiscard]] bool is_worse() const { return alarms.ratio.lo && *alarms.ratio.lo > 1; }
-  [[nodiscard]] bool is_better() const { return alarms.ratio.hi && *alarms.ratio.hi < 1; }
+  [[nodiscard]] bool is_worse() const {
+    return is_stuck(*b, *a) || (alarms.ratio.lo > 1.0 && !is_stuck(*a, *b));
+  }
+  [[nodiscard]] bool is_better() const {
+    return is_stuck(*a, *b) || (alarms.ratio.hi && *alarms.ratio.hi < 1 && !is_stuck(*b, *a));
+  }
   [[nodiscard]] bool is_slower() const { return later.lo && *later.lo > least_s; }
   [[nodiscard]] bool is_faster() const { return later.hi && *later.hi < -least_s; }
 };

@@ -62,6 +62,7 @@ std::vector<SideSetting> settings_in(const report::Rows& all) {
                                row.measured(Measure::alarms_of_node),
                                std::llround(row.measured(Measure::mistakes).mean.value_or(0)),
                                seconds_watched(row), std::nullopt});
+    out.back().rows.back().accuracy = row.measured(Measure::query_accuracy);
   }
   return out;
 }

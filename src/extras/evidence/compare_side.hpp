@@ -24,6 +24,7 @@ struct SideRow {
   /// When each false alarm began, if all are known: ns on a clock that goes on through all
   /// replications.
   std::optional<std::vector<std::int64_t>> alarms_at_ns = {};
+  qos::Estimate accuracy = {};  ///< The share of time in which a healthy node is trusted.
 };
 
 struct SideSetting {

@@ -125,6 +125,13 @@ std::string in_short(const qos::Estimate& e) {
 
 std::string alarms_said(const Contrast& contrast, double level) {
   const qos::Estimate& ratio = contrast.alarms.ratio;
+  if (const bool is_b = is_stuck(*contrast.b, *contrast.a);
+      is_b || is_stuck(*contrast.a, *contrast.b)) {
+    const double wrong = 1 - (is_b ? contrast.b : contrast.a)->accuracy.mean.value_or(0);
+    return std::string(is_b ? "B" : "A") + " suspects healthy nodes " +
+           format_number(100 * wrong, 3) +
+           " % of the time, so its count of false alarms says nothing";
+  }
   if (!contrast.is_worse() && !contrast.is_better()) return no_difference(contrast, level);
   if (contrast.a->false_alarms == 0) {
     return "B made " + alarms(contrast.b->false_alarms) + " where A made none: at least " +
