@@ -25,7 +25,7 @@ public final class FlatlineDriver {
   /** The sender's number of the latest heartbeat. */
   public static long number;
 
-  // Who still trusts after a day of silence never suspects. Times are in nanoseconds.
+  // Trust after a day of silence counts as `never`. Times are in nanoseconds.
   private static final long HORIZON = 86_400_000 * MILLISECONDS;
   private static final double SUSPECTS = Double.POSITIVE_INFINITY;
   private static boolean hasWarned;

@@ -27,7 +27,7 @@ import (
 	"time"
 )
 
-const flatlineHorizon = 24 * time.Hour // Who still trusts after a day of silence never suspects.
+const flatlineHorizon = 24 * time.Hour // Trust after a day of silence counts as `never`.
 
 var FlatlineNumber int64 // The sender's number of the latest heartbeat.
 var flatlineWarning sync.Once

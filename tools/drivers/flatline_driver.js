@@ -15,7 +15,7 @@
 // It finds each deadline to a microsecond by asking at trial times, so a question must not change the detector.
 "use strict";
 
-const HORIZON = 86400e9; // Who still trusts after a day of silence never suspects. Times are in nanoseconds.
+const HORIZON = 86400e9; // Trust after a day of silence counts as `never`. Times are in nanoseconds.
 const write = process.stdout.write.bind(process.stdout);
 process.stdout.write = process.stderr.write.bind(process.stderr); // What the detector prints goes to stderr.
 let hasWarned = false;

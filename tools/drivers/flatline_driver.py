@@ -11,6 +11,7 @@ level(now): then the settings are thresholds, and it suspects from that level on
         def heartbeat(self, now, number): self.report(now)  # The sender's number comes if you ask for it.
         def is_available(self, now): return not self.has_failed(now)
 
+If the only setting is 0, as without --axis, a constructor keeps its defaults.
 A method without `now` may read time.time(), time.monotonic() or time.perf_counter(): the driver sets these clocks.
 It finds each deadline to a microsecond by asking at trial times, so a question must not change the detector.
 """
@@ -25,9 +26,9 @@ from math import ceil, inf, isnan, nan
 from types import SimpleNamespace
 from typing import Any, Callable, Optional
 
-HORIZON = 86_400 * 10**9  # Who still trusts after a day of silence never suspects. Times are in nanoseconds.
+HORIZON = 86_400 * 10**9  # Trust after a day of silence counts as `never`. Times are in nanoseconds.
 YES_OR_NO, LEVEL = ("is_available", "isAvailable"), ("phi", "level")
-clock = SimpleNamespace(now=0, was_read=False)
+clock = SimpleNamespace(now=0, readings=0, read_by={})  # read_by: whether each method without `now` has read it
 
 
 def first_step(excess: Callable[[int], float], guess: int, last: int) -> int:
@@ -65,6 +66,8 @@ class Search:
         def excess(step: int, if_unclear: float = inf) -> float:
             try:  # A level may raise or be NaN far beyond its threshold. Then the search looks earlier.
                 said = self.ask(middle + step * self.step)
+                if self.threshold is None and said not in (True, False):
+                    raise TypeError(f"is_available() gave {said!r}; expected True or False")
                 over = (-inf if said else inf) if self.threshold is None else float(said) - self.threshold
                 if not isnan(over):
                     return over
@@ -104,9 +107,10 @@ def method(detector: Any, *names: str) -> Callable[..., Any]:
     def call(now: int, *number: int) -> Any:
         clock.now = now - now % 10**6 + 1000 if milliseconds else now  # So int(time.time() * 1000) is not one short.
         told = now // 10**6 if milliseconds else now / 1e9
-        answer = found(told) if taken == 1 else found(*(told, *number)[:taken])
-        if not taken and not clock.was_read:
-            raise TypeError(f"{names[0]}() takes no time, and reads no clock that the driver can set")
+        if taken:
+            return found(told) if taken == 1 else found(told, *number)
+        before, answer = clock.readings, found()
+        clock.read_by[names[0]] = clock.read_by.get(names[0]) or clock.readings > before
         return answer
     return call
 
@@ -115,10 +119,11 @@ def begin(make: Callable[..., Any], settings: list[float]) -> tuple[list[Callabl
     """Makes new detectors. Gives their heartbeat methods, and a search for each setting."""
     takes, has_axis = arguments(make), settings != [0]
     first = make(settings[0]) if any(takes) else make()
-    if any(hasattr(first, name) for name in YES_OR_NO) and (takes or not has_axis):
+    has_level = not any(takes) and any(hasattr(first, name) for name in LEVEL)
+    if any(hasattr(first, name) for name in YES_OR_NO) and (not has_axis or takes and not has_level):
         each = [make(setting) for setting in settings] if has_axis else [first]
         return [method(one, "heartbeat") for one in each], [Search(one) for one in each]
-    if any(takes) or not any(hasattr(first, name) for name in LEVEL):
+    if not has_level:
         raise TypeError("expected Class(setting) with is_available(now), or Class() with phi(now) or level(now)")
     if not has_axis:
         raise ValueError("a level needs a threshold: give NAME.setting with --axis or --set")
@@ -128,7 +133,7 @@ def begin(make: Callable[..., Any], settings: list[float]) -> tuple[list[Callabl
 def set_clocks() -> None:
     """Replaces the clocks of `time`, also where a module has imported them by name."""
     def read() -> Any:
-        clock.was_read = True
+        clock.readings += 1
         return clock.now
 
     ours = {id(getattr(time, name + end)): new for name in ("time", "monotonic", "perf_counter")
@@ -157,6 +162,8 @@ def serve(make: Any) -> None:
             for heartbeat in heartbeats:
                 heartbeat(now, int(values[1]))
             answers.write(" ".join([search.deadline(now) for search in searches]) + "\n")
+    for name in [name for name, has_read in clock.read_by.items() if not has_read]:
+        raise TypeError(f"{name}() takes no time, and reads no clock that the driver can set")
 
 
 if __name__ == "__main__":

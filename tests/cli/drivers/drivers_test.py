@@ -226,6 +226,25 @@ class Mine:
             code = f"from datetime import datetime\nclass Mine:\n  def phi(self, now): return now\n  {body}\n"
             self.assertIn(reason, self.own(code, "1", arrivals(2), 1)[1])
 
+    def test_a_question_that_gives_no_answer_or_reads_another_clock_is_refused(self):
+        for question, reason in (("def is_available(self, now): now < self.last + 3", "gave None"),
+                                 ("async def is_available(self, now): return True", "expected True or False"),
+                                 ("def is_available(self): return bool(datetime.now())", "reads no clock")):
+            code = ("import time\nfrom datetime import datetime\nclass Mine:\n"
+                    f"  def heartbeat(self): self.last = time.time()\n  {question}\n")
+            self.assertIn(reason, self.own(code, "0", arrivals(2), 1)[1])
+
+    def test_a_class_with_a_level_and_defaults_gets_thresholds(self):
+        times = arrivals(5)
+        answers, _ = self.own("""
+class Mine:
+    def __init__(self, window=100, threshold=8): self.threshold = threshold
+    def heartbeat(self, now): self.last = now
+    def phi(self, now): return now - self.last
+    def is_available(self, now): return self.phi(now) < self.threshold
+""", "2", times)
+        self.assertEqual(answers, after(times, 2))
+
 
 class JavaScript(AnyDriver, ProgramTest):
     toolchain, driver = ["node"], "flatline_driver.js"
