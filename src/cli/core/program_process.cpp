@@ -13,7 +13,11 @@
 #include <chrono>
 #include <csignal>
 #include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <mutex>
 #include <optional>
+#include <set>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -85,15 +89,68 @@ pid_t start_shell(std::string command, const std::array<int, 3>& streams, pid_t 
   return child;
 }
 
+std::set<pid_t> own_children() {
+  std::set<pid_t> children;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry("/proc", error), end; !error && entry != end;
+       entry.increment(error)) {
+    const auto id = parse_count(entry->path().filename().string());
+    std::string line;
+    if (!id || !std::getline(std::ifstream(entry->path() / "stat"), line)) continue;
+    // After the name in parentheses come a letter for the state, and the parent.
+    const std::size_t parent = std::min(line.size(), line.rfind(')') + 4);
+    if (line.substr(parent).starts_with(std::to_string(getpid()) + " "))
+      children.insert(static_cast<pid_t>(id.value()));
+  }
+  return children;
+}
+
+// A process may leave its group, as `timeout` does. Once its parent is gone, it becomes a child of
+// flatline. Such children are ended whenever no program is at work.
+class Orphans {
+ public:
+  Orphans() {
+    const std::lock_guard lock(state().mutex);
+    ++state().at_work;
+  }
+  Orphans(const Orphans&) = delete;
+  Orphans& operator=(const Orphans&) = delete;
+  ~Orphans() {
+    const std::lock_guard lock(state().mutex);
+    for (bool goes_on = --state().at_work == 0; goes_on && has_children();) {
+      goes_on = false;
+      for (const pid_t child : own_children()) {
+        if (state().inherited.contains(child) || kill(child, SIGKILL) != 0) continue;
+        goes_on = waitpid(child, nullptr, 0) == child || goes_on;
+      }
+    }
+  }
+
+ private:
+  struct State {
+    State() { prctl(PR_SET_CHILD_SUBREAPER, 1); }
+
+    std::mutex mutex;
+    int at_work = 0;
+    // A shell may have started them before it became flatline.
+    std::set<pid_t> inherited = has_children() ? own_children() : std::set<pid_t>();
+  };
+  static State& state() {
+    static State one;
+    return one;
+  }
+  static bool has_children() {
+    siginfo_t any{};
+    return waitid(P_ALL, 0, &any, WEXITED | WNOHANG | WNOWAIT) == 0;
+  }
+};
+
 // A process group that does not outlive flatline. Its leader waits for the end of a pipe that only
 // flatline holds open, and then kills the group.
 class Group {
  public:
   Group()
-      : leader_(start_shell("read -r _; kill -s KILL 0", {life_.end(Pipe::kReads), -1, -1}, 0)) {
-    // Orphans of the program become children of flatline, which can then wait for their end.
-    prctl(PR_SET_CHILD_SUBREAPER, 1);
-  }
+      : leader_(start_shell("read -r _; kill -s KILL 0", {life_.end(Pipe::kReads), -1, -1}, 0)) {}
   Group(const Group&) = delete;
   Group& operator=(const Group&) = delete;
   ~Group() {
@@ -105,6 +162,7 @@ class Group {
   [[nodiscard]] pid_t id() const { return leader_; }
 
  private:
+  Orphans orphans_;
   Pipe life_{Pipe::kWrites};
   pid_t leader_;
 };

@@ -22,7 +22,7 @@ using OnAnswers = std::function<bool(std::string_view bytes)>;
 
 /// Runs `sh -c command` through the whole dialogue. The program hangs if it neither reads nor
 /// answers for `patience`. Returns false if `on_answers` ended it, and throws ProgramFailed. No
-/// process of its group is left afterwards, even if flatline is killed.
+/// process is left afterwards. If flatline is killed, that holds for those in the command's group.
 bool run_dialogue(const std::string& command, sim::Dialogue& dialogue, Duration patience,
                   const OnAnswers& on_answers);
 

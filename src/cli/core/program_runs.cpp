@@ -9,26 +9,22 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/open_input.hpp"
 #include "flatline/results/begun.hpp"
-#include "flatline/sweep/strands.hpp"
 #include "sim/programs.hpp"
 #include "sweep/cells_in_memory.hpp"
 
 namespace flatline::cli {
 namespace {
 
-// The first sender of a world, for a few thousand heartbeats.
+// The first pair of a world, until a few thousand heartbeats after the warm-up.
 void ask_for_sample(sweep::World world, const std::vector<sim::JudgedSetting>& settings) {
-  constexpr std::size_t kSampled = 4000, kFewestIntervals = 20;
+  constexpr std::int64_t kIntervals = 2500;
   scenario::Scenario& scenario = world.scenario;
   const std::size_t sender = scenario.push.first_watched();
-  const sim::Block block = sim::coupled(scenario, {0, sender, sender + 1});
-  const std::size_t pairs = (block.last - block.first) * scenario.push.most_monitors();
-  const auto intervals = static_cast<std::int64_t>(
-      std::max(kFewestIntervals, kSampled / std::max<std::size_t>(1, pairs)));
-  const Duration whole = scenario.duration + world.warm_up;
-  scenario.duration = std::min(whole / intervals, scenario.push.interval) * intervals;
+  if (scenario.duration / kIntervals > scenario.push.interval)
+    scenario.duration = scenario.push.interval * kIntervals;
   scenario.replications = 1;
-  sim::run_events(sim::PreparedWorld(scenario, Duration{}), settings, block, &interrupted());
+  sim::ask_for_one_pair(sim::PreparedWorld(scenario, world.warm_up), settings,
+                        sim::coupled(scenario, {0, sender, sender + 1}), &interrupted());
 }
 
 [[noreturn]] void refuse_other_answers(const std::string& folder, const std::string& program) {

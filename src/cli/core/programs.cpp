@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <map>
 #include <mutex>
 
@@ -87,8 +88,11 @@ class Pace {
     const std::lock_guard lock(state.mutex);
     if (state.is_quiet || all_s < kWorthTellingS || std::exchange(program_.has_told_pace, true))
       return;
-    print_remark("The program " + program_.record.label + " will take " + time_on_one_core(all_s) +
-                 ", for " + report::readable_count(all) + " heartbeats.");
+    const double rounded_s =
+        all_s < 100 ? all_s : 60 * report::in_digits(std::round(all_s / 60), 2);
+    print_remark("The program " + program_.record.label + " will take " +
+                 time_on_one_core(rounded_s) + ", for " + report::readable_count(all) +
+                 " heartbeats.");
   }
 
   NamedProgram& program_;

@@ -18,6 +18,7 @@
 #include "cli/core/estimate.hpp"
 #include "cli/core/folder.hpp"
 #include "cli/core/plugins.hpp"
+#include "cli/core/program_runs.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "flatline/base/open_input.hpp"
@@ -214,6 +215,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   const std::optional<Duration> time = time_of(values);
   const std::vector<LoadedPlugin> plugins = load_plugins(values);
   LoadedScenario loaded = study::add_on::load(scenario, overrides, option_or(values, "out"));
+  require_programs(loaded.scenario, overrides);
   print_remarks(loaded);
   work.plan = plan_to_run(loaded, true, false);
   work.plan.with_detection = !values.contains(kNoDetection);

@@ -60,6 +60,15 @@ std::vector<scenario::JudgedSetting> BlockPrograms::listeners() const {
   return settings;
 }
 
+void BlockPrograms::keep_one_pair() {
+  for (Asked& asked : all_) {
+    auto& pairs = asked.transcript.pairs();
+    const auto first = std::find_if(pairs.begin(), pairs.end(),
+                                    [](const auto& pair) { return pair.second.count > 0; });
+    if (first != pairs.end()) pairs.erase(std::next(first), pairs.end());
+  }
+}
+
 bool BlockPrograms::ask() {
   is_answered_ = std::all_of(all_.begin(), all_.end(), [](Asked& asked) {
     return ask_program(*asked.listener.info, asked.transcript);

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "detect/program.hpp"
-#include "flatline/scenario/scenario.hpp"
+#include "flatline/sim/run.hpp"
 #include "sim/dialogue.hpp"
 
 namespace flatline::sim {
@@ -26,6 +26,10 @@ bool ask_program(const detect::DetectorInfo& program, Transcript& transcript);
 
 bool has_program(const scenario::Scenario& scenario);
 
+/// Asks the programs among the settings for the first pair of a block alone, and judges nothing.
+void ask_for_one_pair(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
+                      const Block& block, const std::atomic<bool>* stop);
+
 /// The transcripts of one block: one for each program, and each clock that it reads.
 class BlockPrograms {
  public:
@@ -33,6 +37,8 @@ class BlockPrograms {
 
   /// The settings of the run that notes the heartbeats; none if there is no program.
   [[nodiscard]] std::vector<scenario::JudgedSetting> listeners() const;
+  /// Forgets all pairs but the first that has heartbeats, after that run.
+  void keep_one_pair();
   /// Asks all programs, after that run. Returns false if it is interrupted.
   bool ask();
   /// Where the family of a pair notes its heartbeats, or finds its answers after ask(). Null for

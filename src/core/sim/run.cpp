@@ -107,6 +107,16 @@ qos::Tally run_events(Stage& stage, const Block& block, Judging judging,
 
 }  // namespace
 
+void ask_for_one_pair(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
+                      const Block& block, const std::atomic<bool>* stop) {
+  BlockPrograms programs(settings);
+  Stage stage(world, programs.listeners(), block.replication);
+  stage.programs = &programs;
+  run_events(stage, block, Judging::together, stop);
+  programs.keep_one_pair();
+  if (!is_set(stop)) programs.ask();
+}
+
 qos::Tally run_events(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
                       const Block& block, const std::atomic<bool>* stop) {
   return on_stage(world, settings, block, stop,

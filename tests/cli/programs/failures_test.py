@@ -70,6 +70,12 @@ class Failures(WithPrograms):
         self.assertTrue(self.pids())
         self.assertEqual([pid for pid in self.pids() if Path(f"/proc/{pid}").exists()], [])
 
+    def test_so_is_one_that_has_left_its_process_group(self):
+        command = f"mine=timeout 500 {DETECTORS} timeout hang 10; true"
+        self.refuse(1, [*SWEEP, "--program", command, "--program-timeout", "1500ms"], "it hangs")
+        self.assertTrue(self.pids())
+        self.assertEqual([pid for pid in self.pids() if Path(f"/proc/{pid}").exists()], [])
+
     def test_no_process_outlives_flatline(self):
         for how, code in ((signal.SIGINT, 130), (signal.SIGKILL, -9)):
             self.write("pids", "")
@@ -93,7 +99,7 @@ class Failures(WithPrograms):
         """A heartbeat takes a millisecond and a little, so 176,000 take three minutes. Load makes it longer."""
         process = self.start(*SWEEP, *mine("timeout", "slow"), "--set", "duration=1d")
         said = next(line for line in process.stderr if "has run for" not in line)
-        self.assertRegex(said, r"^The program mine will take about \d(\.\d)? min on one core")
+        self.assertRegex(said, r"^The program mine will take about ([3-9]|1\d) min on one core")
         process.terminate()
 
     def test_what_cannot_work_is_refused_with_its_reason(self):
@@ -149,6 +155,12 @@ class Folders(WithPrograms):
             self.assertEqual((done.code, done.out), (4, ""))
             self.assertIn("gives other answers", flowing(done.err))
         self.assertEqual(self.tables("r"), before)
+
+    def test_the_sample_goes_beyond_the_window_however_many_pairs_there_are(self):
+        self.write("s.json", small(nodes={"worker": 2, "monitor": 12}, duration="1m"))
+        shard = [*SWEEP, *self.mine, "--set", "mine.window=400", "--shard"]
+        self.succeed(*shard, "1/2")
+        self.assertEqual(self.flatline(*shard, "2/2", SLACK="1", FROM="620").code, 4)
 
     def test_a_sweep_resumes_only_with_the_same_answers(self):
         # The fourth process belongs to the third world, and interrupts flatline.

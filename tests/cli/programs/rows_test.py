@@ -101,7 +101,7 @@ class SameBytes(WithPrograms):
 
 class Lines(WithPrograms):
     def test_the_lines_are_those_of_the_manual(self):
-        scenario = rough(nodes={"worker": 1, "monitor": 1}, sweep={})
+        scenario = rough(nodes={"worker": 1, "monitor": 1}, link={"delay": "5ms", "loss": 0.1}, sweep={})
         del scenario["detectors"], scenario["warm_up"]
         self.write("s.json", scenario)
         listen = ["--program", f"mine=tee lines | {DETECTORS} timeout"]
@@ -185,6 +185,17 @@ class Answers(WithPrograms):
                          SLACK=str(slack))
         self.succeed("compare", "before", "same", "--fail-if", "worse")
         self.assertEqual(self.flatline("compare", "before", "worse", "--fail-if", "worse").code, 10)
+        self.succeed("run", "s.json", *mine("timeout")[:2], "--set", "mine.setting=3.5", "--out", "stuck",
+                     SLACK="-3500000000")
+        stuck = self.flatline("compare", "before", "stuck", "--fail-if", "worse")
+        self.assertEqual((stuck.code, "B suspects healthy nodes" in flowing(stuck.out)), (10, True), stuck)
+        self.succeed("compare", "stuck", "before", "--fail-if", "worse")
+
+    def test_a_program_that_always_or_never_suspects_is_not_chosen(self):
+        self.write("s.json", rough(faults=[], sweep={"timeout": ["4s"]}))
+        text = self.succeed("sweep", "s.json", *mine("timeout", settings="0"), "--summary",
+                            "--program", "blind=sed -n 's/^beat.*/never/p'").out
+        self.assertRegex(text, r"(?m)^> timeout 4 s")
 
     @slow
     def test_a_program_joins_a_product(self):
