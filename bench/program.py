@@ -12,10 +12,11 @@ import tempfile
 from pathlib import Path
 
 LAN: dict[str, object] = {"delay": {"lognormal": {"median": "20ms", "sigma": 0.6}}, "loss": 0.02}
-REORDERING: dict[str, object] = {"delay": {"exponential": {"mean": "500ms"}}, "loss": 0.02}
+TCP = dict(LAN, transport="tcp")
+REORDERING = {"delay": {"exponential": {"mean": "500ms"}}, "loss": 0.02}
 # The name, the link, monitors, days and settings.
 CASES = [("one setting", LAN, 1, 30, 1), ("ten times as long", LAN, 1, 300, 1), ("eight settings", LAN, 1, 30, 8),
-         ("three monitors", LAN, 3, 10, 1), ("tcp", {**LAN, "transport": "tcp"}, 1, 30, 1),
+         ("three monitors", LAN, 3, 10, 1), ("tcp", TCP, 1, 30, 1),
          ("1 in 15 overtaken", REORDERING, 1, 30, 1)]
 
 
