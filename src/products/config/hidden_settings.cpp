@@ -56,6 +56,20 @@ bool begins_with_template(std::string_view word) {
   return word.starts_with("{{") || word.starts_with("{%") || word.starts_with("<%");
 }
 
+// The words at a path. Its last part may also be an attribute in XML: <icmp enabled="true">.
+std::vector<std::size_t> words_of_key(const Text& text, const std::string& key) {
+  std::vector<std::size_t> out;
+  for (const Text::Match& match : text.find(key)) out.push_back(match.word);
+  const std::size_t dot = key.rfind('.');
+  if (dot == std::string::npos || dot < 2) return out;
+  for (const Text::Match& match : text.find(key.substr(0, dot))) {
+    const std::size_t next = match.word + 1;
+    if (next < text.words().size() && text.words()[next].name == lower_case(key.substr(dot + 1)))
+      out.push_back(next);
+  }
+  return out;
+}
+
 }  // namespace
 
 Given unknown_block(const Text& text, int line, const std::string& why) {
@@ -179,8 +193,10 @@ void HiddenSettings::add_not_simulated(const Text& text, std::vector<Given>& out
     for (const auto& [other, value] : way_.only) {
       if (other == key) choice.words.push_back(value);
     }
-    for (const Text::Match& match : text.find(key)) {
-      const std::optional<Given> given = value_behind(text, match.word, choice).given;
+    for (const std::size_t word : words_of_key(text, key)) {
+      std::optional<Given> given = value_behind(text, word, choice).given;
+      if (!given && pair.second.empty()) given = value_behind(text, word, {choice.name}).given;
+      if (given && pair.second.empty()) given->is_variable = true;
       if (given && given->is_variable)
         out.push_back(unknown_block(text, given->line,
                                     choice.name + " " + given->value + " is not simulated"));
