@@ -76,9 +76,10 @@ const Meeting::FactValue& Meeting::read(std::size_t place) const {
     out = {holds(fact.is, trait->value) ? 1 : 0, *trait};
     if (trait->is_variable) out.amount.reset();
   } else if (!fact.mentions.empty()) {
-    for (std::size_t i = 0; layer->own && i < layer->own->size(); ++i) {
+    const SharedTexts& texts = fact.is_beside ? layer->beside : layer->own;
+    for (std::size_t i = 0; texts && i < texts->size(); ++i) {
       for (const std::string& path : fact.mentions) {
-        if ((*layer->own)[i].mentions(path)) out.amount = 1;
+        if ((*texts)[i].mentions(path)) out.amount = 1;
       }
     }
   } else if ((out.given = given_in(*layer, fact))) {

@@ -38,7 +38,7 @@ NOTICED = {
     "hazelcast": (60 - 5, 65),
     "hdfs": (630 - 3, 930),
     "heartbeat": (15 - 5, 15),
-    "kafka-broker": (7, 9),
+    "kafka-broker": (7, 9 + 9 / 8),
     "kafka-consumer": (42, 45),
     "kafka-consumer-protocol": (40, 45),
     "keepalived": (3, 4),

@@ -40,6 +40,7 @@ VALUES = {
         "phi_threshold": ("12.5", "0"), "sampling_window_size": ("200", "0"), "max_interval": ("20", "0"),
         "initial_interval": ("2", "0")},
     "cockroachdb": {
+        "COCKROACH_STORE_LIVENESS_SUPPORT_EXPIRY_INTERVAL": ("1s", "0s"),
         "COCKROACH_STORE_LIVENESS_SUPPORT_DURATION": ("6s", "6"),
         "COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL": ("2s", "0s")},
     "cockroachdb-epoch": {"COCKROACH_RANGE_LEASE_DURATION": ("9s", "9")},
@@ -76,8 +77,14 @@ VALUES = {
         "interval": ("2s", "2"), "misses": ("4", "0"), "timeout": ("20s", "0s"), "check_every": ("1s", "-1s"),
         "transport": ("tcp", "quic")},
     "kafka-broker": {"broker.session.timeout.ms": ("18000", "0"), "broker.heartbeat.interval.ms": ("500", "0")},
-    "kafka-consumer": {"session.timeout.ms": ("6000", "5999"), "heartbeat.interval.ms": ("15000", "45000")},
+    "kafka-consumer": {
+        "group.min.session.timeout.ms": ("1000", "0"), "group.max.session.timeout.ms": ("60000", "0"),
+        "session.timeout.ms": ("6000", "5999"), "heartbeat.interval.ms": ("15000", "45000")},
     "kafka-consumer-protocol": {
+        "group.consumer.min.session.timeout.ms": ("10000", "0"),
+        "group.consumer.max.session.timeout.ms": ("90000", "0"),
+        "group.consumer.min.heartbeat.interval.ms": ("1000", "0"),
+        "group.consumer.max.heartbeat.interval.ms": ("20000", "0"),
         "group.consumer.session.timeout.ms": ("60000", "44999"),
         "group.consumer.heartbeat.interval.ms": ("15000", "4999")},
     "keepalived": {"advert_int": ("2", "0"), "down_timer_adverts": ("5", "101"), "priority": ("150", "256")},
