@@ -1,6 +1,5 @@
 // Checkers that count: down after so many failures in a row, up after so many successes in a row.
 
-#include <algorithm>
 #include <array>
 
 #include "detect/family_of_each.hpp"
@@ -64,7 +63,7 @@ class ConsecutiveResults {
       up_ = true;
     }
     first_success_ = false;
-    if (!seen_ && !up_) down_since_ = std::min(now, due_before_restart_);
+    if (!seen_ && !up_) down_since_ = now;
     seen_ = true;
     last_ = now;
     refresh();
@@ -87,10 +86,7 @@ class ConsecutiveResults {
   }
 
   void reset() {
-    if (!rule_.knows_restarts) return;
-    const LocalInstant due = deadline_;
-    *this = ConsecutiveResults(rule_);
-    due_before_restart_ = due;
+    if (rule_.knows_restarts) *this = ConsecutiveResults(rule_);
   }
   [[nodiscard]] LocalInstant view() const { return deadline_; }
 
@@ -144,8 +140,6 @@ class ConsecutiveResults {
   std::int64_t successes_ = 0;
   LocalInstant last_{};
   LocalInstant down_since_{};
-  /// A target that was down stays down through a restart, until it has risen.
-  LocalInstant due_before_restart_ = LocalInstant::never();
   LocalInstant deadline_ = LocalInstant::never();
 };
 

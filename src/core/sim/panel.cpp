@@ -24,6 +24,15 @@ std::optional<detect::PauseGuard> guard_of(const JudgedSetting& judged) {
   return judged.info->guard(judged.setting);
 }
 
+// Whether a suspicion can go on after a heartbeat, with a deadline that does not say since when.
+bool may_outlast_heartbeats(const JudgedSetting& judged) {
+  for (std::size_t i = 0; i < judged.setting.size(); ++i) {
+    const bool is_rise = judged.info->parameters[i].name == "rise" && judged.setting[i];
+    if (is_rise && judged.setting[i] != detect::Value(std::int64_t{1})) return true;
+  }
+  return judged.trust_after > 1 || detect::is_program(*judged.info);
+}
+
 }  // namespace
 
 std::vector<JudgedRow> rows_of(const std::vector<JudgedSetting>& settings, bool several_monitors) {
@@ -88,7 +97,7 @@ Panel::Panel(const std::vector<JudgedSetting>& settings, Duration interval,
     if (row.state != State::dead) continue;
     rows_.back().dead_after = *judged.dead_after;
     rows_.back().trust_after = 1;
-    rows_.back().follows_suspicion = judged.trust_after > 1 || detect::is_program(*judged.info);
+    rows_.back().follows_suspicion = may_outlast_heartbeats(judged);
     has_linked_curves_ = has_linked_curves_ || rows_.back().follows_suspicion;
   }
   for (const Group& group : groups_) {

@@ -27,8 +27,8 @@ struct Row {
   std::optional<detect::PauseGuard> guard = {};
   std::uint32_t shared = UINT32_MAX;  ///< Panel::shared_by().
   Duration dead_after{};              ///< What it adds to the deadline of its setting.
-  /// A row `dead` whose suspicion, the row before it, can outlast heartbeats: by `trust_after`, or
-  /// because a program says so.
+  /// A row `dead` whose suspicion, the row before it, can outlast heartbeats: by `trust_after`,
+  /// by `rise`, or because a program says so.
   bool follows_suspicion = false;
 };
 

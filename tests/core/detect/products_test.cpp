@@ -382,19 +382,6 @@ TEST_CASE("health_check falls and rises after so many results in a row") {
   CHECK(see(true));
 }
 
-TEST_CASE("a target that restarts while it is down has been down all along") {
-  const auto check =
-      kit::family_of("health_check", {{{"product", word("kubernetes")}, {"rise", count(2)}}});
-  check->observe(at(0), {});
-  check->observe(at(10'000), {});
-  const LocalInstant fell = deadline_of(*check);
-  check->observe(at(100'000), {ObservationKind::restarted, {1}});
-  check->observe(at(100'000), {ObservationKind::heartbeat, {1}});
-  CHECK(deadline_of(*check) == fell);
-  check->observe(at(110'000), {ObservationKind::heartbeat, {1}, {1}});
-  CHECK(up(*check, 110'000));
-}
-
 TEST_CASE("health_check takes heartbeats for results where no probe reports") {
   const auto check = kit::family_of("health_check", {{{"product", word("alb")}}});
   beat(*check, 0);  // One success suffices at first.
