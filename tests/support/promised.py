@@ -14,6 +14,7 @@ from troubled_clusters import DAY, HOUR, MONTH, Cluster
 LIMITS = {"3 alarms": (1, 0.25, 0.1), "15 alarms": (1, 0.25, 0.1), "200 alarms": (1, 0.25, 0.1),
           "GC logs": (10, 1), "heartbeats": (100, 1)}
 DIAL = "broker.session.timeout.ms"
+PRODUCT = "plain-broker.json"
 
 
 class Answer(NamedTuple):
@@ -33,17 +34,29 @@ def seconds_of(text):
     return sum(float(number) * units[unit] for number, unit in re.findall(r"([\d.]+)(ms|s|m|h)", text))
 
 
+def plain_product():
+    """kafka-broker without its check loop: the generated clusters raise an alarm as soon as the timeout ends."""
+    text = (Path(__file__).resolve().parents[2] / "scenarios/systems/kafka-broker.json").read_text()
+    product = json.loads(re.sub(r"(?m)^\s*//.*$", "", text))
+    product["system"] = Path(PRODUCT).stem
+    del product["also"]
+    product["parameters"][DIAL]["sets"] = "/detectors/0/fixed_timeout/timeout"
+    del product["scenario"]["detectors"][0]["check_every"]
+    product["chain"] = [stage for stage in product["chain"] if stage["stage"] != "check loop"]
+    return json.dumps(product)
+
+
 def record_of(record, seed):
     """The cluster, its files, the options that go with them, and the timeout that wrote the files."""
     if record.endswith("alarms"):
         cluster = Cluster(seed, 24)
         now = round(cluster.shortest_timeout(int(record.split()[0]) / cluster.nodes), 1)
-        options = ["--system", "kafka-broker", "--now", f"{DIAL}={now * 1000:.0f}", "--in", "30d", "--on", "24"]
+        options = ["--system", PRODUCT, "--now", f"{DIAL}={now * 1000:.0f}", "--in", "30d", "--on", "24"]
         return cluster, cluster.alarms(MONTH, now), options, now
     cluster = Cluster(seed, 6)
     files = cluster.gc_logs(5 * DAY) if record == "GC logs" else cluster.heartbeats(12 * HOUR)
     without_product = ["--detector", "fixed_timeout", *(["--set", "interval=2s"] if record == "GC logs" else [])]
-    return cluster, files, without_product if seed // 6 % 2 else ["--system", "kafka-broker"], 0
+    return cluster, files, without_product if seed // 6 % 2 else ["--system", PRODUCT], 0
 
 
 def answers(flatline, record, seed):
@@ -51,7 +64,7 @@ def answers(flatline, record, seed):
     cluster, files, options, now = record_of(record, seed)
     out = []
     with tempfile.TemporaryDirectory(prefix="flatline-promised-") as folder:
-        for name, text in files.items():
+        for name, text in {**files, PRODUCT: plain_product()}.items():
             Path(folder, name).write_text(text)
         for limit in LIMITS[record]:
             command = [flatline, "tune", *files, *options, "--at-most", f"{limit}/month", "--format", "json"]

@@ -11,7 +11,7 @@ from promised import DIAL
 from tiers import exhaustive, slow
 from troubled_clusters import BEGIN, DAY, HOUR, MONTH, Cluster, stamp
 
-KAFKA = ["--system", "kafka-broker"]
+KAFKA = ["--system", promised.PRODUCT]
 
 
 def alarm_table(rows):
@@ -46,6 +46,10 @@ class Truth(ProgramTest):
 
 
 class OneRule(ProgramTest):
+    def setUp(self):
+        super().setUp()
+        self.write(promised.PRODUCT, promised.plain_product())
+
     def told(self, *arguments):
         done = self.flatline(*arguments, "--format", "json")
         self.assertTrue(done.out, done)

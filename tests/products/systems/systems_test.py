@@ -256,7 +256,8 @@ class Systems(ProductTest):
     def test_what_a_user_runs_now_is_said_in_the_products_words(self):
         now = ["tune", "kafka-consumer", "--at-most", "5/month", "--seen", "2/month", "--now"]
         self.refuse(2, [*now, "session.timeot.ms=20000"], 'did you mean "session.timeout.ms"?')
-        self.refuse(2, [*now, "session.timeout.ms=2000"], "--now session.timeout.ms=2000", "expected 6000 to 1800000")
+        self.refuse(2, [*now, "session.timeout.ms=2000"], "--now session.timeout.ms=2000",
+                    "expected group.min.session.timeout.ms (6000) to group.max.session.timeout.ms (1800000)")
         done = self.flatline(*now, "session.timeout.ms=20s", "--within", "40s", "--quiet")
         self.assertEqual(done.code, 10, done)  # 2 in a month do not prove 5 a month.
         self.assertRegex(done.out, r"(?m)^[> ] 20000, now ")
