@@ -70,6 +70,21 @@ auto lower_bound(Range&& range, const Value& value, Less less = {}, Part part = 
   });
 }
 
+template <typename Range, typename Value>
+auto upper_bound(Range&& range, const Value& value) {
+  return std::upper_bound(std::begin(range), std::end(range), value);
+}
+
+template <typename Range, typename Out, typename Test>
+void copy_if(Range&& range, Out out, Test test) {
+  std::copy_if(std::begin(range), std::end(range), out, test);
+}
+
+template <typename Range, typename Test, typename Value>
+void replace_if(Range& range, Test test, const Value& value) {
+  std::replace_if(std::begin(range), std::end(range), test, value);
+}
+
 template <typename A, typename B>
 auto mismatch(A&& a, B&& b) {
   const auto [in1, in2] = std::mismatch(std::begin(a), std::end(a), std::begin(b), std::end(b));
