@@ -67,9 +67,16 @@ enum class Sign : std::uint8_t {
   // Candidates for a lease report only on themselves. {id} is the name of the lease.
   stands_by,  ///< The writer begins to wait for the lease.
   acquires,   ///< The writer holds the lease from now on.
-  gives_up    ///< The writer lives, and has lost the lease.
+  gives_up,   ///< The writer lives, and has lost the lease.
+  // Further additions.
+  joins,    ///< The writer sees the node for the first time, so an alarm just before was none.
+  rejoins,  ///< The node is back already, although the line on its alarm follows.
+  holder,   ///< {node} is a role, and the node {id} had it before the last alarm.
+  address,  ///< The writer has this name, if `self` gives only an id that no line explains.
+  witness,  ///< From now on, the writer's log would show an alarm.
+  blind     ///< From now on, it would not.
 };
-inline constexpr std::size_t kSigns = 29;
+inline constexpr std::size_t kSigns = 35;
 /// The key of a sign in a product's file: "down", "ignore".
 std::string_view name_of(Sign sign);
 /// Whether a line may have this sign beside another one.
@@ -82,27 +89,37 @@ constexpr bool is_of_leader(Sign sign) {
 }
 /// Whether the sign is one that a candidate for a lease reports about itself.
 constexpr bool is_of_lease(Sign sign) {
-  return sign >= Sign::stands_by;
+  return sign >= Sign::stands_by && sign <= Sign::gives_up;
 }
 /// Whether a pattern must say which node is meant.
 constexpr bool is_of_node(Sign sign) {
   return !is_of_leader(sign) && sign != Sign::nothing && sign != Sign::acts &&
-         sign != Sign::handover && sign < Sign::starts;
+         sign != Sign::handover &&
+         (sign < Sign::starts || (sign >= Sign::joins && sign <= Sign::address));
 }
 
 struct SignPattern {
   Sign sign = Sign::down;
   std::string text;
+  bool allows_blanks = false;  ///< A name with text on both sides may have several words.
 };
 
 /// One set of patterns for the state of nodes. If a log reports each change in several lines that
 /// name the nodes differently, each kind of line needs its own telling.
 using Telling = std::vector<SignPattern>;
 
+/// What the lines of a telling cannot show. Each is whole sentences, or empty.
+struct TellingLimits {
+  std::string without_witness;  ///< Which log would show alarms, if this one may not.
+  std::string other_setting;    ///< Another setting than the product's decides on these alarms.
+  std::string unspared;         ///< Why a longer timeout may spare fewer alarms than it seems.
+};
+
 /// The lines of one product.
 struct LogWords {
   std::string name;               ///< "cassandra"
   std::vector<Telling> tellings;  ///< The first one that matches an alarm is used.
+  std::vector<TellingLimits> limits{};  ///< One for each telling, or none.
 };
 
 /// Why the text is no valid pattern, or nothing. The problem has no file or line.

@@ -94,6 +94,7 @@ struct AlarmLog {
   /// is listed once.
   std::vector<std::string> dials{}, releases{};
   bool is_of_lease = false;  ///< Its alarms are losses of a lease, which only a holder can have.
+  TellingLimits limits{};    ///< Of the lines that were read.
 
   [[nodiscard]] std::int64_t count(Fate fate) const;
   /// How long each false alarm took, in nanoseconds, by beginning. Those without a length are left
@@ -115,6 +116,8 @@ struct AlarmWords {
   /// Products whose lines appear in the log of another product. Their alarms are not read; a note
   /// only mentions them.
   std::vector<LogWords> guests{};
+  /// Whether the patterns of a log that no product has written may be guessed.
+  bool may_guess = true;
 };
 
 /// Whether observe() would choose alarms as the file's first kind. Fails if the file cannot be

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <set>
 
 #include "flatline/base/text.hpp"
@@ -21,9 +22,11 @@ systems::System system_of(const AlarmTuneRequest& request, const Observed& obser
   if (request.input.system) return *request.input.system;
   if (!log.product.empty()) return value_or_fail(systems::System::find(log.product), kFailed);
   fail(kUsage,
-       fmt::format("{}: {} does not say which product gave the nodes up; expected --system, "
-                   "such as --system kubernetes (see flatline list systems)",
-                   observed.files().front().path, log.form));
+       fmt::format(
+           "{}: {} does not say which product gave the nodes up; expected --system, "
+           "such as --system kubernetes, or --system heartbeat for a service of your own (see "
+           "flatline list systems)",
+           observed.files().front().path, log.form));
 }
 
 // The first value that the log names for this parameter. Nothing if the product refuses one of the
@@ -37,6 +40,33 @@ std::optional<std::string> as_logged(const std::vector<std::string>& values,
     clusters.insert(one.value().scenario());
   }
   return clusters.size() == 1 ? std::optional(values.front()) : std::nullopt;
+}
+
+// Takes the value that the lines name as today's, and says so.
+void take_logged_dial(const trace::AlarmLog& log, const systems::System& system, TuneRequest& out) {
+  const std::string& dial = system.dial().name;
+  const LoggedDial logged = dial_in(log, system);
+  const auto value = as_logged(logged.values, system, dial);
+  if (!value) return;
+  out.now = {dial + "=" + *value};
+  // The value has run, so a limit that would cut it must have been moved.
+  const auto grants = [&](const Result<systems::System>& one) {
+    return one.ok() && std::ranges::all_of(one.value().parameters(), [](const auto& parameter) {
+             return parameter.asked.empty() || parameter.asked == parameter.value;
+           });
+  };
+  if (!grants(system.with(dial, *value))) {
+    for (const systems::Parameter& limit : system.parameters()) {
+      if (!limit.is_setting || !grants(system.with({{limit.name, *value}, {dial, *value}})))
+        continue;
+      out.now.push_back(fmt::format("{}={}", limit.name, *value));
+      break;
+    }
+  }
+  const std::string among =
+      logged.nodes ? fmt::format(", if there are {} nodes (--set nodes)", *logged.nodes) : "";
+  out.origin.remarks.push_back(fmt::format("The log says that {} was {}{}.", dial,
+                                           value_in(with_now(system, out.now), dial), among));
 }
 
 std::vector<Choice> choices_along(const systems::System& now, const std::vector<std::string>& axes,
@@ -77,6 +107,8 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   TuneRequest out;
   out.origin.remarks = remarks_on(log);
   const bool is_own = log.product == system.name();
+  if (is_own && !log.limits.other_setting.empty())
+    fail(kUsage, observed->files().front().path + ": " + log.limits.other_setting);
   const bool tells_release = is_own && !log.releases.empty() && !is_set("version");
   const auto release = tells_release ? as_logged(log.releases, system, "version") : std::nullopt;
   if (release) system = system.with("version", *release).value();
@@ -85,11 +117,9 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   if (!request.now.empty()) out.now.insert(out.now.begin(), request.now);
   if (out.now.empty() && is_set(system.dial().name))
     out.now = {system.dial().name + "=" + value_in(system, system.dial().name)};
-  if (const auto value = as_logged(log.dials, system, system.dial().name);
-      value && is_own && out.now.empty())
-    out.now = {system.dial().name + "=" + *value};
-  system = with_now(system, out.now);
   out.origin.left_aside = observed->left_aside(trace::Kind::alarms);
+  if (is_own && out.now.empty()) take_logged_dial(log, system, out);
+  system = with_now(system, out.now);
   const bool is_other = is_foreign(log, system);
   if (is_other)
     out.origin.left_aside.push_back(
@@ -102,6 +132,8 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   out.record =
       std::make_shared<const Record>(std::move(observed), system, said, std::vector{system});
   out.origin.doubts = out.record->doubts();
+  if (!log.limits.unspared.empty() && log.count(trace::Fate::alive) > 0)
+    out.origin.doubts.push_back({log.limits.unspared, true, false});
   if (tells_release && !release && out.now.empty())
     out.origin.doubts.push_back(
         {fmt::format("The log is from {}, which may have had other defaults. Add --now {}=VALUE.",

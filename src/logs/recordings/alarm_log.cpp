@@ -25,10 +25,21 @@ trace::SignPattern checked(trace::Sign sign, const std::string& text, const std:
 
 trace::LogWords words_of(const systems::System& system) {
   trace::LogWords out{system.name(), {}};
+  const std::string whose = system.name() + ": log";
   for (const std::vector<systems::LogLine>& told : system.log()) {
     trace::Telling& telling = out.tellings.emplace_back();
-    for (const systems::LogLine& line : told)
-      telling.push_back(checked(sign_named(line.says), line.pattern, system.name() + ": log"));
+    trace::TellingLimits& limits = out.limits.emplace_back();
+    for (const systems::LogLine& line : told) {
+      if (line.says == "without_witness") {
+        limits.without_witness = line.pattern;
+      } else if (line.says == "other_setting") {
+        limits.other_setting = line.pattern;
+      } else if (line.says == "unspared") {
+        limits.unspared = line.pattern;
+      } else if (line.says != "dial_per_node") {
+        telling.push_back(checked(sign_named(line.says), line.pattern, whose));
+      }
+    }
   }
   return out;
 }
@@ -46,10 +57,13 @@ trace::AlarmWords alarm_words(const AlarmInput& input) {
       telling.push_back(checked(trace::Sign::down, text, "--down"));
     for (const std::string& text : input.up)
       telling.push_back(checked(trace::Sign::up, text, "--up"));
+    for (trace::SignPattern& pattern : telling) pattern.allows_blanks = true;
     out.products = {{input.system ? input.system->name() : "", {std::move(telling)}}};
     out.are_given = true;
     return out;
   }
+  // "heartbeat" names no product: it stands for any program of the user's own.
+  out.may_guess = !input.system || input.system->name() == "heartbeat";
   const bool is_named = input.system && !input.system->log().empty();
   if (is_named) out.products = {words_of(*input.system)};
   for (const std::string& name : systems::System::names()) {
@@ -113,6 +127,7 @@ std::vector<std::string> remarks_on(const trace::AlarmLog& log) {
     out.push_back("The state is known every " + report::exact_time(log.step.seconds(), 3) +
                   ", so that shorter alarms may be missing and lengths are as rough.");
   if (!log.dials.empty()) out.push_back("The lines name " + timeouts_text(log) + ".");
+  if (!log.limits.other_setting.empty()) out.push_back(log.limits.other_setting);
   for (const trace::Repair& repair : log.repairs)
     out.push_back(repair.what +
                   (repair.count > 0 ? " (" + std::to_string(repair.count) + ")" : ""));

@@ -134,24 +134,6 @@ std::string bad_days_text(const AlarmTally& tally) {
       sum, tally.alarms(), so_many(worst, "day"));
 }
 
-std::optional<trace::Doubt> doubt_on_setting(const trace::AlarmLog& log,
-                                             const systems::System& product,
-                                             const std::vector<systems::System>& ran) {
-  if (ran.empty() || log.product != product.name()) return std::nullopt;
-  const std::string& dial = product.dial().name;
-  const auto has_run = [&](const std::string& value) {
-    const Result<systems::System> logged = product.with(dial, value);
-    return logged.ok() && std::ranges::any_of(ran, [&](const systems::System& one) {
-             return one.dial_value() == logged.value().dial_value();
-           });
-  };
-  if (std::ranges::all_of(log.dials, has_run)) return std::nullopt;
-  return trace::Doubt{
-      fmt::format("The lines name {}, but all alarms count as those of {} {}.", timeouts_text(log),
-                  dial, ran.front().written(ran.front().dial_value())),
-      true, true};
-}
-
 }  // namespace
 
 struct Record::Parts {
@@ -276,8 +258,7 @@ Record::Record(std::shared_ptr<const Observed> observed,
     parts->take_silences(product && product->watched() == "leader", said);
   } else if (product) {
     parts->take_alarms(*product, said);
-    if (auto doubt = doubt_on_setting(parts->observed->alarms(), *product, ran))
-      parts->doubts.insert(parts->doubts.begin(), *std::move(doubt));
+    doubt_setting(parts->observed->alarms(), *product, ran, parts->doubts);
   } else {
     fail(kUsage, parts->observed->files().front().path +
                      ": a log of alarms does not say who raised them; expected --system NAME");

@@ -134,6 +134,17 @@ bool is_guessed(const FilesRead& read, const ProductMatch& match) {
   return read.has_guess && match.product + 1 == read.products.size();
 }
 
+// Shows one line that the guess took.
+Doubt doubt_on_guess(const std::vector<ScannedLog>& logs, const ProductMatch& match) {
+  const std::pair which(match.product, match.telling);
+  const auto log = std::ranges::find_if(logs, [&](const ScannedLog& one) {
+    return one.told.contains(which) && one.told.at(which).verdicts > 0;
+  });
+  return {"The alarms are guessed from lines such as " + log->path + ":" +
+          log->told.at(which).first_verdict +
+          ". If that is no alarm, name the right lines with --down and --up."};
+}
+
 void describe(const FilesRead& read, const std::vector<ProductMatch>& matches,
               const ProductMatch& match, const ObserveOptions& options, AlarmLog& log) {
   const LogWords& product = read.products[match.product];
@@ -143,8 +154,7 @@ void describe(const FilesRead& read, const std::vector<ProductMatch>& matches,
     const Telling& telling = product.tellings.front();
     log.form = "a log of an unknown program";
     log.repairs.push_back({"taken for alarms: lines with \"" + telling.front().text +
-                               "\" until \"" + telling.back().text +
-                               "\"; --down and --up name others",
+                               "\" until \"" + telling.back().text + "\"",
                            0, 0});
   }
   if (std::all_of(read.files.begin(), read.files.end(),
@@ -184,6 +194,15 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
   if (!match) return std::optional<SignsRead>();
   const LogWords& product = read.products[match->product];
   const Telling none;
+  std::vector<Doubt> first;
+  if (is_guessed(read, *match) && match->verdicts > 0)
+    first.push_back(doubt_on_guess(read.logs, *match));
+  // An empty file is the user's word that there was no alarm.
+  const bool is_unknown =
+      !options.words.are_given && std::ranges::none_of(matches, [&](const ProductMatch& one) {
+        return one.product == match->product;
+      });
+  const bool has_lines = std::ranges::any_of(read.logs, &ScannedLog::lines);
   SignsRead out = signs_of(std::move(read.logs), *match,
                            product.tellings.empty() ? none : product.tellings[match->telling],
                            std::move(read.names));
@@ -191,9 +210,32 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
     out.signs.capabilities().may_repeat = true;
   for (const auto& [node, zone] : read.zones) out.signs.in_zone(node, zone);
   describe(read, matches, *match, options, out.log);
+  if (match->telling < product.limits.size()) out.log.limits = product.limits[match->telling];
+  if (const std::string& advice = out.log.limits.without_witness; has_lines && !advice.empty()) {
+    doubt_sight(out.signs.signs(), advice, out.log);
+  } else if (has_lines && is_unknown) {
+    first.push_back({"No line is known as one of " + product.name +
+                         ", so nothing shows that this log would tell of an alarm.",
+                     true, false});
+  }
+  out.log.doubts.insert(out.log.doubts.begin(), first.begin(), first.end());
   for (const Guest& guest : guests)
     point_to(guest, match->verdicts == 0 && !names_product(options.words), out.log);
   return std::optional(std::move(out));
+}
+
+void blame_sleep(const std::vector<HostPauses>& hosts, AlarmLog& log) {
+  constexpr Duration kSleep = minutes(2), kAtOnce = seconds(5);
+  for (const HostPauses& host : hosts) {
+    if (!log.is_dated || !host.log.since_1970 || !host.log.exact_times) continue;
+    for (const Pause& pause : host.log.pauses) {
+      if (pause.length_ns < kSleep.ns) continue;
+      const std::int64_t woken = *host.log.since_1970 + pause.at_ns + pause.length_ns;
+      auto alarm = std::ranges::lower_bound(log.alarms, woken - kAtOnce.ns, {}, &Alarm::at_ns);
+      for (; alarm != log.alarms.end() && alarm->at_ns <= woken + kAtOnce.ns; ++alarm)
+        alarm->beyond_timeout = true;
+    }
+  }
 }
 
 }  // namespace flatline::trace

@@ -56,6 +56,10 @@ Result<FilesRead> read_files(const std::vector<std::string>& paths, const Observ
 /// The alarms of the logs among the files; nothing if they are no logs of a product.
 Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOptions& options);
 
+/// Marks the alarms that began only when a pause of minutes ended. Their observer slept too, so
+/// their lengths do not say which timeout would have spared them.
+void blame_sleep(const std::vector<HostPauses>& hosts, AlarmLog& log);
+
 /// Adds the lines that gave these signs.
 void list_lines(const Signs& signs, std::vector<TakenLine>& lines);
 /// Adds the lines of pauses and heartbeats, sorts all lines, and reads their texts.

@@ -38,7 +38,13 @@ constexpr std::array<std::string_view, kSigns> kMeanings{"is given up",
                                                          "",
                                                          "waits for the lease",
                                                          "takes the lease",
-                                                         "gives up the lease"};
+                                                         "gives up the lease",
+                                                         "is new",
+                                                         "is back already",
+                                                         "had another holder",
+                                                         "writes this log",
+                                                         "would log an alarm",
+                                                         "would log no alarm"};
 
 std::string meaning_of(const NodeSign& sign, const Names& names) {
   if (sign.sign == Sign::symptom) return "a symptom";

@@ -152,6 +152,13 @@ bool AlarmColumnFinder::find_changes(std::size_t time) {
     out_.state = all_.only([&](std::size_t i) { return is_other(i) && holds_state_words(i); });
   }
   if (!out_.state) return false;
+  // Beside the values of a metric, a state that never changes is one of its labels.
+  const auto value = all_.only([&](std::size_t i) {
+    return is_other(i) && i != out_.state && column_words(all_.name(i)) == "value" &&
+           holds_states(i);
+  });
+  if (value && all_[*out_.state].distinct == 1) out_.state = value;
+  out_.leaves_values = value && value != out_.state;
   out_.is_sampled = column_words(all_.name(*out_.state)) == "value";
   if (rows_with(*out_.state, Sign::down) > 0) return true;
   // A table that mostly says "ok" has a row for each heartbeat, and holds no alarms.

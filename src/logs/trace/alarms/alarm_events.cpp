@@ -99,6 +99,7 @@ std::optional<EventRow> event_row(std::string_view line) {
   out.message = line;
   for (const std::string_view who : {"kubelet", "kube-proxy"}) {
     if (std::any_of(words.begin(), words.end(), [&](std::string_view word) {
+          if (word.starts_with('{')) word.remove_prefix(1);  // "{kubelet pool-4}"
           return word == who || (word.starts_with(who) && word.substr(who.size()).starts_with(','));
         }))
       out.component = who;

@@ -70,7 +70,10 @@ std::optional<State> state_in(const std::vector<Token>& tokens) {
                            (is_state(i + 2) && is_arrow(tokens[i + 1].lower));
     const bool becomes = i > 0 && is_arrow(tokens[i - 1].lower);
     const bool is_denied = i > 0 && kNegations.has(tokens[i - 1].lower);
-    if (is_former || (is_denied && !is_up) || (out && !becomes)) continue;
+    // "Missing: 0" and "0 failed" are counts.
+    const bool is_count = (i > 0 && tokens[i - 1].lower == "0") ||
+                          (i + 1 < tokens.size() && tokens[i + 1].lower == "0");
+    if (is_former || is_count || (is_denied && !is_up) || (out && !becomes)) continue;
     out = State{is_up && !is_denied ? Sign::up : Sign::down, i - (is_denied ? 1 : 0), i};
     if (becomes) break;
   }
@@ -174,6 +177,33 @@ std::optional<Alternation> alternation_of(const Sentence& down, const Sentence& 
   return out;
 }
 
+// Whether the times of the lines fit outages. A node that is down does not report as usual, and no
+// node is down nearly all the time. `times`: by line, and never falling.
+bool is_borne_out(const Sentence& down, const Sentence& up, const std::vector<double>& times) {
+  constexpr double kLongerGap = 1.5, kMostAway = 0.75;
+  double away = 0, nodes = 0;
+  std::size_t outages = 0, unnoticed = 0;
+  for (const auto& [node, downs] : down.lines) {
+    const auto found = up.lines.find(node);
+    if (found == up.lines.end()) continue;
+    ++nodes;
+    const std::vector<std::size_t>& ups = found->second;
+    std::vector<double> usual, around;  // gaps between two ups, without and with a down in between
+    for (std::size_t i = 0; i < ups.size(); ++i) {
+      const auto first = i == 0 ? downs.begin() : std::ranges::upper_bound(downs, ups[i - 1]);
+      const bool ends_one = first != downs.end() && *first < ups[i];
+      if (ends_one) away += times[ups[i]] - times[*first];
+      if (i > 0) (ends_one ? around : usual).push_back(times[ups[i]] - times[ups[i - 1]]);
+    }
+    outages += around.size();
+    if (usual.size() <= 2 * around.size()) continue;
+    std::ranges::sort(usual);
+    for (const double gap : around)
+      unnoticed += gap < kLongerGap * usual[usual.size() / 2] ? 1U : 0U;
+  }
+  return 2 * unnoticed <= outages && away <= kMostAway * nodes * (times.back() - times.front());
+}
+
 // The lines in reverse order if the newest comes first; else empty.
 std::vector<std::string_view> oldest_first(std::span<const std::string_view> lines) {
   std::size_t up = 0, down = 0;
@@ -203,9 +233,14 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
   Sentences downs, ups;
   std::size_t told = 0, heartbeats = 0;
   std::string buffer;
+  std::vector<double> times;
+  std::optional<double> last;
   for (std::size_t i = 0; i < lines.size() && told < kMostLines; ++i) {
     const std::string_view line = with_plain_blanks(lines[i], buffer);
     const auto stamp = find_log_stamp(line);
+    const std::optional<double> now = stamp ? static_cast<double>(stamp->stamp.ns) : last;
+    times.push_back(last ? times.back() + std::max(0.0, *now - *last) : 0);
+    last = now;
     const std::vector<Token> tokens = tokens_of(line, stamp ? stamp->end : 0);
     const auto state = state_in(tokens);
     if (!state) {
@@ -225,7 +260,9 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
       const auto worth = [](const Alternation& one) {
         return std::tuple(one.kept, one.names, -static_cast<std::int64_t>(one.apart));
       };
-      if (!turns || (best && worth(*turns) <= worth(*best))) continue;
+      if (!turns || (best && worth(*turns) <= worth(*best)) ||
+          !is_borne_out(down->second, up->second, times))
+        continue;
       best = turns;
       out.tellings = {{{Sign::down, down->first}, {Sign::up, up->first}}};
     }

@@ -267,6 +267,7 @@ void build_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
   name_from_above(signs, log);
   std::stable_sort(signs.all.begin(), signs.all.end(),
                    [](const NodeSign& a, const NodeSign& b) { return a.at_ns < b.at_ns; });
+  std::erase_if(signs.all, [](const NodeSign& sign) { return sign.sign >= Sign::witness; });
   drop_ignored(signs);
   const std::vector<bool> is_named = name_nodes(signs, log);
   log.names_sessions = signs.capabilities.names_sessions;
@@ -292,6 +293,7 @@ void build_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
     log.leader_changes = static_cast<std::int64_t>(log.leader_changed_at_ns.size());
   signs.capabilities.shows_restarts = shows_restarts(signs, is_named);
   doubt_shared_addresses(alarms, signs, log);
+  name_holders(signs, alarms);
   const std::vector<SeenAlarm> of_leases = alarms_of_leases(signs, log);
   log.is_of_lease = alarms.empty() && !of_leases.empty();
   alarms.insert(alarms.end(), of_leases.begin(), of_leases.end());

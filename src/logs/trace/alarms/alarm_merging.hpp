@@ -52,6 +52,9 @@ struct SeenAlarm {
 /// The alarms of each observer, in the order in which they began.
 std::vector<SeenAlarm> alarms_as_seen(const Signs& signs, std::int64_t last_ns);
 
+/// Where the lines name a role, gives each alarm the node that had the role.
+void name_holders(Signs& signs, std::vector<SeenAlarm>& alarms);
+
 /// The alarms on holders of leases, each once. Adds its doubts to `log`.
 std::vector<SeenAlarm> alarms_of_leases(const Signs& signs, AlarmLog& log);
 

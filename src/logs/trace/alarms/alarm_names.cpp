@@ -30,6 +30,19 @@ void replace_ids(std::vector<NodeSign>& signs) {
   }
 }
 
+// A writer whose id no line has explained goes by its address.
+void name_by_address(std::vector<NodeSign>& signs) {
+  std::map<std::uint32_t, std::uint32_t> addresses;  // by observer
+  for (const NodeSign& sign : signs) {
+    if (sign.sign == Sign::address) addresses.emplace(sign.observer, sign.node);
+  }
+  std::erase_if(signs, [](const NodeSign& sign) { return sign.sign == Sign::address; });
+  for (NodeSign& sign : signs) {
+    if (sign.sign == Sign::self && sign.id == 0 && addresses.contains(sign.observer))
+      sign.node = addresses[sign.observer];
+  }
+}
+
 // One release of a product names a node with its port, and another one without.
 void join_ports(Signs& signs) {
   std::map<std::string_view, std::uint32_t> places, with_port;  // 0: the host has several ports
@@ -84,6 +97,7 @@ std::vector<bool> name_nodes(Signs& signs, AlarmLog& log) {
   std::vector<bool> is_named(observers, false);
   if (observers == 0) return is_named;
   replace_ids(signs.all);
+  name_by_address(signs.all);
   join_ports(signs);
   // An observer's first name holds from the top of its log. A session's name holds only from the
   // line that gives it.
@@ -104,6 +118,22 @@ std::vector<bool> name_nodes(Signs& signs, AlarmLog& log) {
     sign.node = name != 0 ? name : signs.names.place_of(signs.observers[sign.observer].name);
   }
   return is_named;
+}
+
+void name_holders(Signs& signs, std::vector<SeenAlarm>& alarms) {
+  if (!signs.capabilities.names_roles) return;
+  std::map<std::pair<std::uint32_t, std::int64_t>, std::uint32_t> holders;  // by role and time
+  for (const NodeSign& sign : signs.all) {
+    if (sign.sign == Sign::holder && sign.id != 0) holders[{sign.node, sign.at_ns}] = sign.id;
+  }
+  for (SeenAlarm& alarm : alarms) {
+    const auto next = holders.lower_bound({alarm.node, alarm.end - kTogetherNs});
+    const bool is_told = next != holders.end() && next->first.first == alarm.node &&
+                         next->first.second <= alarm.end + kNearStartNs;
+    alarm.node =
+        is_told ? next->second
+                : signs.names.place_of(std::string("holder of ").append(signs.names[alarm.node]));
+  }
 }
 
 }  // namespace flatline::trace

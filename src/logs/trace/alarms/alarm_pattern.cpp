@@ -14,6 +14,8 @@ namespace {
 
 // No host name is longer.
 constexpr std::size_t kLongestName = 255;
+// Between the words of a name.
+constexpr std::size_t kMostGaps = 4;
 
 bool is_gap(char c) {
   return c == ' ' || c == '\t';
@@ -182,14 +184,15 @@ std::optional<Problem> problem_of_pattern(const SignPattern& pattern) {
   return std::nullopt;
 }
 
-SignMatcher::SignMatcher(const SignPattern& pattern) : sign_(pattern.sign) {
+SignMatcher::SignMatcher(const SignPattern& pattern)
+    : sign_(pattern.sign), allows_blanks_(pattern.allows_blanks) {
   Parsed parsed = parse(pattern.text);
   FLATLINE_CHECK(parsed.problem.empty(), "the pattern was looked at before");
   once_ = std::move(parsed.once);
   each_ = std::move(parsed.each);
   at_front_ = parsed.at_front;
   is_self_ = parsed.is_self || sign_ == Sign::starts || sign_ == Sign::stops ||
-             sign_ == Sign::cut_off || is_of_lease(sign_);
+             sign_ == Sign::cut_off || is_of_lease(sign_) || sign_ >= Sign::witness;
 
   ago_ns_ = parsed.ago_ns;
 }
@@ -219,7 +222,7 @@ void SignMatcher::keep(Placeholder placeholder, std::string_view text, Captures&
 
 // `at` is the position of the first piece's text. On success it moves behind the last piece.
 bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& at,
-                           Captures& captures) {
+                           Captures& captures) const {
   std::size_t here = at;
   for (std::size_t i = 0; i < run.size(); ++i) {
     const Piece& piece = run[i];
@@ -255,7 +258,13 @@ bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& a
       continue;
     }
     const std::string& next = run[i + 1].text;
-    while (here < reach && !line.substr(here).starts_with(next) && !is_gap(line[here])) ++here;
+    std::size_t gaps = allows_blanks_ ? kMostGaps : 0;
+    for (; here < reach && !line.substr(here).starts_with(next); ++here) {
+      // The name begins behind the last copy of the text before it.
+      if (is_gap(line[here]) && (gaps-- == 0 || line.substr(here + 1).starts_with(piece.text) ||
+                                 line.substr(here).starts_with(piece.text)))
+        return false;
+    }
     if (here == begin || !line.substr(here).starts_with(next)) return false;
     keep(piece.placeholder, line.substr(begin, here - begin), captures);
   }
@@ -264,7 +273,7 @@ bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& a
 }
 
 bool SignMatcher::match_run(const Run& run, std::string_view line, std::size_t& begin,
-                            std::size_t& at, Captures& captures) {
+                            std::size_t& at, Captures& captures) const {
   // A run that begins with a name is found by the text behind the name.
   const bool name_first = run.front().text.empty();
   const std::string& text = run[name_first ? 1 : 0].text;

@@ -36,10 +36,10 @@ class SignMatcher {
     std::string_view id, zone;
   };
 
-  static bool match_at(const Run& run, std::string_view line, std::size_t& at, Captures& captures);
+  bool match_at(const Run& run, std::string_view line, std::size_t& at, Captures& captures) const;
   /// Searches from `at` on. On success the run lies from `begin` to `at`.
-  static bool match_run(const Run& run, std::string_view line, std::size_t& begin, std::size_t& at,
-                        Captures& captures);
+  bool match_run(const Run& run, std::string_view line, std::size_t& begin, std::size_t& at,
+                 Captures& captures) const;
   static void keep(Placeholder placeholder, std::string_view text, Captures& captures);
   void add(const Captures& captures, std::vector<SignSeen>& seen) const;
 
@@ -57,7 +57,7 @@ class SignMatcher {
 
   Sign sign_;
   std::vector<Run> once_, each_;  // `each_` is matched repeatedly behind `once_`
-  bool at_front_ = false, is_self_ = false;
+  bool at_front_ = false, is_self_ = false, allows_blanks_ = false;
   std::int64_t ago_ns_ = 0;
 };
 

@@ -24,6 +24,7 @@ struct AlarmColumns {
   std::optional<TimeField> end;
   std::optional<LengthField> length;
   bool is_sampled = false;  ///< There is a row for each sample of the state, not for each change.
+  bool leaves_values = false;  ///< Another column than `state` has the values of a metric.
   bool has_ups = false;     ///< Some rows are periods in which a node was up.
 
   [[nodiscard]] bool has_outages() const { return end || length; }

@@ -166,6 +166,21 @@ void SampleReader::settle_meanings() {
                               (is_zero ? "0 is taken for up and 1" : "1 is taken for up and 0") +
                               " for down, since nodes are up most of the time.",
                           0, 0});
+  const auto is_never_healthy = [&](const auto& one) {
+    return !is_open(one) || std::ranges::none_of(one.second, [&](const SampleRun& run) {
+      return (run.value == 0) == is_zero;
+    });
+  };
+  if (std::ranges::all_of(all_.series, is_never_healthy)) {
+    const auto& [key, runs] = *std::ranges::find_if(all_.series, is_open);
+    const Samples::Place& place = all_.places[runs.front().place];
+    const std::string where =
+        place.line > 0 ? " in " + all_.files[place.file] + ":" + std::to_string(place.line) : "";
+    log_.doubts.push_back(
+        {"All samples have one value and come in short runs. Each run is guessed "
+         "to be an outage, such as that of " +
+         key.node + where + "."});
+  }
   for (auto at = all_.series.begin(); at != all_.series.end();) {
     if (!is_open(*at)) {
       ++at;

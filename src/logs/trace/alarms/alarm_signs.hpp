@@ -69,6 +69,8 @@ struct LogCapabilities {
   bool shows_stops = true;
   bool names_sessions = false;
   bool names_addresses = false;  ///< A node is all clients at one address.
+  bool names_roles = false;      ///< A node is a role, which several nodes may have in turn.
+  bool may_go_blind = false;     ///< A log shows alarms only while its writer has a role.
   bool refers_above = false;     ///< A verdict without a node is about the last `named` node.
 };
 

@@ -1,7 +1,10 @@
 // Reads a table with a row for each outage, or for each change of state.
 
 #include <filesystem>
+#include <iterator>
 #include <map>
+#include <numeric>
+#include <set>
 
 #include "trace/alarms/alarm_documents.hpp"
 #include "trace/alarms/alarm_rows.hpp"
@@ -14,6 +17,7 @@ namespace {
 const WordList kPlannedReasons("reason planned within"), kCrashReasons("reason crash within");
 const WordList kUnplannedReasons("reason unplanned within");
 const WordList kEndsToCome("cell not yet"), kOutageNames("outage within");
+constexpr std::size_t kMostQuietTimes = 100'000;
 
 // Whether an end is missing. Some programs write the earliest possible date in its place.
 bool has_not_come(std::string_view cell) {
@@ -41,6 +45,7 @@ class AlarmRows {
   std::optional<Problem> take_change(Row row, std::string_view node);
   std::optional<Problem> note_down(std::string_view node, std::int64_t at_ns, bool has_end);
   void add_open_outages();
+  void doubt_bursts();
 
   FieldRows& rows_;
   AlarmColumns columns_;
@@ -52,7 +57,8 @@ class AlarmRows {
   std::string only_node_;
   std::map<std::string, std::int64_t, std::less<>> latest_;  // the last time each node went down
   std::vector<OpenOutage> open_outages_;
-  bool has_returns_ = false, assumes_seconds_ = false;
+  std::set<std::int64_t> quiet_times_;  // the minutes with a row, until the first alarm
+  bool has_downs_ = false, has_returns_ = false, assumes_seconds_ = false;
   std::int64_t changes_ = 0, unknown_ = 0;
   Problem first_unknown_;
 };
@@ -148,6 +154,8 @@ std::optional<Problem> AlarmRows::take_change(Row row, std::string_view node) {
     samples_.add(node, meaning_of_cell(node, state), ns / 1'000'000, *sign == Sign::down ? 0 : 1);
     return samples_.is_full() ? std::optional(too_large(rows_.lines().path())) : std::nullopt;
   }
+  has_downs_ = has_downs_ || sign == Sign::down;
+  if (!has_downs_ && quiet_times_.size() < kMostQuietTimes) quiet_times_.insert(ns / minutes(1).ns);
   // Until the first return, it is unclear whether this table reports returns at all.
   if (sign == Sign::down && !has_returns_) return note_down(node, ns, false);
   if (!has_returns_ && (sign == Sign::up || sign == Sign::restarted)) {
@@ -181,8 +189,26 @@ void AlarmRows::add_open_outages() {
   open_outages_ = {};
 }
 
+// A table without a row that says "down" proves nothing if its rows come only in bursts.
+void AlarmRows::doubt_bursts() {
+  std::vector<std::int64_t> gaps;
+  std::adjacent_difference(quiet_times_.begin(), quiet_times_.end(), std::back_inserter(gaps));
+  if (gaps.size() < 2) return;
+  const std::int64_t usual = *std::min_element(gaps.begin() + 1, gaps.end());
+  if (10 * usual * std::ssize(gaps) >= *quiet_times_.rbegin() - *quiet_times_.begin()) return;
+  out_.log.doubts.push_back(
+      {"No row says that a node is down, but the rows cover little of the "
+       "time. They may be the outages themselves. Export all of the time.",
+       true, false});
+}
+
 std::optional<Problem> AlarmRows::run() {
   if (!columns_.node) name_only_node();
+  if (columns_.leaves_values)
+    out_.log.doubts.push_back({"The column " + rows_.name_of(*columns_.state) +
+                                   " is taken for the state, and the values beside it are left "
+                                   "out. If it is a label, export only one of its values.",
+                               true, true});
   while (true) {
     const Result<Row> read = rows_.next_row();
     if (!read) return read.problems().front();
@@ -211,6 +237,7 @@ std::optional<Problem> AlarmRows::run() {
   // Some tools also log other things than states, so a few unknown words are allowed.
   if (unknown_ * 4 > changes_) return first_unknown_;
   add_open_outages();
+  if (!has_downs_) doubt_bursts();
   if (assumes_seconds_)
     out_.log.repairs.push_back({"The column " + rows_.name_of(columns_.length->column) +
                                     " names no unit. Its numbers are taken for seconds.",

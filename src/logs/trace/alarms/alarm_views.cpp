@@ -22,6 +22,7 @@ struct NodeView {
   bool has_left = false;
   bool has_line = false;  // a line declared the node dead, not only a change of the leader
   std::uint32_t id = 0;
+  std::int64_t rejoined_ns = kLongAgo;
   std::int64_t said_ns = 0;                // when the observer last reported the node down
   std::optional<std::int64_t> others_end;  // when another observer first saw the node back
 };
@@ -64,7 +65,17 @@ class Views {
       case Sign::still_down:
       case Sign::left:
       case Sign::flapped:
-        return down(sign, life);
+        down(sign, life);
+        if (sign.at_ns - life.views[sign.observer].rejoined_ns <= kTogetherNs) up(sign, life);
+        return;
+      case Sign::rejoins:
+        life.views[sign.observer].rejoined_ns = sign.at_ns;
+        return;
+      case Sign::joins:
+        if (NodeView& view = life.views[sign.observer];
+            view.is_down && sign.at_ns - last(view).begin <= kOneEventNs)
+          last(view).planned = true;
+        return;
       case Sign::up:
       case Sign::alive:
         return up(sign, life);

@@ -13,11 +13,12 @@ namespace flatline::trace {
 
 std::string_view name_of(Sign sign) {
   static constexpr std::array<std::string_view, kSigns> kNames{
-      "down",       "up",      "restarted",  "leaves",         "stays",   "leads",
-      "leaderless", "ignore",  "still_down", "left",           "flapped", "alive",
-      "named",      "acts",    "gone",       "beyond_timeout", "leader",  "handover",
-      "self",       "starts",  "stops",      "cut_off",        "symptom", "mark",
-      "dial",       "release", "stands_by",  "acquires",       "gives_up"};
+      "down",       "up",      "restarted",  "leaves",         "stays",    "leads",
+      "leaderless", "ignore",  "still_down", "left",           "flapped",  "alive",
+      "named",      "acts",    "gone",       "beyond_timeout", "leader",   "handover",
+      "self",       "starts",  "stops",      "cut_off",        "symptom",  "mark",
+      "dial",       "release", "stands_by",  "acquires",       "gives_up", "joins",
+      "rejoins",    "holder",  "address",    "witness",        "blind"};
   return kNames.at(static_cast<std::size_t>(sign));
 }
 

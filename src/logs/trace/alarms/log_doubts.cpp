@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <set>
 
 #include "flatline/trace/rotated.hpp"
@@ -71,6 +72,37 @@ void doubt_lines(const std::vector<ScannedLog>& logs, const ProductMatch& match,
                               " tells of alarms in other words than the rest, and they are left "
                               "out. Read it by itself.",
                           true, false});
+}
+
+void doubt_sight(const Signs& signs, const std::string& advice, AlarmLog& log) {
+  std::vector<NodeSign> all;
+  std::ranges::copy_if(signs.all, std::back_inserter(all), [](const NodeSign& sign) {
+    return sign.sign >= Sign::witness || is_verdict(sign.sign);
+  });
+  std::ranges::stable_sort(all, {}, &NodeSign::at_ns);
+  std::set<std::uint32_t> known, seeing;
+  std::int64_t seen_ns = 0, since_ns = log.from_ns;
+  for (const NodeSign& sign : all) {
+    const bool sees = sign.sign != Sign::blind;
+    // A writer's first such line also speaks for the time before, unless it tells of a change.
+    const bool is_change = signs.capabilities.may_go_blind && !is_verdict(sign.sign);
+    if (known.insert(sign.observer).second && !is_change) {
+      seen_ns = sign.at_ns - log.from_ns;
+    } else if (!seeing.empty()) {
+      seen_ns += sign.at_ns - since_ns;
+    }
+    since_ns = sign.at_ns;
+    if (sees) seeing.insert(sign.observer);
+    if (!sees) seeing.erase(sign.observer);
+  }
+  if (!seeing.empty()) seen_ns += std::max<std::int64_t>(0, log.from_ns + log.span_ns - since_ns);
+  const bool is_never = seen_ns == 0 && seeing.empty();
+  if (!is_never && log.span_ns - seen_ns <= std::max(log.span_ns / 10, minutes(1).ns)) return;
+  const std::string share = is_never
+                                ? "No line shows that this log would tell of an alarm. "
+                                : "For " + std::to_string(100 - seen_ns / (log.span_ns / 100)) +
+                                      " % of its time, this log could not have told of an alarm. ";
+  log.doubts.insert(log.doubts.begin(), {share + advice, true, false});
 }
 
 void doubt_span(const Coverage::Span& span, AlarmLog& log) {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
+#include "trace/text/encoding.hpp"
 #include "trace/text/vocabulary.hpp"
 #include "trace/text/wrappers.hpp"
 
@@ -28,6 +30,18 @@ bool has_words(std::string_view line) {
     if (letters == 2) return true;
   }
   return false;
+}
+
+// The line for a sentence. A long one loses its beginning, where the stamp stands.
+std::string quoted_line(std::string_view line) {
+  constexpr std::size_t kLongest = 160;
+  line = trimmed(line);
+  std::size_t from = line.size() - std::min(line.size(), kLongest);
+  while (from > 0 && from < line.size() && (line[from] & 0xC0) == 0x80) ++from;
+  std::string text = as_utf8(line.substr(from));
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' ' || c == 0x7F; }, ' ');
+  return (from > 0 ? "\"..." : "\"") + text + "\"";
 }
 
 }  // namespace
@@ -99,7 +113,7 @@ void LogScanner::take(std::string_view line, std::int64_t number) {
       }
       continue;
     }
-    note(one, log_.writers.place_of(wrapping.writer), number, moment.has_value());
+    note(one, log_.writers.place_of(wrapping.writer), line, number, moment.has_value());
     if (is_failure && one.seen.front().sign != Sign::mark)
       ++log_.told[{one.product, one.telling}].failures;
   }
@@ -152,8 +166,8 @@ void LogScanner::note_time(const Moment& moment) {
   waiting_.clear();
 }
 
-void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std::int64_t number,
-                      bool has_stamp) {
+void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std::string_view line,
+                      std::int64_t number, bool has_stamp) {
   ScannedLog::Matches& told = log_.told[{found.product, found.telling}];
   told.lines += found.seen.front().sign == Sign::mark ? 0 : 1;
   for (const SignSeen& seen : found.seen) {
@@ -165,13 +179,18 @@ void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std:
       add_value(seen.sign == Sign::dial ? told.dials : told.releases, seen.id);
       continue;
     }
+    if (seen.sign >= Sign::witness && last_ &&
+        std::exchange(told.sights[writer], seen.sign) == seen.sign)
+      continue;
+    if (is_verdict(seen.sign)) told.sights.erase(writer);
     // A start banner precedes the first timestamp of the new run, so it takes that timestamp.
     const bool waits = !has_stamp && (seen.sign == Sign::starts || seen.sign == Sign::self);
     if (!last_ && !waits) {
       if (is_verdict(seen.sign) && told.without_time++ == 0) told.first_without_time = number;
       continue;
     }
-    told.verdicts += is_verdict(seen.sign) ? 1 : 0;
+    if (is_verdict(seen.sign) && told.verdicts++ == 0)
+      told.first_verdict = std::to_string(number) + ": " + quoted_line(line);
     if (++signs_ > kMostSigns || names_.size() > kMostNames) continue;
     const Moment moment = (has_stamp ? last_ : inherited_).value_or(Moment{});
     if (waits) waiting_.emplace_back(&told, told.signs.size());

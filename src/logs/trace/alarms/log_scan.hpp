@@ -31,6 +31,8 @@ struct ScannedLog {
     std::int64_t without_time = 0, first_without_time = 0;  ///< Verdicts above the first stamp.
     std::int64_t failures = 0;  ///< Matching lines that also have a phrase of failure.
     std::vector<std::string> dials, releases;  ///< As in AlarmLog.
+    std::string first_verdict;                 ///< The number and the text of its line.
+    std::map<std::uint32_t, Sign> sights;      ///< By writer: its last `witness` or `blind`.
   };
 
   std::string path;
@@ -70,8 +72,8 @@ class LogScanner {
   void note_time(const Moment& moment);
   void look_for_cut(const Moment& moment, std::int64_t number);
   void correct(const LineTimes::Correction& correction);
-  void note(const SignFinder::Found& found, std::uint32_t writer, std::int64_t number,
-            bool has_stamp);
+  void note(const SignFinder::Found& found, std::uint32_t writer, std::string_view line,
+            std::int64_t number, bool has_stamp);
 
   // Indices into the finder's products. Guests follow the products, and the phrases of failure come
   // last.
@@ -103,6 +105,9 @@ std::vector<ProductMatch> product_matches(const std::vector<ScannedLog>& logs);
 
 /// Adds doubts on lines of the product that are not counted.
 void doubt_lines(const std::vector<ScannedLog>& logs, const ProductMatch& match, AlarmLog& log);
+/// Adds a doubt if the logs could not have shown an alarm for much of their time. `advice`: which
+/// log would.
+void doubt_sight(const Signs& signs, const std::string& advice, AlarmLog& log);
 /// Adds doubts if the span has long gaps or outlying timestamps.
 void doubt_span(const Coverage::Span& span, AlarmLog& log);
 /// Adds a doubt if files of other programs may have made the span longer. `covered`: by the path of

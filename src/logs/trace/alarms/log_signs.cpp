@@ -84,6 +84,8 @@ LogCapabilities capabilities_of(const Telling& telling) {
     out.names_sessions = out.names_sessions || pattern.text.find("{session}") != std::string::npos;
     out.names_addresses =
         out.names_addresses || pattern.text.find("{address}") != std::string::npos;
+    out.names_roles = out.names_roles || pattern.sign == Sign::holder;
+    out.may_go_blind = out.may_go_blind || pattern.sign == Sign::blind;
     out.refers_above = out.refers_above || pattern.text.starts_with("{above}");
   }
   // The connections of a client that hangs are closed one by one.
