@@ -167,7 +167,9 @@ Problem refusal_of(const std::vector<FileRead>& files, const ObserveOptions& opt
     const bool is_own =
         !options.kind || options.kind == (file.pauses ? Kind::pauses : Kind::heartbeats);
     const auto problem = problem_of(file);
-    if (problem && is_own && (seen.kinds.empty() || !file.has_product) &&
+    const bool is_of_named = names_product(options.words) && !options.kind && !file.pauses &&
+                             file.format == Format::log && !file.speaks_of_heartbeats;
+    if (problem && is_own && !is_of_named && (seen.kinds.empty() || !file.has_product) &&
         !options.words.are_given && (!file.is_empty || full == files.end()))
       return *problem;
   }
@@ -216,6 +218,7 @@ Result<Observations> observe(const std::vector<std::string>& paths, const Observ
   Observations out;
   if (auto problem = take_alarms(read.value(), options, out)) return *std::move(problem);
   take_pauses(files, out);
+  if (out.alarms) blame_sleep(out.pauses, *out.alarms);
   take_heartbeats(files, options, out);
   out.kinds = kinds_of(out, files);
   const auto asked = std::find(out.kinds.begin(), out.kinds.end(), options.kind);

@@ -173,7 +173,8 @@ void ReadingPass::guess_from(LineReader& lines) {
 
 std::optional<Problem> ReadingPass::read_text(Opened opened, bool is_known, FileRead& file) {
   const bool is_any = is_any_text(file.format);
-  if (is_any && !is_known && !has_verdicts_ && !out_.has_guess) guess_from(opened.lines);
+  if (is_any && !is_known && !has_verdicts_ && !out_.has_guess && options_.words.may_guess)
+    guess_from(opened.lines);
   if (late_guess_) return std::nullopt;
   LineReader lines = opened.lines.shared();
   PauseScan pauses(lines, is_pause_log(file.format) ? file.format : Format::pause_lines);
