@@ -33,8 +33,7 @@ Sentences AdviceWriter::write() {
   } else {
     lead_with_range();
   }
-  for (const std::string& doubt : sentences_on(advice_.origin.doubts))
-    say(out_.closing, doubt, out_.closing.empty() ? Need::always : Need::much);
+  for (const std::string& doubt : sentences_on(advice_.origin.doubts)) say(out_.closing, doubt);
   for (const systems::Conflict& conflict : advice_.conflicts) say(out_.closing, conflict.text);
   if (advice_.traffic)
     say(out_.closing, traffic_sentence(*advice_.traffic, advice_.nodes), Need::much);
@@ -327,9 +326,11 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
   const std::string had =
       fmt::format("{} had {} in {}", advice_.is_today_told ? "You" : "With the default you",
                   false_alarms_text(std::llround(base_->count->expected)), watched_text());
-  const std::string left = advice_.keeps() || one.count->may_be_more
-                               ? ""
-                               : fmt::format("; {} would remain", count_text(one.count->expected));
+  const std::string left =
+      advice_.keeps() || one.count->may_be_more
+          ? ""
+          : fmt::format("; {}{} would remain", may_be_more(advice_.origin.doubts) ? "at best " : "",
+                        count_text(one.count->expected));
   return fmt::format("{}{}.{}", had, left,
                      limit.empty() ? "" : fmt::format(" That is {}{}.", rate, limit));
 }
