@@ -228,18 +228,30 @@ class ProductReader {
   void read_log(Product& out) {
     // Where two patterns fit one line, the earlier key speaks.
     static const std::vector<std::string> kSays{
-        "ignore",    "leaves",   "flapped", "down",           "still_down", "left",
-        "restarted", "up",       "alive",   "stays",          "leaderless", "leads",
-        "named",     "acts",     "gone",    "beyond_timeout", "leader",     "handover",
-        "self",      "starts",   "stops",   "cut_off",        "symptom",    "stands_by",
-        "acquires",  "gives_up", "dial",    "release",        "mark"};
+        "ignore",  "leaves",         "flapped",   "down",       "still_down", "left",   "restarted",
+        "up",      "alive",          "stays",     "leaderless", "leads",      "named",  "acts",
+        "gone",    "beyond_timeout", "leader",    "handover",   "self",       "starts", "stops",
+        "cut_off", "symptom",        "stands_by", "acquires",   "gives_up",   "dial",   "release",
+        "joins",   "rejoins",        "holder",    "address",    "witness",    "blind",  "mark"};
+    static const std::vector<std::string> kTexts{"without_witness", "other_setting", "unspared",
+                                                 "dial_per_node"};
+    std::vector<std::string> keys = kSays;
+    keys.insert(keys.end(), kTexts.begin(), kTexts.end());
     for (const Spot& spot : reader_.entries(reader_.get(whole_, "log"))) {
-      if (!reader_.object(spot, kSays)) continue;
+      if (!reader_.object(spot, keys)) continue;
       std::vector<LogLine>& telling = out.log.emplace_back();
       for (const std::string& says : kSays) {
         for (std::string& pattern : reader_.texts(spot, says))
           telling.push_back({says, std::move(pattern)});
       }
+      for (const std::string& key : kTexts) {
+        if (const Spot text = reader_.get(spot, key)) telling.push_back({key, reader_.text(text)});
+      }
+      if (reader_.get(spot, "witness") || reader_.get(spot, "blind"))
+        reader_.get(spot, "without_witness", true);
+      const Spot each = reader_.get(spot, "dial_per_node");
+      if (each && std::ranges::count(out.facts, reader_.text(each), &Fact::name) == 0)
+        reader_.add(each, "there is no such parameter", "the name of one that is a time");
     }
   }
 
