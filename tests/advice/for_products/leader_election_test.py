@@ -160,9 +160,10 @@ class Logs(GateTest):
         self.assertIn(f"--system {PRODUCT}", flowing(self.succeed("inspect", "a.log").err))
         self.assertEqual(self.inspect(self.LINES, "--system", PRODUCT), (f"a log of {PRODUCT}", 1))
         self.assertEqual(self.inspect(self.LINES[1:]), (f"a log of {PRODUCT}", 1))
-        # For the nodes of the cluster, that was a quiet time.
+        # For the nodes of the cluster, that was a quiet time, but no line shows that an alarm would stand there.
         manager = self.write("m.yaml", pod("kube-controller-manager", "--node-monitor-period=4s"))
-        self.judged(HELD, manager, "--evidence", "a.log", "--in", "300d", "--on", "10", "--at-most", "1/day")
+        asked = [manager, "--evidence", "a.log", "--in", "300d", "--on", "10", "--at-most", "1/day"]
+        self.assertIn("0 false alarms in 300 days", self.judged(CANNOT_TELL, *asked)["sentence"])
 
     def test_the_holder_is_not_blamed_for_having_all_losses(self):
         lines = [f"I0302 {hour}:00:18.100000 1 leaderelection.go:260] successfully acquired lease op/a\n"

@@ -212,7 +212,7 @@ class Check(EvidenceTest):
         lines = ["%s [myid:1] - INFO  [SessionTracker:ZooKeeperServer@610] - %s\n" % (
                  f"{BEGIN + timedelta(days=day, seconds=later):%Y-%m-%d %H:%M:%S},000", text)
                  for day in range(31) for later, text in (
-                     (0, f"Expiring session 0x1000{day:04x}, timeout of 30000ms exceeded"),
+                     (0, f"Expiring session 0x1000{day:04x}, timeout of 20000ms exceeded"),
                      (5, f"Invalid session 0x1000{day:04x} for client /10.0.0.1:4000, probably expired"))]
         self.assertIsNone(self.ask("inspect", self.write("zk.log", "".join(lines)))["nodes"])
         asked = [self.write("zoo.cfg", "tickTime=2000\nclientPort=2181\n"), "--set", "sessionTimeout=20000",
