@@ -68,6 +68,9 @@ class LineReader {
   /// A second handle on the same reading. It can go on where another reader has stopped.
   [[nodiscard]] LineReader shared() const;
 
+  /// The line that next() gave last, with its end. It holds until the reader reads on.
+  [[nodiscard]] std::string_view last() const;
+
   /// Whether the line that next() gave last had an end; only the last of a file may have none.
   [[nodiscard]] bool ended() const;
   /// Whether next() has failed.

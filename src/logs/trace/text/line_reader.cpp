@@ -157,6 +157,10 @@ Result<std::optional<std::string_view>> LineReader::next() {
       s.failed = true;
       return problem("", "the line is longer than 1 MiB", "a text file");
     }
+    if (text.starts_with("\x1f\x8b\x08")) {
+      s.failed = true;
+      return problem("", "a gzip stream begins within the text", "the two as files of their own");
+    }
     if (!ended && s.broken) {
       s.failed = true;
       return problem("", s.text.bytes().trouble());
@@ -210,6 +214,11 @@ void LineReader::tell(std::function<void(std::string_view)> listener) {
 
 LineReader LineReader::shared() const {
   return LineReader(x_);
+}
+
+std::string_view LineReader::last() const {
+  const std::size_t from = std::min(x_->last_begin, x_->begin);
+  return {x_->buffer.get() + from, x_->begin - from};
 }
 
 bool LineReader::ended() const {
