@@ -70,6 +70,9 @@ struct PauseLog {
   std::vector<Repair> repairs;
   std::vector<std::string> notes;  ///< What else a user should know of how it was read.
   std::vector<Doubt> doubts{};
+  /// The times between two runs of the process, or two distant files, in their order. They are no
+  /// part of `watched`.
+  std::vector<Pause> unwatched{};
 };
 
 /// Reads all pauses of one host: several files are parts of one log, in any order. Fails, with

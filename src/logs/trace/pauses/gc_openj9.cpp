@@ -45,6 +45,11 @@ class OpenJ9 : public PauseParser {
       const std::size_t end = std::min(line.find('>', at), line.size() - 1);
       const std::string_view element = line.substr(at + 1, end - at);
       at = end;
+      if (element.starts_with("initialized id=\"1\"")) {
+        std::string_view when = attribute(element, "timestamp");
+        const auto stamp = take_stamp(when);
+        if (const auto begun = stamp ? clock_.at(*stamp) : std::nullopt) out_.started(*begun);
+      }
       if (element.starts_with("exclusive-end ")) {
         any = true;
         if (auto problem = add(element, "durationms")) return problem;

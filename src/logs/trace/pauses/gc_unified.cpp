@@ -109,6 +109,11 @@ class Unified : public PauseParser {
     const Decorated text = undecorated(trimmed(line));
     if (text.stamp)
       out_.own_stamp(*text.stamp, text.dated ? text.stamp : std::optional<std::int64_t>());
+    // "Using G1" is the first line of a run. Uptimes show a new run by themselves.
+    if (text.dated && text.message.starts_with("Using ")) {
+      out_.started(*text.stamp);
+      tells_starts_ = true;
+    }
     if (const auto stopped = stopped_for(text.message))
       return out_.add_stop(begin(text, *stopped), *stopped);
     if (is_safepoint(text.message)) return take_safepoint(text);
@@ -155,6 +160,11 @@ class Unified : public PauseParser {
                        *at <= last_->at + kRoundedStamp.ns &&
                        *at + length >= last_->at + last_->length - kRoundedStamp.ns;
     if (holds) out_.take_back();
+    // A log without its first lines shows a new run only by the numbers. The old generation of ZGC
+    // may finish its first collection after later ones.
+    if (text.dated && !tells_starts_ && !holds && text.message.starts_with("GC(0) ") &&
+        !text.message.starts_with("GC(0) O:") && (last_ ? last_->number > 0 : out_.empty()))
+      out_.started(*at);
     last_.reset();
     if (at) last_ = Collection{number.ns, *at, length};
     return out_.add(at, length, what);
@@ -180,6 +190,7 @@ class Unified : public PauseParser {
   PauseCollector& out_;
   std::optional<Collection> last_;
   std::int64_t failed_ = 0;
+  bool tells_starts_ = false;
 };
 
 }  // namespace

@@ -73,8 +73,33 @@ std::vector<Pause> outside_of(const std::vector<Pause>& stops, const std::vector
   return out;
 }
 
+// The longest time without a pause. Nothing if the pauses are too few to show what is usual.
+std::optional<std::int64_t> longest_calm_in(const ToldPauses& file) {
+  constexpr std::size_t kFewest = 10;
+  if (file.pauses.size() < kFewest) return std::nullopt;
+  std::int64_t out = 0;
+  for (std::size_t i = 1; i < file.pauses.size(); ++i)
+    out = std::max(out, file.pauses[i].at_ns - file.pauses[i - 1].at_ns);
+  return out;
+}
+
+// The gaps between the sorted pauses in which one of the `breaks` lies.
+std::vector<Pause> gaps_around(std::vector<std::int64_t> breaks, const std::vector<Pause>& pauses) {
+  std::sort(breaks.begin(), breaks.end());
+  std::vector<Pause> out;
+  std::int64_t end = end_of(pauses.front());
+  for (const Pause& pause : pauses) {
+    const auto next = std::upper_bound(breaks.begin(), breaks.end(), end);
+    if (next != breaks.end() && *next <= pause.at_ns) out.push_back({end, pause.at_ns - end});
+    end = std::max(end, end_of(pause));
+  }
+  return out;
+}
+
 // Puts the files of one host on one clock, and sorts them. Returns how often the process started.
-std::int64_t align(std::vector<ToldPauses>& files) {
+// `breaks` gets an instant within each time that the files do not cover.
+std::int64_t align(std::vector<ToldPauses>& files, std::vector<std::int64_t>& breaks) {
+  constexpr std::int64_t kFarLonger = 20;
   const auto first_of = [](const ToldPauses& file) {
     std::int64_t first = INT64_MAX;
     for (const auto* list : {&file.pauses, &file.stops, &file.stalls}) {
@@ -86,6 +111,7 @@ std::int64_t align(std::vector<ToldPauses>& files) {
     for (auto* list : {&file.pauses, &file.stops, &file.stalls}) {
       for (Pause& pause : *list) pause.at_ns += by;
     }
+    for (std::int64_t& at : file.started_at) at += by;
   };
   const bool dated = std::all_of(files.begin(), files.end(), [](const ToldPauses& file) {
     return file.since_1970.has_value();
@@ -100,6 +126,8 @@ std::int64_t align(std::vector<ToldPauses>& files) {
     return first_of(a) < first_of(b);
   });
   std::int64_t starts = 0, last = INT64_MIN;
+  std::optional<std::int64_t> calm;
+  for (const ToldPauses& file : files) calm = std::max(calm, longest_calm_in(file));
   for (ToldPauses& file : files) {
     starts += file.starts;
     const std::int64_t first = first_of(file);
@@ -107,6 +135,13 @@ std::int64_t align(std::vector<ToldPauses>& files) {
     const bool again = !dated && last != INT64_MIN && first < last - kMostOutOfOrder.ns;
     if (again) move(file, last - first);
     if (!again && &file != &files.front()) --starts;
+    for (const std::int64_t at : file.started_at) {
+      if (at > last) breaks.push_back(at);
+    }
+    // A part of the log is missing, or the process did not run.
+    if (calm && last != INT64_MIN && !file.empty() &&
+        (first - last) / kFarLonger > std::max(*calm, kMostOutOfOrder.ns))
+      breaks.push_back(last + (first - last) / 2);
     for (const auto* list : {&file.pauses, &file.stops, &file.stalls}) {
       for (const Pause& pause : *list) last = std::max(last, end_of(pause));
     }
@@ -127,9 +162,15 @@ void PauseCollector::own_stamp(std::int64_t ns, std::optional<std::int64_t> date
   if (outside && !to_outside_) {
     to_outside_ = *outside - ns;
     outside_is_date_ = date_ns.has_value();
+    if (date_ns != ns) started(0);
   } else if (outside) {
     const std::int64_t off = *outside - ns - *to_outside_;
-    if (std::abs(off - shift_ns_) > kMostOutOfOrder.ns) shift_ns_ = off;
+    if (std::abs(off - shift_ns_) > kMostOutOfOrder.ns) {
+      // A clock that was set also moves the start, but not behind the last stamp.
+      const bool is_new_run = off > shift_ns_ + own_ns_.value_or(0) - kMostOutOfOrder.ns;
+      shift_ns_ = off;
+      if (is_new_run) started(0);
+    }
   } else if (back) {
     shift_ns_ += *own_ns_ - ns;
   }
@@ -274,7 +315,8 @@ PauseLog put_together(std::vector<ToldPauses> files, Duration threshold) {
       log.notes.push_back(std::to_string(dropped) +
                           " pauses stand in several files, and count once");
   }
-  const std::int64_t starts = align(files);
+  std::vector<std::int64_t> breaks;
+  const std::int64_t starts = align(files, breaks);
   std::vector<Pause> pauses, stops, stalls;
   std::int64_t unstamped = 0;
   for (ToldPauses& file : files) {
@@ -326,6 +368,8 @@ PauseLog put_together(std::vector<ToldPauses> files, Duration threshold) {
   std::int64_t end = log.pauses.front().at_ns;
   for (const Pause& pause : log.pauses) end = std::max(end, end_of(pause));
   log.watched = Duration{end - log.pauses.front().at_ns};
+  log.unwatched = gaps_around(std::move(breaks), log.pauses);
+  for (const Pause& gap : log.unwatched) log.watched -= Duration{gap.length_ns};
   log.begins_ns = log.pauses.front().at_ns;
   if (threshold.ns > 0) {
     std::erase_if(log.pauses, [&](const Pause& p) { return p.length_ns <= threshold.ns; });

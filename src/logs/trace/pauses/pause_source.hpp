@@ -19,6 +19,7 @@ struct ToldPauses {
   std::vector<Pause> stalls;  ///< Of single threads, which may be the same for many.
   std::int64_t stops_without_stamp = 0, passed_over = 0;
   std::int64_t starts = 1;  ///< Of the process, as far as its clock shows.
+  std::vector<std::int64_t> started_at;  ///< The starts whose instant a date or a wrapper shows.
   std::optional<std::int64_t> since_1970;
   std::vector<PauseKind> kinds;
   std::vector<Repair> repairs;
@@ -41,6 +42,9 @@ class PauseCollector {
   [[nodiscard]] std::optional<std::int64_t> written() const { return written_ns_; }
   /// The line's own stamp, and the date that stands beside it if one does.
   void own_stamp(std::int64_t ns, std::optional<std::int64_t> date_ns = {});
+
+  /// The process was started at this stamp, which is a date.
+  void started(std::int64_t ns) { told_.started_at.push_back(ns + shift_ns_); }
 
   /// A pause, or why it cannot be one: nothing tells when it was, or that is far before another
   /// one. `kind` is cut at its first number.
