@@ -155,6 +155,9 @@ struct TraceFacts {
   std::int64_t headers_again = 0;  ///< So often a second file seems to begin within it.
   OtherWords other_words;
   std::vector<Doubt> doubts{};  ///< Known once the end has been read.
+  /// If the lines or their senders were guessed: a sentence that shows the first line taken.
+  std::string guess{};
+  std::string guessed_form{};  ///< Equal for files whose lines were guessed alike.
 };
 
 class Feed;

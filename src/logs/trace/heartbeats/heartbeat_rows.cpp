@@ -82,13 +82,18 @@ std::optional<std::size_t> column_of_texts(const FieldRows& rows, bool is_log) {
 RowGuess guess_of(const Phrase& phrase, std::span<const std::string_view> texts) {
   RowGuess out;
   const std::string text = phrase.text(), usual = "; the most usual have \"" + text + "\"";
-  if (!phrase.speaks()) {
+  out.form = text;
+  if (phrase.passes_over_others()) {
+    out.why = "few lines speak of heartbeats" + usual;
+    out.doubt = "Other lines speak of heartbeats, but they are fewer, and they are left out.";
+  } else if (phrase.is_failure()) {
+    out.doubt = "The lines that are taken for heartbeats seem to tell of a failure.";
+  } else if (!phrase.speaks()) {
     out.why = "no line speaks of heartbeats" + usual;
-    out.taken = "no line speaks of heartbeats: each one with \"" + text + "\" is taken for one";
     const auto alive =
         static_cast<std::size_t>(std::count_if(texts.begin(), texts.end(), tells_of_life));
-    out.is_doubtful =
-        alive * 2 < phrase.count() && text.find_first_not_of("* -:|") != std::string::npos;
+    if (alive * 2 < phrase.count() && text.find_first_not_of("* -:|") != std::string::npos)
+      out.doubt = "Nothing but their regular times says that these lines are heartbeats.";
   } else if (phrase.count() * 10 < texts.size()) {
     out.why = "few lines speak of heartbeats" + usual;
   }
@@ -130,7 +135,10 @@ Result<std::unique_ptr<FieldRows>> heartbeats_among(std::unique_ptr<FieldRows> r
         "which lines tell of heartbeats is not clear, since next to none speaks of one and they "
         "differ");
   }
-  RowGuess guess = is_log ? guess_of(*phrase, texts) : RowGuess{};
+  RowGuess guess;
+  if (is_log || phrase->count() < texts.size()) guess = guess_of(*phrase, texts);
+  // The rows of a table need not be as regular as the lines of a log.
+  if (!is_log) guess.why.clear();
   std::unique_ptr<FieldRows> chosen =
       std::make_unique<HeartbeatRows>(std::move(rows), *column, *std::move(phrase));
   chosen->set_guess(std::move(guess));

@@ -72,6 +72,12 @@ struct Shape {
   }
 };
 
+std::string sentence_of(const std::vector<std::string>& words) {
+  std::string out;
+  for (const std::string& word : words) out.append(word).append(" ");
+  return out;
+}
+
 Shape shape_of_words(const std::vector<Word>& words) {
   Shape out;
   for (const Word& word : words) {
@@ -117,9 +123,8 @@ Shapes shapes_of(std::span<const std::string_view> texts, bool speaks) {
     shape.words.resize(shape.needed());
     shape.count = 1;
     // A key may be called "timeout"; only the sentence counts.
-    std::string sentence;
-    for (const std::string& word : shape.words) sentence += word + ' ';
-    const bool is_other = speaks ? !tells_of_heartbeat(text) : tells_of_failure(sentence);
+    const bool is_other =
+        speaks ? !tells_of_heartbeat(text) : tells_of_failure(sentence_of(shape.words));
     out.try_emplace(shape.words, Shape{shape.words, {}, 0, is_other}).first->second.add(shape);
   }
   return out;
@@ -146,6 +151,22 @@ Shape usual_shape(const Shapes& shapes) {
     chosen.words[*at].clear();
   }
   return chosen;
+}
+
+// Heartbeats run through a whole log. Lines that come only in blocks, and stop while others go on,
+// tell of a state: "heartbeat suspended".
+bool speak_in_blocks(std::span<const std::string_view> texts) {
+  constexpr std::size_t kLongBlock = 4;
+  std::size_t lines = 0, blocks = 0;
+  bool spoke = false;
+  for (const std::string_view text : texts) {
+    const bool speaks = speaks_of_heartbeats(text);
+    lines += speaks ? 1 : 0;
+    blocks += speaks && !spoke ? 1 : 0;
+    spoke = speaks;
+  }
+  // Several senders make blocks too, but many of them.
+  return blocks <= kLongBlock && lines >= kLongBlock * blocks;
 }
 
 }  // namespace
@@ -218,16 +239,21 @@ std::optional<Phrase> Phrase::learn(std::span<const std::string_view> texts) {
   constexpr std::size_t kFewest = 4;
   Shape chosen = usual_shape(shapes_of(texts, true));
   // A word in a line or two does not decide what the file is.
-  const bool speaks =
-      chosen.count >= kFewest || (chosen.count > 0 && chosen.count * 3 >= texts.size());
-  if (!speaks) {
+  bool speaks = chosen.count >= kFewest || (chosen.count > 0 && chosen.count * 3 >= texts.size());
+  bool passes_over_others = false;
+  if (!speaks || (chosen.count * 2 < texts.size() && (chosen.is_other || speak_in_blocks(texts)))) {
     Shapes shapes = shapes_of(texts, false);
     // A loop also writes a line for each failure.
     std::erase_if(shapes, [](const auto& one) { return one.second.is_other; });
-    chosen = usual_shape(shapes);
+    Shape usual = usual_shape(shapes);
     std::size_t good = 0;
     for (const auto& [words, shape] : shapes) good += shape.count;
-    if (chosen.count == 0 || chosen.count * 2 < good) return std::nullopt;
+    const bool prevails = usual.count > 0 && usual.count * 2 >= good;
+    if (!speaks && !prevails) return std::nullopt;
+    passes_over_others =
+        speaks && prevails && usual.count > chosen.count && tells_of_life(sentence_of(usual.words));
+    speaks = speaks && !passes_over_others;
+    if (!speaks) chosen = std::move(usual);
   }
   // Other senders may appear later, although the first lines all name the same one.
   for (std::size_t i = 1; speaks && i < chosen.words.size(); ++i) {
@@ -237,6 +263,7 @@ std::optional<Phrase> Phrase::learn(std::span<const std::string_view> texts) {
   }
   Phrase out;
   out.speaks_ = speaks;
+  out.passes_over_others_ = passes_over_others;
   out.count_ = chosen.count;
   out.words_ = std::move(chosen.words);
   out.keys_ = std::move(chosen.keys);
@@ -278,6 +305,10 @@ bool Phrase::match(std::string_view text, std::vector<std::string_view>& fields)
     fields.push_back(found == found_.end() ? std::string_view() : found->text);
   }
   return true;
+}
+
+bool Phrase::is_failure() const {
+  return tells_of_failure(sentence_of(words_));
 }
 
 std::string Phrase::text() const {

@@ -32,13 +32,18 @@ class Phrase {
  public:
   /// The most frequent sentence among the texts about heartbeats. If hardly any text mentions
   /// heartbeats, the most frequent one of all texts, or nothing if it covers less than half of
-  /// them.
+  /// them. A more frequent sentence of success also wins if the first reports no received
+  /// heartbeat, or if the two stand in blocks of their own.
   static std::optional<Phrase> learn(std::span<const std::string_view> texts);
 
   /// The names of the variable parts, from the key or the preceding word: "seq", "from".
   [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
   /// Whether the sentence speaks of heartbeats.
   [[nodiscard]] bool speaks() const { return speaks_; }
+  /// Whether it was preferred to a sentence that speaks of heartbeats.
+  [[nodiscard]] bool passes_over_others() const { return passes_over_others_; }
+  /// Whether its fixed words tell of a failure.
+  [[nodiscard]] bool is_failure() const;
   /// How many of the texts given to learn() have the sentence.
   [[nodiscard]] std::size_t count() const { return count_; }
   /// Appends the variable parts of `text` to `fields`; a missing one is empty. Returns false and
@@ -51,7 +56,7 @@ class Phrase {
   std::vector<std::string> words_;  // without keys; empty: anything
   std::vector<std::string> keys_;   // in any order, any may be missing
   std::vector<std::string> names_;
-  bool speaks_ = false;
+  bool speaks_ = false, passes_over_others_ = false;
   bool may_go_on_ = false;  // numbers may follow its last word
   std::size_t count_ = 0;
   std::vector<Word> found_;

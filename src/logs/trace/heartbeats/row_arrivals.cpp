@@ -37,7 +37,7 @@ class RowArrivals : public Source {
         target_(options.target),
         whole_(options.whole_nanoseconds) {
     facts_.format = format;
-    if (!rows_->guess().taken.empty()) facts_.repairs.push_back({rows_->guess().taken, 0, 0});
+    facts_.guessed_form = rows_->guess().form;
     facts_.numbered_by_rows = layout_.sent && !layout_.seq;
     facts_.newest_first = layout_.newest_first;
     if (layout_.sender) senders_.clear();
@@ -64,6 +64,9 @@ class RowArrivals : public Source {
     std::int64_t shift_ns = 0, former_shift_ns = 0;
   };
 
+  [[nodiscard]] bool is_guess() const {
+    return !rows_->guess().form.empty() || layout_.guesses_sender;
+  }
   void add_state() { states_.emplace_back(layout_.seq && layout_.seq->by_option); }
   Result<std::optional<RawRow>> read_row();
   Result<std::optional<RawRow>> next_row();
@@ -208,7 +211,7 @@ Result<std::optional<RawRow>> RowArrivals::read_row() {
       Result<RawRow> raw = raw_of(row.value(), failed);
       if (raw) {
         raw.value().sender = *sender;
-        ++rows_read_;
+        if (rows_read_++ == 0 && is_guess()) facts_.guess = names_.guess_shown_by(row.value());
         return std::optional<RawRow>(raw.value());
       }
       if (!may_be_cut) return raw.problems();
@@ -285,7 +288,8 @@ void RowArrivals::follow_summer_time(const RawRow& raw, Sender& sender) {
                line_);
       sender.former_shift_ns = sender.shift_ns;
       sender.shift_ns += shift;
-    } else if (shift < 0 && !std::exchange(doubts_hour_, true)) {
+    } else if (shift < 0 && sender.last_ns - sender.before_last_ns < kHour / 2 &&
+               !std::exchange(doubts_hour_, true)) {
       std::string note = "the silence of an hour before line " + std::to_string(line_);
       note += " may be the change to summer time; stamps with a zone would tell";
       facts_.notes.push_back(std::move(note));
@@ -372,9 +376,11 @@ Result<std::optional<Arrival>> RowArrivals::finish() {
     return rows_->problem(std::nullopt, "no row has the time of an arrival",
                           "a row for each heartbeat");
   facts_.doubts = doubts_.finish(passed(), step_ns_);
-  if (rows_->guess().is_doubtful)
-    facts_.doubts.push_back(
-        {"Nothing but their regular times says that these lines are heartbeats.", true, true});
+  if (is_guess() || (rows_->width() > 1 && !layout_.sender && !layout_.sent))
+    doubts_.judge_guess(passed(), step_ns_, layout_.seq.has_value(), facts_.doubts);
+  for (const std::string& doubt : {rows_->guess().doubt, layout_.sender_doubt}) {
+    if (!doubt.empty()) facts_.doubts.push_back({doubt, true, true});
+  }
   return std::optional<Arrival>();
 }
 

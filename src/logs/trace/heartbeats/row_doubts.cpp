@@ -27,7 +27,10 @@ void RowDoubts::add_gap(std::int64_t ns, std::int64_t missing, const Passed& pas
 }
 
 void RowDoubts::add_arrival(std::int64_t line, const Passed& passed) {
-  ++arrivals_;
+  if (arrivals_++ == 0) {
+    first_line_ = line;
+    before_first_ = passed;
+  }
   last_line_ = line;
   before_last_ = passed;
 }
@@ -36,12 +39,12 @@ void RowDoubts::add_stray(std::int64_t line) {
   if (strays_.count++ == 0) strays_.first_line = line;
 }
 
-double RowDoubts::usual_ns() const {
+double RowDoubts::quartile_ns(std::int64_t which) const {
   std::int64_t all = 0, below = 0;
   for (std::size_t i = 1; i < gaps_.size(); ++i) all += gaps_[i].count;
   for (std::size_t i = 1; i < gaps_.size() && all > 0; ++i) {
     below += gaps_[i].count;
-    if (below * 2 >= all) return gaps_[i].sum_ns / static_cast<double>(gaps_[i].count);
+    if (below * 4 >= all * which) return gaps_[i].sum_ns / static_cast<double>(gaps_[i].count);
   }
   return 0;
 }
@@ -54,7 +57,7 @@ std::vector<Doubt> RowDoubts::finish(const Passed& passed, std::int64_t step_ns)
     out.push_back(
         {"Lines whose time lies more than a month from the lines around them are left out (" +
          number(strays_.count) + ", first in line " + number(strays_.first_line) + ")."});
-  const double usual = usual_ns();
+  const double usual = quartile_ns(2);
   if (usual == 0) return out;
   Gaps all, silences;
   double filled_ns = 0;
@@ -109,6 +112,22 @@ std::vector<Doubt> RowDoubts::finish(const Passed& passed, std::int64_t step_ns)
                        " lines within the silences may tell of heartbeats in other words.",
                    false, true});
   return out;
+}
+
+void RowDoubts::judge_guess(const Passed& passed, std::int64_t step_ns, bool has_numbers,
+                            std::vector<Doubt>& out) const {
+  constexpr std::int64_t kFewest = 10;
+  if (before_first_.all >= 2 * kFewest && before_first_.all > arrivals_ &&
+      before_first_.all * 2 > passed.all)
+    out.push_back({"The " + std::to_string(before_first_.all) + " lines before line " +
+                       std::to_string(first_line_) +
+                       " give no heartbeat. The heartbeats may stand in other lines.",
+                   true, true});
+  const double low = quartile_ns(1), high = quartile_ns(3);
+  if (!has_numbers && arrivals_ > kFewest && high > 3 * low + static_cast<double>(step_ns))
+    out.push_back({"The heartbeats come at no regular interval, but " + rough_ns(low) + " to " +
+                       rough_ns(high) + " apart. They may be none, or come from several senders.",
+                   true, true});
 }
 
 }  // namespace flatline::trace

@@ -27,6 +27,10 @@ class RowDoubts {
 
   /// `step_ns`: the resolution of the timestamps.
   [[nodiscard]] std::vector<Doubt> finish(const Passed& passed, std::int64_t step_ns) const;
+  /// Adds the doubts on lines or senders that were guessed, if the whole file does not bear them
+  /// out.
+  void judge_guess(const Passed& passed, std::int64_t step_ns, bool has_numbers,
+                   std::vector<Doubt>& out) const;
 
  private:
   /// Gaps of about one length.
@@ -34,13 +38,13 @@ class RowDoubts {
     std::int64_t count = 0, other_words = 0;
     double sum_ns = 0;
   };
-  /// The mean length of the gaps around the median, without those of 0.
-  [[nodiscard]] double usual_ns() const;
+  /// The mean length of the gaps around a quartile, without those of 0. 2 gives the median.
+  [[nodiscard]] double quartile_ns(std::int64_t which) const;
 
   std::array<Gaps, 256> gaps_{};  // a histogram with four bins for each power of two
-  std::int64_t arrivals_ = 0, last_line_ = 0;
+  std::int64_t arrivals_ = 0, first_line_ = 0, last_line_ = 0;
   double missing_ = 0;
-  Passed before_last_;
+  Passed before_first_, before_last_;
   OtherWords strays_;
 };
 

@@ -47,6 +47,28 @@ std::optional<Problem> RowSenders::heard_by_others(std::size_t sender) {
       "one at a time: grep \"" + one + "\" " + rows_.lines().path() + " > one.log");
 }
 
+std::string RowSenders::guess_shown_by(std::span<const std::string_view> row) const {
+  constexpr std::size_t kLongestShown = 150;
+  std::string text(rows_.lines().last().substr(0, rows_.lines().last().find_first_of("\r\n")));
+  // The time may stand above the line, and an object may fill many lines.
+  if (text.find(row[layout_.at.column.index]) == std::string::npos) {
+    text.clear();
+    for (const std::string_view field : row) text.append(field).append(" ");
+  }
+  text = as_utf8(trimmed(text));
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+  if (text.size() > kLongestShown) {
+    std::size_t end = kLongestShown;
+    while ((text[end] & 0xc0) == 0x80) --end;
+    text.replace(end, std::string::npos, "...");
+  }
+  const std::string sender =
+      layout_.sender ? ", here of " + as_utf8(shown(called(row[*layout_.sender]))) : "";
+  return "Lines like line " + std::to_string(rows_.line()) + " are taken for heartbeats" + sender +
+         ": \"" + text + "\"";
+}
+
 Problem RowSenders::no_target() const {
   std::string known;
   for (const auto& [name, place] : places_) known += (known.empty() ? "" : ", ") + shown(name);

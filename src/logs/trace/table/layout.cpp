@@ -5,6 +5,7 @@
 #include <set>
 
 #include "flatline/base/text.hpp"
+#include "trace/table/cells.hpp"
 #include "trace/table/table_shape.hpp"
 #include "trace/text/labels.hpp"
 
@@ -38,6 +39,7 @@ class LayoutChooser {
                                const char* other) const;
   [[nodiscard]] bool holds_sheet_dates(std::size_t column, NumberStyle style) const;
   void choose_sender();
+  [[nodiscard]] std::string doubt_on_sender() const;
   void choose_number();
   [[nodiscard]] double share_of_ones(std::size_t column, NumberStyle style) const;
   [[nodiscard]] bool tells_senders_apart(std::size_t column) const;
@@ -268,6 +270,30 @@ void LayoutChooser::choose_sender() {
         are_numbered_names(contents_[i].cells))
       out_.sender = i;
   }
+  out_.guesses_sender = out_.sender.has_value();
+  out_.sender_doubt = doubt_on_sender();
+}
+
+// A guessed name is no list of fields and no result. Without a sender, a column whose values take
+// turns may name the senders under a heading that is not known.
+std::string LayoutChooser::doubt_on_sender() const {
+  if (out_.sender) {
+    const std::vector<std::string_view>& cells = contents_[*out_.sender].cells;
+    const auto odd = std::ranges::find_if(cells, [](std::string_view cell) {
+      return says_failure(cell) || says_success(cell) ||
+             (cell.find_first_of(",;") != std::string_view::npos && !cell.ends_with('}'));
+    });
+    return odd == cells.end() ? ""
+                              : "\"" + shown(*odd) + "\" is taken for a sender, but may be none.";
+  }
+  std::size_t column = 0;
+  while (column < contents_.size() &&
+         (column == out_.at.column.index || contents_[column].is_time() ||
+          rank_of(name(column), Meaning::text) || !tells_senders_apart(column)))
+    ++column;
+  if (column == contents_.size()) return "";
+  return "All heartbeats count for one sender, but the values of \"" + rows_.name_of(column) +
+         "\" take turns. If they name senders, call that field \"sender\".";
 }
 
 void LayoutChooser::look_at_order() {

@@ -21,11 +21,11 @@ class FieldRows;
 /// Whether it is a list of packets that Wireshark has exported.
 bool is_of_wireshark(const FieldRows& rows);
 
-/// Little or nothing says that the rows are heartbeats.
+/// The rows were picked by their wording.
 struct RowGuess {
-  std::string why;           ///< Empty if it is no guess. "no line speaks of heartbeats"
-  std::string taken;         ///< Which lines are taken, for people. May be empty.
-  bool is_doubtful = false;  ///< Nothing in these lines says that all is well.
+  std::string form;   ///< "heartbeat from *"; empty if they were not.
+  std::string why;    ///< Why they may be no heartbeats: "no line speaks of heartbeats".
+  std::string doubt;  ///< Whole sentences, if the file does not bear the choice out.
 };
 
 class FieldRows {

@@ -106,6 +106,11 @@ std::optional<std::int64_t> StampReader::take_fraction(std::int64_t unit_ns,
                                                        std::int64_t& step_ns) {
   step_ns = unit_ns;
   if ((front() != '.' && front() != ',') || text_.size() < 2 || !is_digit(text_[1])) return 0;
+  // In "09:00:00,192.0.2.1" the comma ends a field.
+  const std::size_t behind = std::min(text_.find_first_not_of("0123456789", 1), text_.size());
+  if (front() == ',' && behind + 1 < text_.size() && text_[behind] == '.' &&
+      is_digit(text_[behind + 1]))
+    return 0;
   skip(1);
   std::int64_t value = 0;
   for (; is_digit(front()); skip(1)) {
