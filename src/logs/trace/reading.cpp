@@ -178,7 +178,11 @@ std::optional<Problem> ReadingPass::read_text(Opened opened, bool is_known, File
   LineReader lines = opened.lines.shared();
   PauseScan pauses(lines, is_pause_log(file.format) ? file.format : Format::pause_lines);
   scanner_->begin(file.path);
+  const bool is_plain_table = file.format == Format::table && !is_known && !out_.has_guess;
   lines.tell([&](std::string_view line) {
+    // Searching a long table for sentences takes a third of the time, and most rows have no words.
+    constexpr std::int64_t kLongTable = 100'000;
+    if (is_plain_table && lines.line() > kLongTable && line.find(' ') == line.rfind(' ')) return;
     scanner_->take(line, lines.line());
     if (pauses.take(line) && options_.lists_lines) file.pause_lines.push_back(lines.line());
   });
