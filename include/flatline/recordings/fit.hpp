@@ -20,6 +20,7 @@ struct FitRequest {
   Duration interval{};    ///< The sender's; 0: not given.
   Duration resolution{};  ///< Of a log of histograms; 0: not given.
   bool needs_identity = true;  ///< Fitted::identity takes another pass over the file.
+  std::int64_t fewest_beats = kFewestBeats;  ///< Less if other senders add their heartbeats.
 };
 
 struct Fitted {

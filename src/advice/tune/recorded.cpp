@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "recordings/left_out.hpp"
 #include "tune/set_values.hpp"
 #include "tune/steps.hpp"
 
@@ -145,11 +146,12 @@ std::string watched_by(const systems::System& system, const std::string& scenari
 
 // Clocks differ, and a ping waits a little longer than it was told: measured intervals this near
 // each other are one. Gives the plainest time within what may be meant; nothing if all are equal
-// anyway, or too far apart.
-std::optional<Duration> common_interval(const std::vector<Duration>& measured) {
-  constexpr std::int64_t kSame = 100, kMeant = 1000;  // a hundredth, a thousandth
+// anyway, or too far apart. Short records measure more roughly.
+std::optional<Duration> common_interval(const std::vector<Duration>& measured, bool are_short) {
+  constexpr std::int64_t kMeant = 1000;  // a thousandth
+  const std::int64_t same = are_short ? 20 : 100;
   const auto [shortest, longest] = std::minmax_element(measured.begin(), measured.end());
-  if (*shortest == *longest || *longest - *shortest > *longest / kSame) return std::nullopt;
+  if (*shortest == *longest || *longest - *shortest > *longest / same) return std::nullopt;
   const std::int64_t least = shortest->ns - shortest->ns / kMeant;
   const std::int64_t most = longest->ns + longest->ns / kMeant;
   std::int64_t step = 1;
@@ -163,16 +165,32 @@ Duration recorded_interval(const Fitted& fitted, const std::string& name) {
   return value_or_fail(parse_duration(value_at(document, "interval")), kInvalid);
 }
 
-// A sender that was hardly heard is taken out of `traces`, with a remark, if others are left.
+// A sender that was hardly heard is taken out of `traces`, with a remark, if others are left. If
+// none has enough heartbeats by itself, they need enough together.
 std::vector<Fitted> fits_of(std::vector<FitRequest>& traces, std::vector<std::string>& remarks) {
-  const auto is_hardly_heard = [](const FitRequest& trace) {
-    return trace.input.heard && std::ssize(trace.input.heard->arrivals) < kFewestBeats;
+  constexpr std::int64_t kFewestOfMany = 10;
+  const auto beats_of = [](const FitRequest& trace) {
+    return trace.input.heard ? trace.input.heard->arrivals.size() : kFewestBeats;
   };
+  std::int64_t most = 0, together = 0;
+  for (const FitRequest& trace : traces) {
+    most = std::max(most, beats_of(trace));
+    together += beats_of(trace) >= kFewestOfMany ? beats_of(trace) : 0;
+  }
+  if (together < kFewestBeats && traces.size() > 1)
+    fail(kInvalid, traces.front().input.path + ": the heartbeats of " +
+                       std::to_string(traces.size()) + " senders are too few; expected at least " +
+                       std::to_string(kFewestBeats) + " in all, and " +
+                       std::to_string(kFewestOfMany) + " of each");
+  const std::int64_t fewest =
+      most < kFewestBeats && traces.size() > 1 ? kFewestOfMany : kFewestBeats;
+  for (FitRequest& trace : traces) trace.fewest_beats = fewest;
+  const auto is_hardly_heard = [&](const FitRequest& trace) { return beats_of(trace) < fewest; };
   const auto few = std::count_if(traces.begin(), traces.end(), is_hardly_heard);
   if (few > 0 && few < std::ssize(traces)) {
     const auto first = std::find_if(traces.begin(), traces.end(), is_hardly_heard);
-    remarks.push_back("senders with fewer than " + std::to_string(kFewestBeats) +
-                      " heartbeats are left out: " + name_of(first->input) +
+    remarks.push_back("senders with fewer than " + std::to_string(fewest) +
+                      " heartbeats are left out of the model: " + name_of(first->input) +
                       (few > 1 ? " and " + std::to_string(few - 1) + " more" : ""));
     std::erase_if(traces, is_hardly_heard);
   }
@@ -208,7 +226,7 @@ std::vector<std::string> common_setting(const std::vector<FitRequest>& traces,
   std::vector<Duration> intervals;
   for (std::size_t i = 0; i < fits.size(); ++i)
     intervals.push_back(recorded_interval(fits[i], traces[i].input.path));
-  const auto interval = common_interval(intervals);
+  const auto interval = common_interval(intervals, traces.front().fewest_beats < kFewestBeats);
   if (!interval) return {};
   return {"/watch/push/interval=" + format_duration(*interval)};
 }
@@ -289,15 +307,6 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
     if (traces.size() <= kRemarked) {
       for (const std::string& remark : fitted.answer.remarks)
         out.origin.remarks.push_back(trace.input.path + ": " + remark);
-    } else if (trace.input.heard) {
-      // Of many senders only what was left out of their file, or mended, is told, and that once.
-      std::vector<std::string>& remarks = out.origin.remarks;
-      for (const std::string& note : trace.input.heard->facts.notes) {
-        std::string remark = trace.input.path + ": ";
-        remark += note;
-        if (std::find(remarks.begin(), remarks.end(), remark) == remarks.end())
-          remarks.push_back(std::move(remark));
-      }
     }
     const bool is_log = trace::is_pause_log(format);
     kind = kind_of(format);
@@ -311,7 +320,8 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
       // An outage of some length is silence until the next heartbeat, half an interval later.
       const Duration interval = loaded.scenario.push.interval;
       const Duration own = system ? recorded_interval(fitted, trace.input.path) : Duration{};
-      add_silences(trace.input, system ? Retold{own + interval, interval / 2 - own} : Retold{},
+      add_silences(without_crashes(trace.input),
+                   system ? Retold{own + interval, interval / 2 - own} : Retold{},
                    out.origin.silences);
     }
   }

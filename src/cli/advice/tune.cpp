@@ -3,6 +3,7 @@
 #include "flatline/tune/tune.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "cli/advice/advice_options.hpp"
 #include "cli/advice/rules_file.hpp"
@@ -13,6 +14,7 @@
 #include "cli/core/program_runs.hpp"
 #include "cli/core/shard.hpp"
 #include "cli/core/simulation.hpp"
+#include "cli/core/terminal.hpp"
 #include "cli/logs/alarm_input.hpp"
 #include "cli/logs/trace_input.hpp"
 #include "flatline/base/text.hpp"
@@ -25,6 +27,7 @@
 #include "flatline/tune/judging.hpp"
 #include "flatline/tune/preview.hpp"
 #include "flatline/tune/recorded.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::cli {
 
@@ -170,6 +173,23 @@ struct TuneInput {
   std::shared_ptr<const study::Observed> observed;
 };
 
+void warn_of_long_reading(const std::vector<study::TraceInput>& files) {
+  constexpr std::uintmax_t kMegabyte = 1'000'000, kLarge = 100 * kMegabyte, kPacked = 5;
+  std::uintmax_t bytes = 0, unpacked = 0;
+  for (const study::TraceInput& file : files) {
+    std::error_code error;
+    const std::uintmax_t size = std::filesystem::file_size(file.path, error);
+    if (error) continue;
+    bytes += size;
+    unpacked += size * (file.path.ends_with(".gz") ? kPacked : 1);
+  }
+  if (unpacked < kLarge) return;
+  print_remark(std::to_string(bytes / kMegabyte) +
+               " MB may take minutes, and each question reads them again. To ask about many "
+               "settings in one run, list them with --axis KEY=A,B,C, and keep the answer with "
+               "--out FOLDER.");
+}
+
 TuneInput input_of(const po::variables_map& values, const Command& command) {
   Texts files = texts_of(values, "input");
   const std::string system = option_or(values, "system");
@@ -204,7 +224,8 @@ TuneInput input_of(const po::variables_map& values, const Command& command) {
   study::AlarmInput alarms = alarms_of(values);
   // Who says how long a log was watched expects that it may be quiet.
   alarms.may_be_quiet = values.contains("in");
-  return {"", std::make_shared<const study::Observed>(std::move(traces), alarms)};
+  if (!values.contains("quiet")) warn_of_long_reading(traces);
+  return {"", std::make_shared<const study::Observed>(observed_files(traces, alarms))};
 }
 
 // Whether --set describes another network than the recorded one.
@@ -246,7 +267,10 @@ void take_traces(const po::variables_map& values,
     request.targets = targets_of(values);
   }
   request.origin.doubts = observed->found().doubts_on(kind);
-  request.origin.left_aside = observed->left_aside(kind);
+  request.origin.left_aside = study::sentences_on_reading(*observed, kind);
+  for (std::string& aside : observed->left_aside(kind))
+    request.origin.left_aside.push_back(std::move(aside));
+  study::add_remarks_on_reading(*observed, request.origin.remarks);
   if (said.time)
     request.origin.remarks.emplace_back(
         "--in is for logs of alarms; a recording shows itself how long it was watched");

@@ -11,6 +11,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/recordings/observed.hpp"
 #include "flatline/results/store.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::cli {
 
@@ -111,13 +112,14 @@ int fit_command(const Command& command, const Arguments& arguments) {
   if (!delivery.out.empty()) require_answer_folder(delivery);
   study::AlarmInput input;
   input.kind = kind_of(values, kFittedKinds);
-  const study::Observed observed({trace_input_of(values, path)}, input);
+  const study::Observed observed = observed_files({trace_input_of(values, path)}, input);
   const trace::Kind kind = fitted_kind(observed);
   request.input = observed.traces(kind).front();
   study::Fitted fitted = study::fit_file(request);
-  for (const auto& more :
-       {study::sentences_on(observed.found().doubts_on(kind)), observed.left_aside(kind)})
-    fitted.answer.remarks.insert(fitted.answer.remarks.end(), more.begin(), more.end());
+  std::vector<std::string>& summary = fitted.answer.page.summary;
+  for (const auto& more : {study::sentences_on(observed.found().doubts_on(kind)),
+                           study::sentences_on_reading(observed, kind), observed.left_aside(kind)})
+    summary.insert(summary.end(), more.begin(), more.end());
   if (delivery.out.empty()) delivery.out = default_folder(delivery, fitted);
   if (!takes_fit(delivery, fitted)) {
     fail(kInputOutput,

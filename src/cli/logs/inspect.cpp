@@ -35,7 +35,7 @@ int inspect_command(const Command& command, const Arguments& arguments) {
   files.reserve(paths.size());
   for (const std::string& path : paths) files.push_back(trace_input_of(values, path));
   const bool lists_lines = values.contains("lines");
-  const study::Observed observed(std::move(files), alarms_of(values), lists_lines);
+  const study::Observed observed = observed_files(files, alarms_of(values), lists_lines);
   return deliver(study::inspect(observed, lists_lines), delivery);
 }
 

@@ -1,6 +1,11 @@
 #include "cli/logs/trace_input.hpp"
 
+#include <algorithm>
+#include <array>
+
 #include "cli/core/command.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/check/check.hpp"
 #include "flatline/study/input_file.hpp"
 
 namespace flatline::cli {
@@ -10,6 +15,23 @@ namespace po = boost::program_options;
 namespace {
 
 constexpr const char* kClocks = "auto|one|two";
+
+// Fails with a pointer to check if one of the files configures a product.
+void refuse_configurations(const std::vector<study::TraceInput>& files, int code) {
+  for (const study::TraceInput& file : files) {
+    const std::vector<std::string> products = study::products_configured({file.path, file.path});
+    if (products.empty() || study::is_evidence({file.path, file.path})) continue;
+    fail(code, file.path + ": this is a configuration of " + joined(products, " or ") +
+                   ", not a log. To judge it:  flatline check " + file.path);
+  }
+}
+
+bool is_named_as_configuration(const study::TraceInput& file) {
+  constexpr std::array<std::string_view, 14> kEnds{".yml", ".yaml", ".conf", ".config",    ".cfg",
+                                                   ".cnf", ".ini",  ".xml",  ".toml",      ".hcl",
+                                                   ".tf",  ".env",  ".json", ".properties"};
+  return std::ranges::any_of(kEnds, [&](auto end) { return file.path.ends_with(end); });
+}
 
 }  // namespace
 
@@ -54,6 +76,25 @@ study::TraceInput trace_input_of(const po::variables_map& values, const std::str
   if (study::is_scenario(input.path))
     fail(kInvalid, input.path + ": this is a scenario; flatline run takes it");
   return input;
+}
+
+study::Observed observed_files(const std::vector<study::TraceInput>& files,
+                               const study::AlarmInput& input, bool lists_lines) {
+  std::optional<study::Observed> out;
+  try {
+    out.emplace(files, input, lists_lines);
+  } catch (const Failure& failure) {
+    refuse_configurations(files, failure.code);
+    const auto named = std::ranges::find_if(files, is_named_as_configuration);
+    if (named == files.end() || failure.code != kInvalid) throw;
+    fail(failure.code,
+         failure.message + "\nIf this is a configuration:  flatline check " + named->path);
+  }
+  // Any text passes for the quiet log of a product, but a configuration has no times.
+  if (out->kind() == trace::Kind::alarms && out->alarms().alarms.empty() &&
+      out->alarms().span_ns == 0)
+    refuse_configurations(files, kInvalid);
+  return *std::move(out);
 }
 
 }  // namespace flatline::cli

@@ -4,7 +4,7 @@
 #include <boost/program_options.hpp>
 #include <string>
 
-#include "flatline/recordings/trace_scan.hpp"
+#include "flatline/recordings/observed.hpp"
 
 namespace flatline::cli {
 
@@ -19,5 +19,9 @@ study::TraceInput trace_at(const boost::program_options::variables_map& values,
 /// Throws Failure(kUsage) for bad options, Failure(kInputOutput) if the file cannot be had.
 study::TraceInput trace_input_of(const boost::program_options::variables_map& values,
                                  const std::string& path);
+
+/// Reads the files. Throws Failure, which leads to `check` if one of them is a configuration.
+study::Observed observed_files(const std::vector<study::TraceInput>& files,
+                               const study::AlarmInput& input, bool lists_lines = false);
 
 }  // namespace flatline::cli

@@ -9,6 +9,7 @@
 #include "recordings/fit_page.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/fit_record.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::study {
 
@@ -22,6 +23,8 @@ std::vector<Scanned> scanned_senders(const FitRequest& request) {
   std::int64_t beats = 0;
   for (const TraceInput& sender : senders_of(request.input)) {
     out.push_back({sender, scan(sender)});
+    if (const TraceInput alive = without_crashes(sender); alive.heard != sender.heard)
+      out.back() = {alive, scan(alive)};
     expect_silences(sender, out.back().scan);
     beats += out.back().scan.arrivals;
   }
@@ -91,7 +94,7 @@ Fitted fit_trace(const FitRequest& request) {
                                          : joined_record(senders, request.interval),
                      request.options);
   const std::string every = report::exact_time(fitted.interval.seconds(), 3);
-  if (fitted.received < kFewestBeats) {
+  if (fitted.received < request.fewest_beats) {
     fail(kInvalid, request.input.path + ": " + std::to_string(fitted.received) +
                        " heartbeats are too few for a fit; expected at least " +
                        std::to_string(kFewestBeats) + ", which take " +

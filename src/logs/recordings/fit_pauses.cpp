@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "recordings/fit_charts.hpp"
 #include "recordings/fit_parts.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::study {
 namespace {
@@ -53,6 +54,17 @@ trace::PauseLog pauses_to_fit(const FitRequest& request) {
   return value_or_fail(trace::read_pauses(files, options), kInvalid);
 }
 
+// Moves the runs of a process together, so that the time between them is no gap between pauses.
+trace::PauseLog in_one_run(trace::PauseLog log) {
+  std::int64_t shift = 0;
+  auto gap = log.unwatched.begin();
+  for (trace::Pause& pause : log.pauses) {
+    for (; gap != log.unwatched.end() && gap->at_ns < pause.at_ns; ++gap) shift += gap->length_ns;
+    pause.at_ns -= shift;
+  }
+  return log;
+}
+
 std::vector<std::string> remarks_on(const trace::PauseLog& log) {
   std::vector<std::string> out{"this is " + log.format};
   const auto say = [&](const std::string& text) { out.push_back(text); };
@@ -71,8 +83,7 @@ std::vector<std::string> remarks_on(const trace::PauseLog& log) {
   if (!log.exact_times) say("the log shows only the interval in which a pause began");
   if (log.passed_over > 0)
     say(std::to_string(log.passed_over) + " lines without a pause were skipped");
-  for (const trace::Repair& repair : log.repairs) say(remark_on(repair));
-  for (const std::string& note : log.notes) say(note);
+  for (const std::string& remark : remarks_on_reading(log)) say(remark);
   return out;
 }
 
@@ -187,7 +198,7 @@ report::ChartPage page_of(const trace::PauseLog& log, const fit::PauseFit& fit,
                       " shows them, as stalls of a scenario. The log does not describe the "
                       "network: fill in its delay and loss yourself.",
                   limits_text("the log", fit.stalls.observed_s, "pauses") +
-                      " Everything else in the scenario is marked as assumed."};
+                      " Any figure beyond that is an assumption."};
   page.checks = checks_of(fit.features);
   const fit::DrawnLaw& law = fit.stalls.length;
   const LineChart tail =
@@ -232,7 +243,7 @@ std::vector<FitRequest> one_for_each_host(const std::vector<FitRequest>& request
 }
 
 Fitted fit_pause_log(const FitRequest& request) {
-  const trace::PauseLog log = pauses_to_fit(request);
+  const trace::PauseLog log = in_one_run(pauses_to_fit(request));
   const fit::PauseFit fitted = fit::fit_pauses(log, request.options.laws);
   const std::string file = name_of_fit(request).file;
   FitParts parts;

@@ -5,6 +5,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/trace/instants.hpp"
 #include "recordings/inspect_parts.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::study {
 namespace {
@@ -94,7 +95,10 @@ Answer inspect(const Observed& observed, bool lists_lines) {
   answer.rows = std::move(found.rows);
   answer.remarks = std::move(found.remarks);
   json["also"] = add_other_kinds(observed, answer);
-  if (found.left_out > 0)
+  const std::vector<std::string> reading = sentences_on_reading(observed, observed.kind());
+  answer.page.summary.insert(answer.page.summary.end(), reading.begin(), reading.end());
+  json["reading"] = reading;
+  if (found.left_out > 0 && observed.kind() != trace::Kind::heartbeats)
     answer.page.summary.push_back(std::to_string(found.left_out) +
                                   (found.left_out == 1 ? " line was" : " lines were") +
                                   " left out.");

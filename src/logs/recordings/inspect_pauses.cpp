@@ -7,6 +7,7 @@
 #include "flatline/report/units.hpp"
 #include "flatline/trace/pauses.hpp"
 #include "recordings/inspect_parts.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::study {
 namespace {
@@ -67,8 +68,7 @@ Inspected inspect_pauses(const std::vector<TraceInput>& files) {
       const std::int64_t from = log.begins_ns + *log.since_1970;
       out.from_ns = std::min(out.from_ns.value_or(from), from);
     }
-    for (const trace::Repair& repair : log.repairs) out.remarks.push_back(remark_on(repair));
-    out.remarks.insert(out.remarks.end(), log.notes.begin(), log.notes.end());
+    for (std::string& remark : remarks_on_reading(log)) out.remarks.push_back(std::move(remark));
   }
   const std::size_t hosts = table.rows.size();
   out.numbers = {{"hosts", hosts},

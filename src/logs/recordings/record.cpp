@@ -14,6 +14,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "recordings/left_out.hpp"
 #include "recordings/silences.hpp"
 
 namespace flatline::study {
@@ -200,6 +201,8 @@ struct Record::Parts {
     if (observed->kind() == trace::Kind::pauses)
       notes.emplace_back(
           "A log of pauses knows nothing of the network, which can cause false alarms too.");
+    for (std::string& sentence : sentences_on_reading(*observed, observed->kind()))
+      notes.push_back(std::move(sentence));
     if (read.heard_once() > 0)
       notes.push_back(fmt::format("Left out: {} with a single heartbeat.",
                                   so_many(read.heard_once(), "sender")));

@@ -7,6 +7,7 @@
 
 #include "detect/program.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/recordings/observed.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/results/sha256.hpp"
 #include "flatline/sim/last_heartbeat.hpp"
@@ -219,7 +220,11 @@ std::vector<std::string> Replay::remarks() const {
                   rough_duration(slowest->scan.mean_interval()));
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     if (i > 0 && parts_[i].trace == parts_[i - 1].trace) continue;
-    for (const std::string& remark : remarks_on(parts_[i].scan)) {
+    const trace::TraceFacts& facts = parts_[i].scan.facts;
+    std::vector<std::string> remarks = remarks_on(parts_[i].scan);
+    if (!facts.guess.empty()) remarks.push_back(facts.guess);
+    for (std::string& doubt : sentences_on(facts.doubts)) remarks.push_back(std::move(doubt));
+    for (const std::string& remark : remarks) {
       if (std::count(out.begin(), out.end(), remark) > 0) continue;
       out.push_back(i == 0 ? remark : trace_name(inputs_, parts_[i].trace) + ": " + remark);
     }

@@ -5,6 +5,7 @@
 
 #include "flatline/sim/shadow.hpp"
 #include "flatline/study/failure.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::study {
 namespace {
@@ -12,23 +13,6 @@ namespace {
 // A gap between heartbeats up to this length is ordinary.
 Duration ordinary_gap(Duration interval) {
   return interval + interval / 10;
-}
-
-// Without sequence numbers, silences stretch the mean gap. The median of the first gaps is then
-// nearer to the sender's interval.
-Duration interval_of(const TraceInput& sender, const TraceScan& scanned) {
-  constexpr std::size_t kGaps = 1001;
-  if (scanned.has_seq) return scanned.mean_interval();
-  std::vector<Duration> gaps;
-  ArrivalStream arrivals(sender);
-  for (LocalInstant last = scanned.first; gaps.size() < kGaps;) {
-    const auto next = value_or_fail(arrivals.next(), kInvalid);
-    if (!next) break;
-    if (next->arrival.at > last) gaps.push_back(next->arrival.at - last);
-    last = std::max(last, next->arrival.at);
-  }
-  std::sort(gaps.begin(), gaps.end());
-  return gaps.empty() ? scanned.mean_interval() : gaps[(gaps.size() - 1) / 2];
 }
 
 void sort_by_end(std::vector<Silence>& silences) {
@@ -92,6 +76,11 @@ void Silences::take_pauses(const Observed& observed) {
         all_.push_back({from, from + Duration{pause.length_ns}, nodes_.size()});
     }
     if (all_.size() > first) days_.add(all_[first].from, all_.back().to);
+    for (const trace::Pause& gap : log.unwatched) {
+      const Duration from{gap.at_ns + log.since_1970.value_or(0) - zero_.ns};
+      if (all_.size() > first && from >= all_[first].from && from < all_.back().to)
+        days_.add(from, from + Duration{gap.length_ns}, -1);
+    }
     nodes_.push_back({host.paths.front(), log.watched});
     form_ = log.format;
   }
@@ -115,12 +104,15 @@ void Silences::take_heartbeats(const Observed& observed) {
   if (senders_.empty() && !hardly_heard.empty()) throw Failure(hardly_heard.front());
   heard_once_ = std::ssize(hardly_heard);
   for (const auto& [sender, scanned] : senders_) {
-    Node node{name_of(sender), scanned.last - scanned.first, interval_of(sender, scanned)};
+    // Without sequence numbers, silences stretch the mean gap.
+    const Duration usual = usual_gap_of(sender);
+    Node node{name_of(sender), scanned.last - scanned.first,
+              scanned.has_seq ? scanned.mean_interval() : usual, longest_absence(usual)};
     days_.add(scanned.first - zero_, scanned.last - zero_);
     Duration last = scanned.first - zero_;
     for_each_arrival(sender, [&](const trace::Arrival& arrival, std::int64_t) {
       const Duration now = arrival.at - zero_;
-      if (now - last > trace::kLongestAbsence) {
+      if (now - last > node.absence) {
         // The node had crashed, or nobody was recording.
         node.watched -= now - last;
         days_.add(last, now, -1);
@@ -174,7 +166,7 @@ std::optional<Silences::Alarming> Silences::shadowed(const scenario::JudgedSetti
     Duration last = scanned.first - zero_, warm{};
     for_each_arrival(senders_[node].first, [&](const trace::Arrival& arrival, std::int64_t) {
       const Duration now = std::max(last, arrival.at - zero_);
-      const bool counts = row > 0 && shadow.is_warm(node) && now - last <= trace::kLongestAbsence;
+      const bool counts = row > 0 && shadow.is_warm(node) && now - last <= nodes_[node].absence;
       const sim::Arrival beat{zero_ + now, arrival.seq.value_or(row),
                               arrival.sent.value_or(arrival.at)};
       for (const std::size_t suspects : shadow.arrive(node, beat)) {

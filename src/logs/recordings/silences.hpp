@@ -30,6 +30,7 @@ class Silences {
     std::string name;
     Duration watched{};
     Duration interval{};  ///< Of its heartbeats; 0 in a log of pauses.
+    Duration absence{};   ///< A longer silence between its heartbeats is a crash.
   };
   /// The silences that make false alarms.
   struct Alarming {

@@ -7,6 +7,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::study {
 
@@ -350,9 +351,7 @@ std::vector<std::string> remarks_on(const TraceScan& scan) {
                                          " rows have no arrival: these heartbeats were lost") +
         (scan.facts.numbered_by_rows ? ", and rows are numbered in their order" : ""));
   }
-  for (const trace::Repair& repair : scan.facts.repairs) say(remark_on(repair));
-  if (scan.facts.other_words.count > 0) say(remark_on(scan.facts.other_words));
-  for (const std::string& note : scan.facts.notes) say(note);
+  for (const std::string& remark : remarks_on_reading(scan.facts)) say(remark);
   return out;
 }
 

@@ -5,6 +5,7 @@
 
 #include "flatline/study/failure.hpp"
 #include "flatline/trace/alarms.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::study {
 namespace {
@@ -90,7 +91,7 @@ void Scoreboard::count(std::size_t place, const sim::Arrival& beat, LocalInstant
   Sender& sender = senders_[place];
   const Duration from = sender.last - first_, to = at - first_;
   const bool is_judged = sender.arrived > 0 && shadow_.is_warm(place);
-  const bool is_crash = is_judged && to - from > trace::kLongestAbsence;
+  const bool is_crash = is_judged && to - from > longest_absence(sender.usual_gap());
   const bool is_guessed =
       is_judged && !is_crash && silence < to - from && sender.last <= guessed_from_;
   if (is_crash) {

@@ -205,6 +205,7 @@ class Watcher {
     context_.since_1970 = facts.since_1970.value_or(context_.since_1970);
     context_.notes = facts.notes;
     for (const trace::Repair& repair : facts.repairs) context_.notes.push_back(remark_on(repair));
+    if (!facts.guess.empty()) context_.notes.push_back(facts.guess);
     if (log_.stamps())
       context_.notes.emplace_back("the lines have no times, so they count when they arrive");
     context_.lines_left_out = unreadable_ + facts.other_words.count;

@@ -70,7 +70,7 @@ class Kinds(EvidenceTest):
         self.assertIn("also holds 40 pauses", " ".join(self.judged(BROKEN, *check[1:])["sentences"]))
         self.assertIn("also holds 25 alarms", self.said(*check, "--kind", "pauses"))
         self.assertIn("also holds 40 pauses", self.said("tune", "system.log", "--why"))
-        self.assertIn("also holds 25 alarms", self.succeed("fit", "system.log", **WIDE).err)
+        self.assertIn("also holds 25 alarms", self.succeed("fit", "system.log", **WIDE).out)
 
     def test_the_lines_that_were_taken(self):
         text = (self.folder / "system.log").read_text().splitlines()
