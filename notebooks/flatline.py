@@ -69,8 +69,8 @@ WORDS = {
     "detection_time_mean_s": "a crash is noticed after, on average (s)",
     "detection_time_p50_s": "half of all crashes are noticed within (s)",
     "detection_time_p99_s": "99 % of crashes are noticed within (s)",
-    "false_alarms_per_node_month": "false alarms per node and month",
-    "mistake_rate_per_hour": "false alarms per node and hour",
+    "false_alarms_per_node_month": "false alarms per node per month",
+    "mistake_rate_per_hour": "false alarms per node per hour",
     "mistakes_per_heartbeat": "false alarms per heartbeat",
 }
 # As people say them, with their number a month.

@@ -13,6 +13,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/steps.hpp"
 #include "tune/views.hpp"
 
 namespace flatline::study {
@@ -261,6 +262,9 @@ report::TextSection certainty(const Advice& advice) {
 std::vector<std::string> asked_for(const Advice& advice) {
   const RateWords rates(advice);
   std::vector<std::string> out{so_many(static_cast<std::int64_t>(advice.nodes), "watched node")};
+  const systems::System* system = advice.system();
+  if (system != nullptr && system->watched() == "leader" && system->has("nodes"))
+    out.front() = "the leader of " + value_in(*system, "nodes") + " members";
   for (const scenario::Target& target : advice.targets) {
     if (!target.state.empty() || (!target.is_rate() && target.measure != "detection_time_p99_s")) {
       out.push_back(target.text);
@@ -268,12 +272,11 @@ std::vector<std::string> asked_for(const Advice& advice) {
       out.push_back(
           fmt::format("{} limited to {} {}", rates.alarms(), rates.limit(), rates.unit()));
     } else {
-      out.push_back("99 % of crashes to be noticed within " + waiting_time(target.most));
+      out.push_back("must notice 99 % of crashes within " + waiting_time(target.most));
     }
   }
   for (const systems::Silence& silence : advice.survives)
-    out.push_back(
-        fmt::format("{} ({}) to be survived", silence.what, rounded_time(silence.length)));
+    out.push_back(fmt::format("must survive {} ({})", silence.what, rounded_time(silence.length)));
   return out;
 }
 

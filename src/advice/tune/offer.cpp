@@ -71,7 +71,7 @@ std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const Tr
   TrialOptions options = given;
   options.precision = kOverview;
   const Space space = space_to_offer(request, longest);
-  if (request.on_look) request.on_look("trying everything that could be set");
+  if (request.on_look) request.on_look("comparing settings");
   const auto figures = try_out(space.sites, space.lines, kMonths * kMonth, 0, options);
   std::vector<Offered> all;
   for (std::size_t l = 0; l < space.lines.size(); ++l) {

@@ -35,9 +35,10 @@ int validate_command(const Command& command, const Arguments& arguments) {
   if (!values.contains("quiet")) {
     print_remarks(loaded);
     print_status(path + " is valid: " + std::to_string(plan.worlds.size()) +
-                 (plan.worlds.size() == 1 ? " world, " : " worlds, ") + std::to_string(plan.cells) +
-                 (plan.cells == 1 ? " cell, " : " cells, ") + std::to_string(plan.rows) +
-                 (plan.rows == 1 ? " row" : " rows"));
+                 (plan.worlds.size() == 1 ? " simulation, " : " simulations, ") +
+                 std::to_string(plan.cells) +
+                 (plan.cells == 1 ? " combination, " : " combinations, ") +
+                 std::to_string(plan.rows) + (plan.rows == 1 ? " row" : " rows"));
   }
   return kOk;
 }

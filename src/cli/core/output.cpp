@@ -196,7 +196,7 @@ void ProgressMeter::operator()(const sweep::Progress& progress) {
     done_at_begin_ = progress.done;
     if (progress.resumed && !quiet_) {
       print_remark("resuming: " + std::to_string(progress.worlds_done) + " of " +
-                   std::to_string(progress.worlds) + " worlds are done");
+                   std::to_string(progress.worlds) + " simulations are done");
     }
   }
   if (quiet_) note_activity("the simulation is done", progress.done);  // another command may run it
@@ -207,7 +207,7 @@ void ProgressMeter::operator()(const sweep::Progress& progress) {
   std::string text = std::to_string(static_cast<int>(progress.done * 100)) + " %";
   if (progress.worlds > 1 && !is_step_) {
     text += ", " + std::to_string(progress.worlds_done) + " of " + std::to_string(progress.worlds) +
-            " worlds";
+            " simulations";
   }
   if (!left.empty()) text += ", " + left + (is_step_ ? " of this step" : "");
   line_.show((line_.is_on_terminal() ? bar_of(progress.done) : "") + text);

@@ -28,7 +28,8 @@ std::string text_of(const std::string& folder, const results::Unfinished& run) {
   if (run.alone.state == results::State::at_work)
     return folder + ": " + run.alone.who + " is running here; wait until it has finished";
   return folder + ": interrupted, " + std::to_string(run.worlds_done()) + " of " +
-         std::to_string(run.begun.worlds) + " worlds are done; continue with: " + run.begun.command;
+         std::to_string(run.begun.worlds) +
+         " simulations are done; continue with: " + run.begun.command;
 }
 
 std::string folder_of(const po::variables_map& values, const Command& command) {

@@ -79,7 +79,8 @@ void add_options(po::options_description& options, bool sweep) {
     options.add_options()("axis", takes_many("KEY=VALUES"),
                           "try every value: timeout=3s,5s,10s, timeout=1s:10s:500ms (steps) or "
                           "timeout=log:1s:1m:64 (points); repeatable")(
-        "dry-run", "list worlds, cells and the cost, which a short trial measures; save nothing");
+        "dry-run",
+        "list the simulations and their cost, which a short trial measures; save nothing");
   }
   add_down_to_option(options);
   add_targets(options);
@@ -127,7 +128,7 @@ void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::En
   std::size_t index = 0;
   for (const sweep::WorldOutline& outline : plan.worlds) {
     const sweep::World world = plan.world(index);
-    std::cout << "world " << index++ << ":";
+    std::cout << "simulation " << index++ << ":";
     for (std::size_t i = 0; i < world.values.size(); ++i) {
       // The waits of pings share a world.
       const auto differs = [&](const sweep::Cell& cell) {
@@ -136,14 +137,15 @@ void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::En
       if (std::ranges::none_of(world.cells, differs))
         print_as("table", " " + plan.world_axes[i] + "=" + world.values[i]);
     }
-    std::cout << " cells " << outline.first_cell << ".." << outline.first_cell + outline.cells - 1
-              << ", warm-up " << format_duration(world.warm_up) << ", "
+    std::cout << " combinations " << outline.first_cell << ".."
+              << outline.first_cell + outline.cells - 1 << ", warm-up "
+              << format_duration(world.warm_up) << ", "
               << report::readable_count(outline.heartbeats) << " heartbeats\n";
   }
   const double heartbeats = sweep::planned_heartbeats(plan);
   const double seconds = estimated_seconds(plan, engine);
-  std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " world, " : " worlds, ")
-            << plan.cells << (plan.cells == 1 ? " cell, " : " cells, ")
+  std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " simulation, " : " simulations, ")
+            << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
             << report::readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
             << "\nengine: " << name_of(engine) << "\n";
   if (const scenario::NodeSample* sample = plan.base.node_sample.get()) {
@@ -338,7 +340,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
   const sweep::Executed& done = executed.value();
   if (done.outcome == sweep::Outcome::interrupted) {
     fail(kInterrupted, "interrupted; " + std::to_string(done.worlds_done) + " of " +
-                           std::to_string(done.worlds) + " worlds are done and saved in " +
+                           std::to_string(done.worlds) + " simulations are done and saved in " +
                            folder.path() + ", the same command continues from there");
   }
   if (request.shard) return report_shard(request, folder.path(), "is done");

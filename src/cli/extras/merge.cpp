@@ -49,8 +49,8 @@ Planned planned_in(const std::string& path, const std::vector<LoadedPlugin>& plu
 
 // What is missing, and what to do about it.
 std::string incomplete(const std::string& folder, std::size_t missing, std::size_t worlds) {
-  const std::string done = std::to_string(worlds - missing) + " of " + std::to_string(worlds) +
-                           " simulated worlds are done";
+  const std::string done =
+      std::to_string(worlds - missing) + " of " + std::to_string(worlds) + " simulations are done";
   // Without shards, the process that is at work there is this one.
   const std::string so_far =
       results::shards_of(folder) == 0
@@ -84,7 +84,7 @@ void combine(const sweep::Plan& plan, const results::ResultsFolder& folder,
 
 int merge_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
-  options.add_options()("partial", "make tables of the finished worlds; the rest can follow");
+  options.add_options()("partial", "make tables of the finished simulations; the rest can follow");
   add_detection_option(options);
   add_plugin_option(options);
   add_view_options(options);

@@ -46,11 +46,11 @@ constexpr std::array kMeasures{
     MeasureInfo{
         "false_alarms_per_node_month", false,
         "false alarms in 30 days; for how often a healthy node is suspected, see the state first",
-        "false alarms per node and month", "1/month", "720 h x M / W"},
+        "false alarms per node per month", "1/month", "720 h x M / W"},
     MeasureInfo{"false_alarms_per_cluster_week", false,
                 "false alarms in the whole cluster in 7 days of simulated time: over all pairs; of "
                 "the states first, majority and all, over all watched nodes",
-                "false alarms per cluster and week", "1/week",
+                "false alarms per cluster per week", "1/week",
                 "168 h x M / W x pairs (or nodes) watched at a time, on average"},
     MeasureInfo{"mistakes_per_heartbeat", false, "false alarms per heartbeat sent, over all pairs",
                 "false alarms per heartbeat", "1", "M / heartbeats"},
@@ -106,7 +106,7 @@ constexpr std::array kMeasures{
                 "sum of the times from its beginning to lasting suspicion / gray_detected"},
     MeasureInfo{"suspicions_per_member_hour", false,
                 "probes of a live member that got no answer at all; only swim and memberlist",
-                "probes that failed without cause, per member and hour", "1/h",
+                "probes that failed without cause, per member per hour", "1/h",
                 "probes of a live member that got no answer at all / hours that members were up"},
     MeasureInfo{"more_than_one_term_ratio", false,
                 "share of crashed leaders whose place was not taken in the next term",

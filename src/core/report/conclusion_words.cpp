@@ -285,7 +285,7 @@ class ConclusionWriter {
     if (!has_rule()) return;
     const std::string how = " Set your own targets with --within and --at-most.";
     std::string text =
-        "Among the settings that surely make at most one false alarm a node and month, this is " +
+        "Among the settings that surely make at most one false alarm per node per month, this is " +
         fastest + "." + simpler + how;
     if (choice_.ground == Ground::seems_quiet)
       text = std::string(c_.input.source.replayed ? "The trace" : "The run") +
@@ -293,7 +293,8 @@ class ConclusionWriter {
              "month." +
              (tie.empty() ? "" : " This one is " + tie + ".");
     if (choice_.ground == Ground::quietest)
-      text = "No setting stayed below one false alarm a node and month. Among " + of_quietest + how;
+      text =
+          "No setting stayed below one false alarm per node per month. Among " + of_quietest + how;
     if (choice_.ground == Ground::too_noisy)
       text = "Try longer timeouts. flatline explain causes shows which trouble to cure.";
     out_.grounds.insert(out_.grounds.begin(), {Priority::important, text});

@@ -69,7 +69,7 @@ Chart margins_chart(const Conclusion& conclusion) {
       "How much worse each trouble may be",
       "Each bar makes one trouble worse and leaves the others as they are. Within the bar, " +
           setting_name(conclusion.grid, *conclusion.choice.best) +
-          (conclusion.asked.limits.empty() ? " surely errs at most once a node and month."
+          (conclusion.asked.limits.empty() ? " surely errs at most once per node per month."
                                            : " surely meets the targets.") +
           " Several troubles that are worse at once leave less room.",
       {}};

@@ -36,10 +36,10 @@ std::string paragraphs(const std::vector<Remark>& remarks, const std::string& cs
 std::string report_header(const Source& source, const ConclusionWords& words,
                           const std::string& title) {
   std::string facts;
-  for (const std::string& fact : words.facts) facts += " &middot; " + escaped(fact);
+  for (const std::string& fact : words.facts) facts += " &middot; " + prose_html(fact);
   std::string faults;
   for (const std::string& fault : source.faults)
-    faults += (faults.empty() ? " &middot; " : ", ") + escaped(fault);
+    faults += (faults.empty() ? " &middot; " : ", ") + prose_html(fault);
   std::string out = "<header class=\"report\"><p class=\"facts\"><span class=\"kind\">" +
                     escaped(title) + "</span>" + facts + faults + "</p>\n" +
                     element("h1", words.headline);
@@ -49,7 +49,7 @@ std::string report_header(const Source& source, const ConclusionWords& words,
   }
   out += paragraphs(words.grounds, "grounds", false);
   for (const Remark& doubt : words.doubts) {
-    out += "<p class=\"grounds closing\">" + escaped(doubt.text) +
+    out += "<p class=\"grounds closing\">" + prose_html(doubt.text) +
            (doubt.command.empty() ? "" : " " + element("code", doubt.command)) + "</p>\n";
   }
   std::string warning;

@@ -25,7 +25,7 @@ std::string lead(const std::vector<std::string>& summary, std::size_t heading) {
   std::string out;
   for (std::size_t i = 0; i < (end > heading ? end : summary.size()); ++i) {
     const std::string css = i + 1 == static_cast<std::size_t>(answer) ? "lead answer" : "lead";
-    if (i != heading) out += "<p class=\"" + css + "\">" + escaped(summary[i]) + "</p>\n";
+    if (i != heading) out += "<p class=\"" + css + "\">" + prose_html(summary[i]) + "</p>\n";
   }
   return out;
 }
@@ -41,7 +41,7 @@ bool is_answer(const ChartPage& page) {
 std::string facts_html(const ChartPage& page) {
   std::string facts;
   for (const std::string& fact : page.facts)
-    facts += (facts.empty() ? "" : " &middot; ") + escaped(fact);
+    facts += (facts.empty() ? "" : " &middot; ") + prose_html(fact);
   return facts.empty() ? "" : "<p class=\"facts\">" + facts + "</p>\n";
 }
 
@@ -56,7 +56,7 @@ std::string answer_lead(const ChartPage& page) {
   std::string out = element("h1", first.substr(0, end == std::string::npos ? end : end + 1));
   first.erase(0, end == std::string::npos ? end : end + 2);
   for (const std::string& sentence : summary) {
-    if (!sentence.empty()) out += "<p class=\"lead\">" + escaped(sentence) + "</p>\n";
+    if (!sentence.empty()) out += "<p class=\"lead\">" + prose_html(sentence) + "</p>\n";
   }
   return out;
 }

@@ -1,6 +1,7 @@
 #include "page_parts.hpp"
 
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 
 #include "columns.hpp"
@@ -116,9 +117,24 @@ std::string page_head(const ChartPage& page) {
 
 }  // namespace
 
+std::string prose_html(std::string_view text) {
+  constexpr std::array<std::string_view, 9> kUnits{"%", "ns",  "us", "µs", "ms",
+                                                   "s", "min", "h",  "d"};
+  constexpr std::string_view kNoBreakSpace = "\xc2\xa0";
+  std::string out = with_whole_options(escaped(text));
+  for (std::size_t at = out.find(' ', 1); at != std::string::npos; at = out.find(' ', at + 1)) {
+    const std::string_view rest = std::string_view(out).substr(at + 1);
+    const std::string_view word = rest.substr(0, rest.find_first_of(" .,;:)"));
+    if (out[at - 1] >= '0' && out[at - 1] <= '9' && std::ranges::count(kUnits, word) > 0)
+      out.replace(at, 1, kNoBreakSpace);
+  }
+  return out;
+}
+
 std::string element(std::string_view name, std::string_view text) {
   const std::string tag(name);
-  return "<" + tag + ">" + with_whole_options(escaped(text)) + "</" + tag + ">\n";
+  const std::string html = name == "code" ? with_whole_options(escaped(text)) : prose_html(text);
+  return "<" + tag + ">" + html + "</" + tag + ">\n";
 }
 
 std::pair<std::string, std::string> words_and_command(const std::string& sentence) {
@@ -131,7 +147,7 @@ std::string closing_html(const std::vector<std::string>& sentences) {
   std::string out;
   for (const std::string& sentence : sentences) {
     const auto [words, command] = words_and_command(sentence);
-    out += "<p class=\"closing\">" + with_whole_options(escaped(words)) +
+    out += "<p class=\"closing\">" + prose_html(words) +
            (command.empty() ? "" : " <code>" + with_whole_options(escaped(command)) + "</code>") +
            "</p>\n";
   }

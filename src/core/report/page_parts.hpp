@@ -12,6 +12,8 @@ namespace flatline::report {
 
 /// <name>text</name> on a line of its own.
 std::string element(std::string_view name, std::string_view text);
+/// Escapes a text, and keeps each number on the line of its unit.
+std::string prose_html(std::string_view text);
 
 /// A sentence of ChartPage::closing, split at its two blanks. Either part may be empty.
 std::pair<std::string, std::string> words_and_command(const std::string& sentence);

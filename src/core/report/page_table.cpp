@@ -48,7 +48,7 @@ std::vector<RowColumn> columns_of(const Report& report,
        [](const Row& row, std::size_t) { return readable_time(row.of(Measure::detection_mean)); },
        false},
       {"99 % within", time(Measure::detection_p99), false},
-      {has_pairs ? "false alarms a month" : "false alarms per node and month",
+      {has_pairs ? "false alarms a month" : "false alarms per node per month",
        [](const Row& row, std::size_t) { return rate_text(row, row.monthly()); }, false},
       {"counted for",
        [=](const Row& row, std::size_t) {

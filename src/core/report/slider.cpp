@@ -39,7 +39,7 @@ Slider as_drawn(Slider slider) {
 }
 
 std::string rate_name(const Slider& slider) {
-  return slider.rate_name.empty() ? "false alarms per node and month" : slider.rate_name;
+  return slider.rate_name.empty() ? "false alarms per node per month" : slider.rate_name;
 }
 
 double drawn_rate(const Stop& stop) {

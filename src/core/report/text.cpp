@@ -82,7 +82,7 @@ std::vector<Column> columns_of(const Rows& rows, const Shape& shape) {
   add("crash noticed\nafter [95 %]", true,
       [](const Row& row) { return readable_time(row.of(Measure::detection_mean)); });
   add_time("99 %\nwithin", Measure::detection_p99);
-  add(shape.situation.worded("false alarms per\nnode and month"), true,
+  add(shape.situation.worded("false alarms per\nnode per month"), true,
       [](const Row& row) { return rate_text(row, row.monthly()); });
   if (shape.has_cluster) add("per week,\ncluster", true, weekly_text);
   if (!shape.situation.disconnects) add_time("one\nlasts", Measure::mistake_duration);

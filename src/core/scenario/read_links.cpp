@@ -105,7 +105,7 @@ class LinkReader {
     const auto check = [&](const char* key, const std::optional<random::Distribution>& stalls) {
       if (!stalls) return;
       if (stalls->family != random::Family::empirical || stalls->plus.ns != 0) {
-        context_.refuse(spot.find(key), "stalls of a record are no law",
+        context_.refuse(spot.find(key), "stalls of a record are no distribution",
                         "{\"empirical\": FILE}, with a value for each of the recorded ones");
         return;
       }

@@ -62,10 +62,10 @@ class Proof {
   }
 
   [[nodiscard]] Wish wish() const {
-    if (!request_.at_most) return {"one per node and month", 1 / kMonth};
+    if (!request_.at_most) return {"one per node per month", 1 / kMonth};
     const scenario::Target& target = *request_.at_most;
     const std::string count = report::plain_number(target.most);
-    if (!target.of_cluster()) return {count + " per node and month", target.most / kMonth};
+    if (!target.of_cluster()) return {count + " per node per month", target.most / kMonth};
     return {count + " a week on " + nodes_said(request_.watched.nodes),
             target.most / kWeek / request_.watched.nodes};
   }

@@ -41,7 +41,7 @@ report::PageTable table_of(const Comparison& comparison) {
   report::PageTable table;
   table.columns = {"detector",    "",
                    "state",       "crash noticed after",
-                   "99 % within", "false alarms per node and month",
+                   "99 % within", "false alarms per node per month",
                    "B to A"};
   for (const SettingPair& pair : comparison.pairs) {
     add_lines(table, pair, pair.judged);

@@ -127,7 +127,7 @@ results::Manifest manifest_of(const std::string& folder) {
   if (const auto begun = results::unfinished(folder)) {
     fail(kInvalid, folder + ": only " + std::to_string(begun->worlds_done()) + " of " +
                        std::to_string(begun->begun.worlds) +
-                       " worlds are done; expected finished results, and \"" +
+                       " simulations are done; expected finished results, and \"" +
                        begun->begun.command + "\" goes on with them");
   }
   return value_or_fail(results::read_manifest(folder), kInputOutput);

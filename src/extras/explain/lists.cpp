@@ -65,7 +65,7 @@ Answer distributions() {
        {R"({"empirical": "trace.csv"})", "recorded values, drawn with equal weight"},
        {R"({"mixture": [{"weight": 0.99, "of": "1ms"}, {"weight": 0.01, "of": "1s"}]})",
         "one of several"}},
-      R"(Every law but a bare duration takes "plus": {"exponential": {"mean": "20ms"}, "plus": "5ms"})");
+      R"(Every distribution but a bare duration takes "plus": {"exponential": {"mean": "20ms"}, "plus": "5ms"})");
 }
 
 Answer protocols() {

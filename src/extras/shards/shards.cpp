@@ -69,7 +69,7 @@ report::ChartPage page_of(const std::string& folder, const Unfinished& run, doub
   std::vector<std::string>& out = page.summary;
   if (run.shards.empty()) {
     out.push_back(
-        folder + ": " + report::plural(run.worlds_done(), "world") + " of " +
+        folder + ": " + report::plural(run.worlds_done(), "simulation") + " of " +
         report::readable_count(static_cast<double>(run.begun.worlds)) + " are done" +
         (run.alone.state == State::at_work ? "; " + run.alone.who + " is at work." : "."));
     if (const std::string left = time_left(run, seconds_so_far); !left.empty()) out.push_back(left);
@@ -103,7 +103,7 @@ Answer finished(const std::string& folder) {
   const results::Manifest manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
   Answer answer;
   answer.page.summary.push_back(folder + ": finished, " + report::plural(manifest.rows, "row") +
-                                " of " + report::plural(manifest.worlds, "world") + ".");
+                                " of " + report::plural(manifest.worlds, "simulation") + ".");
   answer.rows.columns = {"shard", "state", "worlds_done", "who"};
   answer.rows.rows.push_back(
       {{}, std::string("done"), static_cast<std::int64_t>(manifest.worlds), {}});

@@ -53,7 +53,7 @@ void check_lengths(PauseFit& out) {
   if (stalls.length.families.empty()) {
     out.features.push_back(
         {"pauses: lengths", true, std::nullopt,
-         std::to_string(stalls.seen) + " are too few for a law, the recorded lengths are drawn"});
+         std::to_string(stalls.seen) + " are too few to fit, so the recorded lengths are used"});
     return;
   }
   out.features.push_back(law_feature("pauses: lengths", stalls.length, "pauses"));

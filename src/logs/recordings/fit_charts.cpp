@@ -171,7 +171,7 @@ report::PageTable families_table(const std::string& heading,
       "BIC: Schwarz's criterion: by how much a distribution is worse than the best one; less is "
       "better. D: largest difference of the shares. Tail: the factor by which the quantiles of a "
       "distribution are wrong, up to the tenth slowest.";
-  table.columns = {"law", "BIC", "p", "D", "tail off by"};
+  table.columns = {"distribution", "BIC", "p", "D", "tail off by"};
   for (const fit::LawFit& law : families) {
     table.rows.push_back(
         {std::string(random::name_of(law.law.family)),
@@ -189,7 +189,10 @@ std::vector<report::Check> checks_of(const std::vector<fit::Feature>& features) 
     const auto verdict = !feature.p_value && feature.holds ? report::Verdict::neutral
                          : feature.holds                   ? report::Verdict::good
                                                            : report::Verdict::bad;
-    out.push_back({verdict, feature.name, feature.found});
+    // Scripts know a feature by its name in fit.json, so only people get the plainer word.
+    std::string name = feature.name;
+    if (name.ends_with(" a law")) name.replace(name.rfind(' ') + 1, name.size(), "distribution");
+    out.push_back({verdict, std::move(name), feature.found});
   }
   return out;
 }

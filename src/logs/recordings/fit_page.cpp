@@ -113,7 +113,7 @@ report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file) {
   if (fit.loss) page.facts.push_back(report::readable_odds(fit.loss->probability.value) + " lost");
   if (fit.duplicates > 0) page.facts.push_back(std::to_string(fit.duplicates) + " twice");
   page.summary = {summary(fit), limits_text("heartbeats", fit.observed_s, "silences") +
-                                    " Everything else in the scenario is marked as assumed."};
+                                    " Any figure beyond that is an assumption."};
   page.checks = checks_of(fit.features);
   if (!fit.delays.empty()) {
     const LineChart tails = tail_chart(

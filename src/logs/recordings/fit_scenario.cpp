@@ -142,7 +142,7 @@ class Writer {
     add("  // " +
         limits_text(pauses ? "the log" : "heartbeats", fit_.observed_s,
                     pauses ? "pauses" : "silences") +
-        " Everything else that is simulated is marked as assumed.");
+        " Any figure beyond that is an assumption.");
     const auto time = [](double length_s) {
       return quoted(
           to_few_digits({std::max<std::int64_t>(1, std::llround(length_s * 1e9))}, 10'000));

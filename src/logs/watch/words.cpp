@@ -58,7 +58,7 @@ std::string outlook_of(const WatchSummary& summary, const WatchSummary::Row& row
 
 report::PageTable table_of(const Scoreboard& board, const WatchSummary& summary) {
   report::PageTable table;
-  table.columns = {"setting", "waits", "false alarms", "per sender and month"};
+  table.columns = {"setting", "waits", "false alarms", "per sender per month"};
   if (!board.targets().empty()) table.columns.emplace_back("can promise");
   for (std::size_t i = 0; i < summary.rows.size(); ++i) {
     const WatchSummary::Row& row = summary.rows[i];

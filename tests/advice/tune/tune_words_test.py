@@ -81,11 +81,17 @@ class Told(ProgramTest):
         self.assertRegex(told, r"You count [\d,]+ times fewer false alarms than the recording makes, so yours may have "
                                r"other causes")
 
+    def test_a_page_keeps_units_with_their_numbers_and_names_the_members(self):
+        self.succeed("tune", "etcd", "--survives", "vm-snapshot", "--set", "nodes=5", "--html", "page.html", "--quiet")
+        page = (self.folder / "page.html").read_text()
+        self.assertRegex(page, "<h1>.*\\d\u00a0s\\)")
+        self.assertIn("the leader of 5 members &middot; must survive a snapshot of the machine (4\u00a0s)", page)
+
     def test_a_page_on_values_answers_as_others_do(self):
         done = self.succeed("tune", "kubernetes", "--axis", f"{GRACE}=40s,60s", "--html", "page.html", "--quiet")
         self.assertTrue(done.out.startswith(f"Of these values, {GRACE} 60 s is the quickest"), done)
         page = (self.folder / "page.html").read_text()
-        for part in (f"--{GRACE}=60s", "60 s is the quickest", "<svg",
+        for part in (f"--{GRACE}=60s", "60\u00a0s is the quickest", "<svg",
                      "From the crash on", "How sure is this?"):
             self.assertTrue(part in page, part)
         self.assertIn(f"--{GRACE}=60s", done.out)

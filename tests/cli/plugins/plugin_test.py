@@ -200,7 +200,7 @@ class Stopped(PluginTest):
         self.assertFalse((self.folder / "r/cells.csv").exists())
         again = self.flatline(*sweep)
         self.assertEqual(again.code, 1, again)
-        self.assertIn("resuming: 1 of 2 worlds are done", again.err)
+        self.assertIn("resuming: 1 of 2 simulations are done", again.err)
         self.assertIn("NaN", again.err)
 
     def test_one_wrong_setting_of_an_axis_ends_the_sweep(self):

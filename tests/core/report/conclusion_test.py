@@ -22,7 +22,7 @@ class Concluding(ProgramTest):
         self.assertLessEqual(len(lines), 20, text)
         self.assertLessEqual(max(map(len, lines)), 80, text)
         page = (self.folder / folder / "report.html").read_text(encoding="utf-8")
-        self.assertTrue(words(text).startswith(re.search("<h1>(.*)</h1>", page)[1] + "."), text)
+        self.assertTrue(words(text).startswith(words(re.search("<h1>(.*)</h1>", page)[1]) + "."), text)
         return words(text)
 
 

@@ -22,7 +22,7 @@ TEST_CASE("the page of a replay speaks of a trace") {
   manifest.duration = "24m47.469711894s";
   const std::string html = sample::report(sample::cells_csv(), manifest).at("report.html");
   for (const std::string part :
-       {"24.8 min replayed", "The trace, beat by beat", "version, trace and settings give"}) {
+       {"24.8\u00a0min replayed", "The trace, beat by beat", "version, trace and settings give"}) {
     INFO(part);
     CHECK(holds(html, part));
   }
@@ -36,7 +36,7 @@ TEST_CASE("the page has its parts in order") {
   const std::string html = sample::report().at("report.html");
   std::size_t last = html.find("</style>");
   for (const std::string part :
-       {">sample<", "<h1>Send every 500 ms, and use 3x with a timeout of 5 s</h1>",
+       {">sample<", "<h1>Send every 500\u00a0ms, and use 3x with a timeout of 5\u00a0s</h1>",
         "id=\"latency_mistakes\"", "id=\"limits\"", "id=\"heat_map\"", "id=\"timeline\"", "to see",
         "a page", "id=\"detection_time\"", "All rows", "How to reproduce this",
         "flatline sweep sample.json --seed 7", "  scenario.json", "The scenario, as run"}) {

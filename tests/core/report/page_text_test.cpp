@@ -45,7 +45,7 @@ TEST_CASE("a page as plain text has its sentences first, and no line wider than 
 
 TEST_CASE("a table fits every width and keeps every word") {
   ChartPage wide = page();
-  wide.tables[0].columns = {"setting", "false alarms per node and month", "noticed within",
+  wide.tables[0].columns = {"setting", "false alarms per node per month", "noticed within",
                             "what happens"};
   const std::string meaning = wide.tables[0].rows[0][2];
   wide.tables[0].rows = {

@@ -69,7 +69,7 @@ class Connections(ProgramTest):
         scenario = pings(link=link, faults=[{"stall": {"nodes": "worker", "mean_time_between": "5m", "length": "3s"}}])
         axes = ["--axis", "interval=2s,5s", "--axis", "timeout=1s,3s,8s"]
         together = self.rows(scenario, *axes)
-        self.assertIn("2 worlds, 6 cells", self.succeed("sweep", "s.json", "--dry-run", *axes).out)
+        self.assertIn("2 simulations, 6 combinations", self.succeed("sweep", "s.json", "--dry-run", *axes).out)
         self.assertEqual([(row["interval_s"], row["timeout_s"], row["pull.timeout_s"]) for row in together],
                          [(interval, wait, wait) for interval in (2, 5) for wait in (1, 3, 8)])
         for row in together:
@@ -93,8 +93,8 @@ class Connections(ProgramTest):
             self.write("s.json", {**pings(link={"delay": "10ms"}), "links": list(links)})
             return self.succeed("sweep", "s.json", "--dry-run", "--axis", "timeout=1s,3s").out
         rule = {"from": "worker", "to": "monitor", "transport": "tcp"}
-        self.assertIn("2 worlds, 2 cells", worlds(rule))
-        self.assertIn("1 world, 2 cells", worlds({**rule, "both_ways": True}))
+        self.assertIn("2 simulations, 2 combinations", worlds(rule))
+        self.assertIn("1 simulation, 2 combinations", worlds({**rule, "both_ways": True}))
 
     def test_a_crashed_host_sends_nothing_again(self):
         row, = self.rows(small(link={"delay": "20ms", "loss": 0.3, "transport": "tcp"},

@@ -47,10 +47,10 @@ class Resume(ProgramTest):
         kept = self.parts()
         self.assertGreaterEqual(len(kept), ENOUGH_PARTS - damaged)
         self.assertFalse((self.folder / "out/manifest.json").exists())
-        self.refuse(4, ["report", "out"], f"out: interrupted, {len(kept)} of 8 worlds are done",
+        self.refuse(4, ["report", "out"], f"out: interrupted, {len(kept)} of 8 simulations are done",
                     "continue with: flatline sweep s.json --out out --jobs 2")
         done = self.succeed("sweep", "s.json", "--out", "out", "--jobs", "1")
-        self.assertRegex(done.err, r"resuming: \d of 8 worlds are done")
+        self.assertRegex(done.err, r"resuming: \d of 8 simulations are done")
         self.assertFalse((self.folder / "out/.flatline-parts").exists())
         whole = self.succeed("sweep", "s.json", "--out", "whole", "--jobs", "2")
         self.assertEqual(done.out, whole.out)
@@ -62,7 +62,7 @@ class Resume(ProgramTest):
     def test_an_interrupted_sweep_ends_with_130_and_goes_on(self):
         code, out, err = self.stop_with(signal.SIGINT)
         self.assertEqual((code, out), (130, ""))
-        self.assertRegex(err, r"interrupted; [2-7] of 8 worlds are done and saved in out, the same command continues")
+        self.assertRegex(err, r"interrupted; [2-7] of 8 simulations are done and saved in out, the same command continues")
         self.assertIn("out", err)
         # Another plan must not touch what is kept, finished or not.
         parts = self.parts()

@@ -67,7 +67,7 @@ class Axes(ProgramTest):
         self.check_refused({**axes, "where": "order == fivo"}, "fifo")
         self.check_refused({**axes, "where": "order < fifo"}, "no order")
         self.write("s.json", small(sweep={**axes, "where": "order == fifo and timeout > 1s"}))
-        self.assertIn("2 cells", self.succeed("sweep", "s.json", "--dry-run").out)
+        self.assertIn("2 combinations", self.succeed("sweep", "s.json", "--dry-run").out)
 
 
 class ShortNames(ProgramTest):
@@ -75,13 +75,13 @@ class ShortNames(ProgramTest):
         both = [{"fixed_timeout": {"timeout": "2s"}}, {"health_check": {}}]
         places = ("/watch/push/interval", "/detectors/1/health_check/interval")
         self.write("s.json", small())
-        self.assertIn("2 worlds", self.succeed("sweep", "s.json", "--axis", "interval=1s,5s", "--dry-run").out)
+        self.assertIn("2 simulations", self.succeed("sweep", "s.json", "--axis", "interval=1s,5s", "--dry-run").out)
         self.write("s.json", small(detectors=both))
         self.refuse(3, ["sweep", "s.json", "--axis", "interval=1s,5s"], *places)
         self.refuse(2, ["run", "s.json", "--set", "interval=5s"], *places)
         full = self.succeed("sweep", "s.json", "--axis", "/watch/push/interval=1s,5s", "--dry-run")
-        self.assertIn("2 worlds", full.out)
-        self.assertIn("1 world,", self.succeed("sweep", "s.json", "--axis", "health_check.interval=1s,5s",
+        self.assertIn("2 simulations", full.out)
+        self.assertIn("1 simulation,", self.succeed("sweep", "s.json", "--axis", "health_check.interval=1s,5s",
                                                "--dry-run").out)
 
     def test_the_same_key_of_different_faults_needs_its_full_name(self):
@@ -159,7 +159,7 @@ class OneFolder(ProgramTest):
                          [".flatline-begun", ".flatline-parts", "plan.json", "scenario.json"])
         kept = parts.read_bytes().count(b"\npart ")
         again = self.succeed("sweep", "s.json", "--out", "out")
-        self.assertRegex(again.err, rf"resuming: ({kept}|{kept + 1}) of 900 worlds are done")
+        self.assertRegex(again.err, rf"resuming: ({kept}|{kept + 1}) of 900 simulations are done")
         self.assertEqual(names_in(self.folder / "out"), FINISHED)
 
 

@@ -55,7 +55,7 @@ class Slurm(unittest.TestCase):
                       "--out", out, env=self.slurm.environment)
         self.slurm.wait_for(lambda: self.running_on(node), 30, f"a task runs on {node}")
         task = self.running_on(node)
-        self.slurm.wait_for(lambda: self.worlds_done(out, task) > 0, 30, "the first of its worlds are done")
+        self.slurm.wait_for(lambda: self.worlds_done(out, task) > 0, 30, "the first of its simulations are done")
         self.assertEqual(self.running_on(node), task, "it was done before it could be disturbed")
         return task
 

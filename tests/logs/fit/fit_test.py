@@ -5,7 +5,7 @@ import json
 import random
 import re
 
-from program import ProgramTest, main, small
+from program import ProgramTest, flowing, main, small
 
 # Everything that a fit looks for: a delay with a floor, loss in bursts, a sender that stalls.
 PLANTED = small(
@@ -205,7 +205,7 @@ class Fit(ProgramTest):
         scenario = (self.folder / "fitted/scenario.json").read_text()
         self.assertIn('"evidence": {"record": "', scenario)
         for text in (scenario, (self.folder / "fitted/report.html").read_text()):
-            self.assertIn("say nothing about silences that occur less than once in 16 min", text)
+            self.assertIn("say nothing about silences that occur less than once in 16 min", flowing(text))
 
     def test_two_clocks_are_brought_together(self):
         dice = random.Random(7)

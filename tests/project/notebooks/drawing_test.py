@@ -45,7 +45,7 @@ class Drawing(unittest.TestCase):
         self.assertEqual(axes.get_ylim()[0], 3 / 8, "a long bar must not stretch the axis")
         self.assertEqual((axes.get_xscale(), axes.get_yscale()), ("log", "log"))
         self.assertEqual([text.get_text() for text in axes.get_legend().get_texts()], ["a", "b"])
-        self.assertEqual(axes.get_ylabel(), "false alarms per node and month")
+        self.assertEqual(axes.get_ylabel(), "false alarms per node per month")
 
     def test_the_front_stands_out(self):
         axes = flatline.plot(ROWS)

@@ -88,7 +88,7 @@ class PageTest(program.ProgramTest):
         return self.page.evaluate(STATE)
 
     def text(self, query):
-        return self.page.evaluate(f"document.querySelector({json.dumps(query)}).textContent")
+        return self.page.evaluate(f"document.querySelector({json.dumps(query)}).textContent").replace("\u00a0", " ")
 
     def set(self, name, value):
         self.page.evaluate(f"""{{ const field = document.getElementById("{name}"); field.value = {json.dumps(value)};
@@ -133,4 +133,4 @@ class PageTest(program.ProgramTest):
         self.assertEqual(self.saved("save-page"), page)
         content = page[page.index("<main>"):page.rindex("<footer>")]
         for paragraph in re.findall(r'<(?:h1|h2[^>]*|p|p class="lead[^>]*)>(.*?)</(?:h1|h2|p)>', content):
-            self.assertIn(html.unescape(re.sub("<[^>]*>", "", paragraph)), self.text("#result"))
+            self.assertIn(html.unescape(re.sub("<[^>]*>", "", paragraph)).replace("\u00a0", " "), self.text("#result"))

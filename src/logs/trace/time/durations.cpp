@@ -47,7 +47,7 @@ Result<std::vector<std::int64_t>> from_recording(LineReader lines, const std::st
   problem.file = path;
   if (source.facts().clocks != Clocks::one) {
     problem.message = "the recording is of two clocks, so that it holds no delays";
-    problem.expected = "a law that \"flatline fit\" has made of it";
+    problem.expected = "a distribution that \"flatline fit\" has made of it";
     return problem;
   }
   std::vector<std::int64_t> durations;
@@ -113,7 +113,7 @@ Result<std::vector<std::int64_t>> read_durations(const std::string& path,
     return from_table(std::move(lines), options);
   if (is_pause_log(format)) {
     return problem_at_next(lines, "this is a log of pauses, not a table of durations",
-                           "a law that \"flatline fit\" has made of it");
+                           "a distribution that \"flatline fit\" has made of it");
   }
   if (!options.column.empty() || !options.unit.empty()) {
     return lines.problem("", "a column or unit is named, but the columns of this file are known",
@@ -121,7 +121,7 @@ Result<std::vector<std::int64_t>> read_durations(const std::string& path,
   }
   if (format == Format::recording) return from_recording(std::move(lines), path);
   return lines.problem("", "these are round trips of ping, not one-way delays",
-                       "a law that \"flatline fit\" has made of them");
+                       "a distribution that \"flatline fit\" has made of them");
 }
 
 }  // namespace flatline::trace
