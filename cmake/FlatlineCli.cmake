@@ -26,7 +26,7 @@ if(NOT FLATLINE_CORE_ONLY)
     list(FILTER other_sources EXCLUDE REGEX "/(record|watch|submit|compare|bound|figure|verify|driver)\\.cpp$")
   endif()
   flatline_commands(flatline ${other_sources})
-  target_include_directories(flatline PRIVATE ${PROJECT_SOURCE_DIR}/src/extras)
+  target_include_directories(flatline PRIVATE ${PROJECT_SOURCE_DIR}/src/extras ${PROJECT_SOURCE_DIR}/src/logs)
   target_link_libraries(flatline PRIVATE flatline_all)
 endif()
 

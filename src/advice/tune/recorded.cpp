@@ -10,7 +10,6 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "recordings/left_out.hpp"
 #include "tune/set_values.hpp"
 #include "tune/steps.hpp"
 
@@ -320,8 +319,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
       // An outage of some length is silence until the next heartbeat, half an interval later.
       const Duration interval = loaded.scenario.push.interval;
       const Duration own = system ? recorded_interval(fitted, trace.input.path) : Duration{};
-      add_silences(without_crashes(trace.input),
-                   system ? Retold{own + interval, interval / 2 - own} : Retold{},
+      add_silences(trace.input, system ? Retold{own + interval, interval / 2 - own} : Retold{},
                    out.origin.silences);
     }
   }

@@ -254,7 +254,7 @@ void take_traces(const po::variables_map& values,
     std::vector<study::FitRequest> traces;
     for (const study::TraceInput& file : observed->traces(kind)) {
       for (const study::TraceInput& sender : study::senders_of(file))
-        traces.push_back({sender, {}, {}, {}, {}, false});
+        traces.push_back({study::without_crashes(sender), {}, {}, {}, {}, false});
     }
     Texts detectors = texts_of(values, "detector");
     if (detectors.empty()) detectors = {"fixed_timeout"};
