@@ -115,6 +115,10 @@ bool has_comma_seconds(const std::vector<std::vector<std::string_view>>& rows,
     std::size_t at = 0;
     while (at + 1 < row.size() && !splits_seconds(row[at], row[at + 1])) ++at;
     if (at + 1 >= row.size() || (header_width > 0 && row.size() != header_width + 1)) return false;
+    // "192.0.2.1" and "12.5" are fields of their own.
+    if (row[at + 1].find('.') != std::string_view::npos &&
+        row[at + 1].find('.') == row[at + 1].find_first_not_of("0123456789"))
+      return false;
     std::int64_t value = 0;
     for (const char c : row[at + 1].substr(0, 9))
       value = is_digit(c) ? value * 10 + (c - '0') : value;
