@@ -34,13 +34,13 @@ Sentences AdviceWriter::write() {
     lead_with_range();
   }
   for (const std::string& doubt : sentences_on(advice_.origin.doubts)) say(out_.closing, doubt);
+  for (const std::string& aside : advice_.origin.left_aside) say(out_.closing, aside);
   for (const systems::Conflict& conflict : advice_.conflicts) say(out_.closing, conflict.text);
   if (advice_.traffic)
     say(out_.closing, traffic_sentence(*advice_.traffic, advice_.nodes), Need::much);
   close_on_causes();
   close_on_basis();
   close_on_question();
-  for (const std::string& aside : advice_.origin.left_aside) say(out_.closing, aside, Need::some);
   for (const std::string& aside : advice_.asides) say(out_.closing, aside, Need::little);
   out_.spare = spare_.up_to(Need::much);
   return std::move(out_);
