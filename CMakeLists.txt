@@ -122,6 +122,7 @@ if(NOT FLATLINE_CORE_ONLY)
                                             conclusion systems product_study trace recordings PRIVATE ${json} ${fmt} COLD -Og)
   flatline_room(advice/check           USES base qos scenario sweep report study conclusion config systems product_study
                                             trace recordings tune PRIVATE ${json} ${fmt} COLD -Og)
+  target_include_directories(flatline_check PRIVATE ${PROJECT_SOURCE_DIR}/src/products)  # for the shared headers of config
 
   flatline_room(extras/explain         USES base detect qos oracle scenario results sweep report study systems
                                             product_study PRIVATE ${json} ${fmt} COLD -Og)

@@ -49,6 +49,7 @@ struct CheckRequest {
   /// For the command that the answer proposes: the targets and --system as the user typed them.
   std::string target_arguments = {}, system_argument = {};
   bool is_explained = false;  ///< The details are shown, so the steps after a crash are simulated.
+  std::vector<std::string> exclude = {};  ///< Patterns of files and folders to leave out.
 };
 
 /// From best to worst. The worst part decides the whole.

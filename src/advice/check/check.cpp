@@ -11,6 +11,8 @@ Checked check(const CheckRequest& request) {
   Gate gate;
   judge_products(request, gate);
   judge_layers(request, gate);
+  judge_changes(gate);
+  sum_up_folders(request, gate);
   const std::vector<Ruling> rulings = rulings_of(gate);
   const Complaint& first = rulings.front().complaint;
   Checked out{first.promise, {}, first.sentence, first.file, first.line};

@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "config/switches.hpp"
+#include "config/word_kinds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
@@ -19,8 +21,8 @@ using systems::System;
 constexpr std::size_t kMostSetups = 200;
 constexpr std::size_t kMostBlocks = 5000;
 
-// Fails at the line of the setting that the product's message names.
-[[noreturn]] void refuse_values(const config::Block& block, Problems problems) {
+// Moves each problem to the line of the setting that the product's message names.
+Problems at_their_lines(const config::Block& block, Problems problems) {
   for (Problem& problem : problems) {
     problem.file = block.file;
     problem.line = block.line;
@@ -30,13 +32,14 @@ constexpr std::size_t kMostBlocks = 5000;
       problem.line = given.line;
     }
   }
-  fail(kInvalid, problems);
+  return problems;
 }
 
 class SetupMaker {
  public:
-  SetupMaker(const Reading& reading, const std::vector<std::string>& set, Configuration& out)
-      : reading_(reading), out_(out) {
+  SetupMaker(const Reading& reading, const std::vector<std::string>& set, bool goes_on,
+             Configuration& out)
+      : reading_(reading), goes_on_(goes_on), out_(out) {
     out.besides.clear();
     for (const std::string& text : set) {
       auto pair = key_value(text, "--set");
@@ -49,6 +52,7 @@ class SetupMaker {
   }
 
   Setup setup_of(config::Block block) {
+    doubt_neighbours(block);
     std::erase_if(block.settings, [&](const config::Given& given) { return is_set(given.name); });
     config::Pairs values;
     if (reading_.found.has_sign || reading_.way.each) values = reading_.way.defaults;
@@ -56,9 +60,13 @@ class SetupMaker {
     for (const config::Given& given : block.settings) {
       if (given.is_variable) {
         unknown.push_back(given);
-      } else {
-        values.emplace_back(given.name, value_of(given));
+        continue;
       }
+      const Result<std::string> value = reading_.system.value_in(reading_.way, given);
+      if (!value.ok()) return refused(std::move(block), value.problems());
+      if (reading_.way.units == config::Units::ignored && value.value() != given.value)
+        note_unit(given, value.value());
+      values.emplace_back(given.name, value.value());
     }
     const Result<System> of_file = reading_.system.with(values);
     values.insert(values.end(), set_.begin(), set_.end());
@@ -70,7 +78,7 @@ class SetupMaker {
     }
     // The product may refuse a value only because a default stands in for a variable.
     if (!unknown.empty()) return {std::move(block), reading_.system, std::move(unknown)};
-    if (!of_file.ok()) refuse_values(block, of_all.problems());
+    if (!of_file.ok()) return refused(block, at_their_lines(block, of_all.problems()));
     fail(kUsage, "--set: " + of_all.problems().front().text());
   }
 
@@ -80,15 +88,36 @@ class SetupMaker {
                        [&](const auto& pair) { return pair.first == name; });
   }
 
-  std::string value_of(const config::Given& given) {
-    std::string value = value_or_fail(reading_.system.value_in(reading_.way, given), kInvalid);
-    if (reading_.way.units == config::Units::ignored && value != given.value)
-      out_.notes.push_back(reading_.system.name() + " knows no units: it reads " + given.name +
-                           " " + given.value + " as " + value + ".");
-    return value;
+  // An include makes only the main setting unknown. Once --set gives that, it may hide the others.
+  void doubt_neighbours(config::Block& block) const {
+    const auto hiding = std::ranges::find_if(block.settings, [&](const config::Given& given) {
+      return is_set(given.name) && config::may_hide_others(given.why_unknown);
+    });
+    if (hiding == block.settings.end() || reading_.way.by_line) return;
+    config::Given doubt = *hiding;
+    for (const systems::Parameter& other : reading_.system.parameters()) {
+      doubt.name = other.name;
+      if (other.is_setting && block.find(other.name) == nullptr) block.settings.push_back(doubt);
+    }
+  }
+
+  [[nodiscard]] Setup refused(config::Block block, const Problems& problems) const {
+    if (!goes_on_) fail(kInvalid, problems);
+    const Problem& first = problems.front();
+    const config::Given doubt{
+        "<<", first.message + (first.expected.empty() ? "" : "; expected " + first.expected),
+        first.file, first.line, true};
+    block.set(doubt);
+    return {std::move(block), reading_.system, {doubt}};
+  }
+
+  void note_unit(const config::Given& given, const std::string& value) {
+    out_.notes.push_back(reading_.system.name() + " knows no units: it reads " + given.name + " " +
+                         given.value + " as " + value + ".");
   }
 
   const Reading& reading_;
+  bool goes_on_;
   Configuration& out_;
   config::Pairs set_;
 };
@@ -234,14 +263,14 @@ void add_extremes(Setup& setup) {
 
 }  // namespace
 
-Configuration configuration_of(const DetectedProduct& detected,
-                               const std::vector<std::string>& set) {
+Configuration configuration_of(const DetectedProduct& detected, const std::vector<std::string>& set,
+                               bool goes_on) {
   Configuration out{detected.product, detected.readings, {}, {}, {}};
   std::set<std::string> scenarios;
   std::set<std::set<std::string>> connections;
   for (std::size_t r = 0; r < out.readings.size(); ++r) {
     const Reading& reading = out.readings[r];
-    SetupMaker maker(reading, set, out);
+    SetupMaker maker(reading, set, goes_on, out);
     for (const config::Block& block : blocks_of(reading, out.readings)) {
       // A client's file is read together with each file of a server, or of another client.
       if (reading.way.by_line && !connections.insert(lines_of(block, reading)).second) continue;
@@ -257,7 +286,10 @@ Configuration configuration_of(const DetectedProduct& detected,
         fail(kInvalid, block.file + ": too many blocks with different settings; expected at most " +
                            std::to_string(kMostSetups));
     }
-    out.notes.insert(out.notes.end(), reading.found.notes.begin(), reading.found.notes.end());
+    // The survey tells what is switched off, for all products together.
+    for (const std::string& note : reading.found.notes) {
+      if (!config::tells_of_switch(note)) out.notes.push_back(note);
+    }
     if (!reading.texts) continue;
     note_includes(*reading.texts, out.notes);
     note_typos(*reading.texts, reading, out.notes);

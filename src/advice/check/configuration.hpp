@@ -33,9 +33,10 @@ struct Configuration {
   std::vector<std::string> notes;
 };
 
-/// Throws Failure if the files give a value that the product refuses.
-Configuration configuration_of(const DetectedProduct& detected,
-                               const std::vector<std::string>& set);
+/// Throws Failure if the files give a value that the product refuses. With `goes_on`, such a value
+/// makes its block unknown instead.
+Configuration configuration_of(const DetectedProduct& detected, const std::vector<std::string>& set,
+                               bool goes_on);
 
 /// The remarks that concern only this block.
 std::vector<std::string> remarks_on(const Setup& setup);

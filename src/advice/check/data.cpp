@@ -164,7 +164,7 @@ void add_data(const Gate& gate, std::size_t deciding,
     products.push_back(product_data(gate.products[p], rows));
     products.back()["sentences"] = of_products[p];
   }
-  CheckJson out = products[deciding];
+  CheckJson out = products.empty() ? CheckJson{{"system", nullptr}} : products[deciding];
   out.update({{"verdict", name_of(checked.promise)},
               {"sentence", checked.sentence},
               {"file", checked.file},
@@ -174,7 +174,8 @@ void add_data(const Gate& gate, std::size_t deciding,
               {"conflicts", CheckJson::array()},
               {"end_to_end_s", nullptr},
               {"stacks", CheckJson::array()},
-              {"unread", CheckJson::array()}});
+              {"unread", CheckJson::array()},
+              {"excluded", gate.files.excluded}});
   // Conflicts, stacks and unread files get a row if they are not held. Otherwise the table could
   // look green while the check fails.
   const auto add_row = [&](const std::string& system, const std::string& block,
@@ -194,10 +195,12 @@ void add_data(const Gate& gate, std::size_t deciding,
     add_row(gate.products[one.product].now.product.name(), one.recovery.title,
             one.front->block.file, one.front->block.line, one.promise);
   }
-  for (const UnreadFile& file : gate.unread) {
+  for (const UnreadFile& file : gate.files.unread) {
     out["unread"].push_back(file.message);
-    add_row("", "not read", file.path, 1, Promise::cannot_tell);
+    add_row("", "not read", file.path, 1, file.is_excused ? Promise::held : Promise::cannot_tell);
   }
+  for (const Ruling& doubt : gate.doubts)
+    add_row("", "not understood", doubt.complaint.file, doubt.complaint.line, Promise::cannot_tell);
   if (!gate.stacks.empty()) out["end_to_end_s"] = out["stacks"][0]["end_to_end_s"];
   checked.answer.json = out.dump(1, ' ', false, CheckJson::error_handler_t::replace) + "\n";
   checked.answer.ndjson = out.dump(-1, ' ', false, CheckJson::error_handler_t::replace) + "\n";

@@ -98,7 +98,8 @@ class Judge {
     if (out.now.each.empty()) {
       out.is_excused = !out.is_changed && !(request_.targets.empty() && request_.survives.empty());
       out.promise = out.is_excused ? Promise::held : Promise::cannot_tell;
-      const std::optional<Finding> for_any = for_any_value(setup);
+      std::optional<Finding> for_any = for_any_value(setup);
+      if (for_any) for_any->is_changed = out.is_changed;
       // Only a comparison could tell whether a miss is the fault of the change.
       return for_any && (old == nullptr || for_any->promise == Promise::held) ? *for_any : out;
     }
@@ -302,9 +303,14 @@ std::vector<std::string> differences(const Setup& a, const Setup& b) {
     if (is_told && std::none_of(theirs.begin(), theirs.end(), is_same)) add(one.name);
   }
   for (const auto& [one, other] : {std::pair(&a, &b), std::pair(&b, &a)}) {
-    for (const config::Given& given : one->unknown) {
+    // Beside an unknown value, the product may not have taken the known ones.
+    if (one->unknown.empty()) continue;
+    for (const config::Given& given : one->block.settings) {
       const config::Given* const same = other->block.find(given.name);
       if (same == nullptr || same->value != given.value) add(given.name);
+    }
+    for (const config::Given& given : other->block.settings) {
+      if (one->block.find(given.name) == nullptr) add(given.name);
     }
   }
   return out;

@@ -45,11 +45,22 @@ struct JudgedStack {
   double seconds = 0;                        ///< The time that is compared with `target`.
 };
 
+/// A verdict with its reason, and the product that it concerns.
+struct Ruling {
+  Complaint complaint;  ///< Its promise may also be `held`.
+  std::size_t product = 0;
+  const JudgedConflict* conflict = nullptr;  ///< Null unless the ruling is about a conflict.
+};
+
 struct Gate {
-  std::deque<JudgedProduct> products;     ///< At least one; as Survey::claims.
+  std::deque<JudgedProduct> products;     ///< As Survey::products.
   std::vector<JudgedConflict> conflicts;  ///< The worst first.
   std::vector<JudgedStack> stacks;        ///< The weakest first.
-  std::vector<UnreadFile> unread;
+  WalkedFiles files;
+  std::optional<WalkedFiles> former_files;  ///< Those of --against.
+  bool is_unchanged = false;                ///< Both have the same content.
+  /// Doubts that belong to no block, with reasons in place of sentences.
+  std::vector<Ruling> doubts;
   std::vector<std::string> notes;  ///< Notes that concern no single product.
 };
 
@@ -59,12 +70,16 @@ void judge_products(const CheckRequest& request, Gate& gate);
 /// Adds the conflicts and the stacks. REQUIRES: `request` outlives the gate.
 void judge_layers(const CheckRequest& request, Gate& gate);
 
-/// A verdict with its reason, and the product that it concerns.
-struct Ruling {
-  Complaint complaint;  ///< Its promise may also be `held`.
-  std::size_t product = 0;
-  const JudgedConflict* conflict = nullptr;  ///< Null unless the ruling is about a conflict.
-};
+/// Whether two versions have the same files, with the same content.
+bool are_equal(const WalkedFiles& before, const WalkedFiles& now);
+
+/// Adds a doubt for each changed file with a line that may bear on a setting, and is not
+/// understood.
+void judge_changes(Gate& gate);
+
+/// Adds the note on how much of a folder is unknown, and the doubt if only defaults were judged.
+void sum_up_folders(const CheckRequest& request, Gate& gate);
+
 /// The rulings that are not held, the worst first. If all is held, one ruling says so.
 std::vector<Ruling> rulings_of(const Gate& gate);
 

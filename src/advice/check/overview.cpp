@@ -148,6 +148,12 @@ class Overview {
 
   std::vector<std::string> write(const std::vector<std::vector<std::string>>& sentences) {
     page_.summary = {rulings_.front().complaint.sentence};
+    if (gate_.products.empty()) {
+      page_.closing = gate_.notes;
+      std::vector<std::string> few = gate_.notes;
+      few.insert(few.begin(), page_.summary.front());
+      return few;
+    }
     collect(sentences);
     std::vector<std::string> all = page_.summary;
     all.insert(all.end(), conflicts_.begin(), conflicts_.end());
@@ -286,7 +292,7 @@ bool is_one_product(const Gate& gate) {
   const auto is_remark = [](const JudgedConflict& one) {
     return one.conflict.harm == systems::Harm::remark;
   };
-  return gate.products.size() == 1 && gate.unread.empty() &&
+  return gate.products.size() == 1 && gate.files.unread.empty() && gate.doubts.empty() &&
          std::ranges::all_of(gate.conflicts, is_remark);
 }
 
@@ -297,6 +303,11 @@ std::vector<Ruling> rulings_of(const Gate& gate) {
     if (promise != Promise::held || is_excused)
       (is_excused ? excused : open).push_back(std::move(ruling));
   };
+  for (Ruling doubt : gate.doubts) {
+    std::string& sentence = doubt.complaint.sentence;
+    sentence = verdict_sentence(Promise::cannot_tell, false, sentence);
+    open.push_back(std::move(doubt));
+  }
   std::vector<Ruling> of_products;
   for (std::size_t p = 0; p < gate.products.size(); ++p) {
     const JudgedProduct& product = gate.products[p];
@@ -327,10 +338,10 @@ std::vector<Ruling> rulings_of(const Gate& gate) {
           block.line},
          one.product});
   }
-  for (const UnreadFile& file : gate.unread)
-    add(Promise::cannot_tell, false,
+  for (const UnreadFile& file : gate.files.unread)
+    add(file.is_excused ? Promise::held : Promise::cannot_tell, file.is_excused,
         {{{},
-          verdict_sentence(Promise::cannot_tell, false,
+          verdict_sentence(file.is_excused ? Promise::held : Promise::cannot_tell, file.is_excused,
                            "a file may have settings, and was not read. " + file.message + "."),
           file.path,
           1},
@@ -340,6 +351,9 @@ std::vector<Ruling> rulings_of(const Gate& gate) {
   });
   if (!open.empty()) return open;
   if (!excused.empty()) return {excused.front()};
+  if (gate.products.empty())
+    return {{{Promise::held, verdict_sentence(Promise::held, true, "no setting is left to judge."),
+              "", 1}}};
   if (gate.products.size() > 1)
     of_products.front().complaint.sentence =
         verdict_sentence(Promise::held, false, held_reason(gate));

@@ -1,5 +1,7 @@
 #include "check/product_detection.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -7,6 +9,9 @@
 #include <utility>
 
 #include "check/inherited_defaults.hpp"
+#include "check/spellings.hpp"
+#include "config/switches.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
@@ -38,6 +43,7 @@ struct ProductSearch {
     std::vector<config::Wanted> wanted;
   };
   std::vector<ConfigForm> forms;
+  SettingNames names;
 };
 
 ProductSearch search_for(System product, const std::vector<std::string>& set, bool guesses) {
@@ -49,7 +55,7 @@ ProductSearch search_for(System product, const std::vector<std::string>& set, bo
       if (chosen.ok() || !guesses) product = value_or_fail(chosen, kUsage);
     }
   }
-  ProductSearch out{product, {}};
+  ProductSearch out{product, {}, {product, product.ways()}};
   for (config::Way& way : product.ways()) {
     if (guesses && way.guessed == config::Guessed::never) continue;
     const System system = way.as.empty() ? product : value_or_fail(System::find(way.as), kInvalid);
@@ -103,15 +109,17 @@ Confidence confidence_of(const config::Text& text, const ProductSearch::ConfigFo
 }
 
 // Matches a file by the first way in which it sets something, else by the first in which it has a
-// sign. `is_known`: the user or another file has shown that the product is there.
+// sign. `is_known`: the user or another file has shown that the product is there. `notes`, if
+// given, gets the notes of all ways that were tried.
 std::optional<FileMatch> match_of(const FileTexts& alone, std::size_t file,
                                   const ProductSearch& one, const config::Paths& beside,
-                                  bool is_known) {
+                                  bool is_known, config::Paths* notes = nullptr) {
   std::optional<FileMatch> by_sign;
   for (std::size_t m = 0; m < one.forms.size(); ++m) {
     const ProductSearch::ConfigForm& form = one.forms[m];
     if (!is_known && form.way.guessed == config::Guessed::along) continue;
     const config::Found found = config::find_settings(alone, form.way, form.wanted, beside);
+    if (notes != nullptr) notes->insert(notes->end(), found.notes.begin(), found.notes.end());
     const bool has_own_blocks = form.way.each || form.way.syntax != config::Syntax::any;
     FileMatch match{file, m, confidence_of(alone.front(), form, found),
                     found.has_setting || (has_own_blocks && !found.blocks.empty())};
@@ -167,19 +175,22 @@ class ProductDetector {
     for (std::size_t file = 0; file < beside_->size(); ++file) {
       const FileTexts alone{(*beside_)[file]};
       defaults_.note(alone.front());
+      config::Paths notes;
       for (std::size_t p = 0; p < searches_.size(); ++p) {
         const std::optional<FileMatch> match =
-            match_of(alone, file, searches_[p], names_, is_told_);
+            match_of(alone, file, searches_[p], names_, is_told_, &notes);
         if (!match) continue;
         matches_[p].push_back(*match);
         best_[file] = std::max(best_[file], match->confidence);
       }
+      note_off(file, notes);
     }
     for (std::size_t p = 0; p < searches_.size(); ++p) {
       if (std::ranges::any_of(matches_[p],
                               [&](const FileMatch& one) { return shows_product(one); }))
         add_product(searches_[p], with_others(searches_[p], matches_[p]));
     }
+    for (const ProductSearch& one : searches_) add_misspelt(one);
     for (std::size_t file = 0; are_named_ && file < beside_->size(); ++file) {
       if (!is_used_[file]) out_.unclaimed.push_back((*beside_)[file].file());
     }
@@ -189,6 +200,7 @@ class ProductDetector {
     std::ranges::stable_sort(ranked_,
                              [](const Ranked& a, const Ranked& b) { return b.rank < a.rank; });
     for (Ranked& one : ranked_) out_.products.push_back(std::move(one.detected));
+    walked.unread.insert(walked.unread.end(), out_.walked.unread.begin(), out_.walked.unread.end());
     out_.walked = std::move(walked);
     return std::move(out_);
   }
@@ -198,6 +210,74 @@ class ProductDetector {
     DetectedProduct detected;
     std::pair<Confidence, std::size_t> rank;
   };
+
+  std::vector<Ranked>::iterator entry_of(const System& product) {
+    const auto known = std::ranges::find_if(
+        ranked_, [&](const Ranked& one) { return one.detected.product.name() == product.name(); });
+    return known != ranked_.end() ? known : ranked_.insert(known, {{product, {}}, {}});
+  }
+
+  // Keeps the notes on what is switched off. Which of two files of values wins is not known.
+  void note_off(std::size_t file, const config::Paths& notes) {
+    const config::Text& text = (*beside_)[file];
+    const config::Switches switches(text);
+    for (const auto& [scope, key] : switches.all()) {
+      const std::string note = switches.note_on(key);
+      if (!holds(notes, note) || holds(out_.off, note)) continue;
+      out_.off.push_back(note);
+      out_.with_off.push_back(places_[file]);
+      is_used_[file] = true;
+      std::string path = "enabled";
+      for (std::size_t at = scope; at != 0; at = text.scopes()[at].parent)
+        path.insert(0, ".").insert(0, text.scopes()[at].name);
+      path.insert(0, "^.");
+      for (const config::Text& other : *beside_) {
+        const std::vector<config::Text::Match> keys = other.find(path);
+        if (keys.empty() || config::is_false(other, keys.back().word)) continue;
+        const std::string message = fmt::format(
+            "{}:{}: this switches settings off, but {}:{} may switch them on; expected the merged "
+            "values, or --exclude for one of the files",
+            text.file(), text.words()[key].line, other.file(),
+            other.words()[keys.back().word].line);
+        out_.walked.unread.push_back({text.file(), message, text.content()});
+      }
+    }
+  }
+
+  // A file that no reader has understood may still have a setting in another spelling.
+  void add_misspelt(const ProductSearch& one) {
+    if (one.forms.empty()) return;
+    for (std::size_t file = 0; file < beside_->size(); ++file) {
+      const config::Text& text = (*beside_)[file];
+      config::Block block{"", text.file(), 1, {}};
+      for (const config::Given& given : one.names.misspelt_in(text, !is_told_ || !are_named_)) {
+        if (!is_taken(one.product, given)) block.set(given);
+      }
+      if (block.settings.empty()) continue;
+      const systems::SharedTexts texts = texts_at({file});
+      entry_of(one.product)
+          ->detected.readings.push_back(
+              {one.product, {}, {true, true, false, {block}, {}}, texts, texts, beside_, places_});
+      is_used_[file] = true;
+    }
+  }
+
+  // Whether some product has taken this line, or `product` has this setting from the same file.
+  [[nodiscard]] bool is_taken(const System& product, const config::Given& given) const {
+    for (const Ranked& one : ranked_) {
+      const bool is_same = one.detected.product.name() == product.name();
+      const auto takes_it = [&](const config::Given& other) {
+        return other.file == given.file &&
+               (other.line == given.line || (is_same && other.name == given.name));
+      };
+      for (const Reading& reading : one.detected.readings) {
+        for (std::size_t b = 0; reading.beside == beside_ && b < reading.found.blocks.size(); ++b) {
+          if (std::ranges::any_of(reading.found.blocks[b].settings, takes_it)) return true;
+        }
+      }
+    }
+    return false;
+  }
 
   [[nodiscard]] bool shows_product(const FileMatch& match) const {
     if (is_told_ && are_named_) return true;
@@ -250,10 +330,7 @@ class ProductDetector {
     const std::optional<System> relative = relative_of(first.product, matches);
     ProductSearch one = relative ? search_for(*relative, set_, true) : first;
     if (one.forms.size() != first.forms.size()) one = first;
-    auto known = std::ranges::find_if(ranked_, [&](const Ranked& some) {
-      return some.detected.product.name() == one.product.name();
-    });
-    if (known == ranked_.end()) known = ranked_.insert(known, {{one.product, {}}, {}});
+    const auto known = entry_of(one.product);
     for (const FileMatch& match : matches)
       known->rank = std::max(known->rank, std::pair(match.confidence, match.settings));
     std::set<std::pair<std::size_t, std::set<std::size_t>>> seen;
@@ -266,6 +343,11 @@ class ProductDetector {
       if (InheritedDefaults::applies_to(form.way) && !are_named_)
         reading.texts = defaults_.with_nearest(reading.texts);
       reading.found = config::find_settings(*reading.texts, form.way, form.wanted, names_);
+      const SettingNames names(form.system, {form.way});
+      for (const config::Text& text : *reading.texts) {
+        if (form.way.syntax == config::Syntax::any && !(form.way.by_line && text.is_code()))
+          names.doubt_absent(text, form.way.each, reading.found);
+      }
       // The block of a file without a setting is still about that file.
       for (config::Block& block : reading.found.blocks) {
         if (is_own_program(form.way) && block.settings.empty() && block.name.empty())
@@ -376,9 +458,10 @@ bool stands_beside(const System& product) {
 }
 
 Survey survey_of(const std::vector<ConfigFile>& files, const std::optional<System>& product,
-                 const std::vector<std::string>& set) {
+                 const std::vector<std::string>& set, const Exclusion& exclusion) {
   ProductDetector detector(product, set);
-  WalkedFiles walked = walk(files, [&](FileGroup found) { detector.take(std::move(found)); });
+  WalkedFiles walked =
+      walk(files, exclusion, [&](FileGroup found) { detector.take(std::move(found)); });
   return std::move(detector).survey(std::move(walked));
 }
 
@@ -387,35 +470,6 @@ Reading defaults_in(const System& product, const std::string& file, const std::s
   out.found.blocks.push_back({"", file, 1, {}});
   out.places = {place};
   return out;
-}
-
-void refuse_as_foreign(const std::vector<ConfigFile>& files, const Survey& survey,
-                       const std::optional<System>& product) {
-  if (!survey.walked.unread.empty()) fail(kInvalid, survey.walked.unread.front().message);
-  std::vector<std::string> names;
-  names.reserve(files.size());
-  for (const ConfigFile& file : files) names.push_back(file.name);
-  const std::string where = joined(names, " and ");
-  if (!product)
-    fail(kInvalid,
-         where +
-             ": the settings of all products were looked for, such as election-timeout and "
-             "down-after-milliseconds, and none was found; expected the file that configures "
-             "failure detection. With --system NAME flatline names what it looks for. For a "
-             "product that flatline does not know, write interval= and timeout= into a file, and "
-             "add --system heartbeat");
-  const std::vector<config::Way> ways = product->ways();
-  names = {product->dial().name};
-  for (const config::Wanted& setting : product->wanted()) {
-    if (setting.name != names.front()) names.push_back(setting.name);
-  }
-  const bool has_place = !ways.front().under.empty() && ways.front().under.front().size() > 1 &&
-                         !ways.front().under.front().starts_with('*');
-  const std::string place = has_place ? " in " + ways.front().under.front() : "";
-  const std::string file = product->lines_to_paste({}).front().file;
-  fail(kInvalid, where + ": no setting of " + product->name() + " was found; looked for " +
-                     joined(names, " and ") + place + (file.empty() ? "" : "; expected " + file) +
-                     ". To judge the defaults: flatline run " + product->name());
 }
 
 std::vector<std::string> products_configured(const ConfigFile& file) {

@@ -35,6 +35,8 @@ struct Survey {
   std::vector<DetectedProduct> products;  ///< The product with the surest match comes first.
   WalkedFiles walked;
   std::vector<std::string> unclaimed;  ///< Files that were named and configure nothing.
+  std::vector<std::string> off;        ///< A note for each block of settings that is switched off.
+  std::vector<std::string> with_off;   ///< The places of the files that have such a block.
 };
 
 /// Whether the product's settings and log lines stand in the files of other products.
@@ -43,15 +45,11 @@ bool stands_beside(const systems::System& product);
 /// Finds the products in the files; with `product`, only that one. `set` may choose a profile,
 /// which decides where the settings stand. Throws Failure.
 Survey survey_of(const std::vector<ConfigFile>& files,
-                 const std::optional<systems::System>& product,
-                 const std::vector<std::string>& set);
+                 const std::optional<systems::System>& product, const std::vector<std::string>& set,
+                 const Exclusion& exclusion = {});
 
 /// The product with its defaults, in a file that shows nothing of it.
 Reading defaults_in(const systems::System& product, const std::string& file,
                     const std::string& place);
-
-/// Throws Failure(kInvalid), and says what was looked for.
-[[noreturn]] void refuse_as_foreign(const std::vector<ConfigFile>& files, const Survey& survey,
-                                    const std::optional<systems::System>& product);
 
 }  // namespace flatline::study

@@ -12,10 +12,43 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/load.hpp"
+#include "flatline/study/verdict_words.hpp"
 #include "tune/set_values.hpp"
 
 namespace flatline::study {
 namespace {
+
+// Says what was looked for.
+[[noreturn]] void refuse_as_foreign(const std::vector<ConfigFile>& files, const Survey& survey,
+                                    const std::optional<systems::System>& product) {
+  if (!survey.walked.unread.empty()) fail(kInvalid, survey.walked.unread.front().message);
+  std::vector<std::string> names;
+  names.reserve(files.size());
+  for (const ConfigFile& file : files) names.push_back(file.name);
+  const std::string where =
+      joined(names, " and ") +
+      (survey.walked.excluded.empty() ? "" : ", without what --exclude leaves out");
+  if (!product)
+    fail(kInvalid,
+         where +
+             ": the settings of all products were looked for, such as election-timeout and "
+             "down-after-milliseconds, and none was found; expected the file that configures "
+             "failure detection. With --system NAME flatline names what it looks for. For a "
+             "product that flatline does not know, write interval= and timeout= into a file, and "
+             "add --system heartbeat");
+  const std::vector<config::Way> ways = product->ways();
+  names = {product->dial().name};
+  for (const config::Wanted& setting : product->wanted()) {
+    if (setting.name != names.front()) names.push_back(setting.name);
+  }
+  const bool has_place = !ways.front().under.empty() && ways.front().under.front().size() > 1 &&
+                         !ways.front().under.front().starts_with('*');
+  const std::string place = has_place ? " in " + ways.front().under.front() : "";
+  const std::string file = product->lines_to_paste({}).front().file;
+  fail(kInvalid, where + ": no setting of " + product->name() + " was found; looked for " +
+                     joined(names, " and ") + place + (file.empty() ? "" : "; expected " + file) +
+                     ". To judge the defaults: flatline run " + product->name());
+}
 
 const DetectedProduct* find_product(const Survey& survey, const systems::System& product) {
   const auto found = std::ranges::find_if(survey.products, [&](const DetectedProduct& one) {
@@ -66,7 +99,8 @@ std::optional<Survey> former_survey(const CheckRequest& request,
                                     std::vector<std::string>& notes) {
   if (request.against.empty()) return std::nullopt;
   try {
-    Survey survey = survey_of(request.against, product, request.set);
+    Survey survey =
+        survey_of(request.against, product, request.set, {request.exclude, request.files});
     if (survey.walked.has_words) return survey;
     notes.emplace_back("The earlier file is empty, so the new one is judged by itself.");
   } catch (const Failure& failure) {
@@ -89,7 +123,7 @@ void add_what_vanished(const CheckRequest& request, const Survey& from, Survey& 
       const config::Block& block = reading.found.blocks.front();
       const std::string place =
           reading.place_of(block.settings.empty() ? block.file : block.settings[0].file);
-      const auto file = std::ranges::find(to.walked.places, place);
+      const auto file = std::ranges::find(to.walked.files, place, &ReadFile::place);
       const DetectedProduct* const known = find_product(to, detected.product);
       const auto reads_it = [&](const Reading& one) {
         return !one.texts || std::ranges::any_of(*one.texts, [&](const config::Text& text) {
@@ -97,24 +131,23 @@ void add_what_vanished(const CheckRequest& request, const Survey& from, Survey& 
         });
       };
       if (known != nullptr && (is_pair || std::ranges::any_of(known->readings, reads_it))) continue;
-      if (!is_pair && (!has_defaults || file == to.walked.places.end())) continue;
+      if (!is_pair && (!has_defaults || file == to.walked.files.end())) continue;
+      // What is switched off has no defaults either.
+      if (is_pair ? !to.with_off.empty() : holds(to.with_off, place)) continue;
       if (known == nullptr) to.products.push_back({detected.product, {}});
       const auto at =
           static_cast<std::size_t>(find_product(to, detected.product) - to.products.data());
-      to.products[at].readings.push_back(defaults_in(
-          detected.product,
-          is_pair ? files.front().name
-                  : to.walked.names[static_cast<std::size_t>(file - to.walked.places.begin())],
-          place));
+      to.products[at].readings.push_back(
+          defaults_in(detected.product, is_pair ? files.front().name : file->name, place));
     }
   }
 }
 
-void add_former(const Survey& survey, JudgedProduct& one) {
+void add_former(const Survey& survey, bool goes_on, JudgedProduct& one) {
   const DetectedProduct* const detected = find_product(survey, one.now.product);
   if (detected == nullptr) return;
   try {
-    one.before = configuration_of(*detected, one.request.set);
+    one.before = configuration_of(*detected, one.request.set, goes_on);
     if (std::ranges::all_of(one.before->setups,
                             [](const Setup& setup) { return setup.block.settings.empty(); }))
       one.now.notes.push_back("The earlier file has no setting of " + one.now.product.name() +
@@ -237,32 +270,108 @@ void choose_for_rules(Gate& gate) {
   }
 }
 
+// Keeps the files of both versions, and says what was left out.
+void take_files(const CheckRequest& request, Survey& now, std::optional<Survey>& before,
+                Gate& gate) {
+  gate.files = std::move(now.walked);
+  if (before) gate.former_files = std::move(before->walked);
+  for (UnreadFile& file : gate.files.unread)
+    file.is_excused =
+        before && !file.content.empty() &&
+        std::ranges::count(gate.former_files->unread, file.content, &UnreadFile::content) > 0;
+  if (!request.exclude.empty())
+    gate.notes.push_back(gate.files.excluded.empty()
+                             ? "--exclude matches no file."
+                             : "Left out by --exclude: " + some_of(gate.files.excluded) + ".");
+  constexpr std::size_t kMostOff = 3;
+  for (std::size_t i = 0; i < now.off.size() && i < kMostOff; ++i) gate.notes.push_back(now.off[i]);
+  if (now.off.size() > kMostOff)
+    gate.notes.push_back(
+        fmt::format("Further blocks that are switched off: {}.", now.off.size() - kMostOff));
+  if (!now.unclaimed.empty() && gate.files.files.size() > now.unclaimed.size())
+    gate.notes.push_back(fmt::format("No setting of {} was found in {}.",
+                                     request.system ? request.system->name() : "a product",
+                                     some_of(now.unclaimed)));
+}
+
+// Whether a value that its product refuses leaves something else to judge or to compare.
+bool has_more_to_judge(const CheckRequest& request, const Survey& survey) {
+  std::size_t blocks = 0;
+  for (const DetectedProduct& detected : survey.products) {
+    for (const Reading& reading : detected.readings) blocks += reading.found.blocks.size();
+  }
+  return std::ranges::any_of(request.files, is_folder) && (blocks > 1 || !request.against.empty());
+}
+
+// Whether a block has only defaults, in a file that does no more than mention the product.
+bool is_only_mentioned(const JudgedProduct& product, const Setup& setup) {
+  const config::Way& way = product.now.readings[setup.reading].way;
+  const std::string& name = product.now.product.name();
+  return setup.block.settings.empty() && setup.block.name.empty() && !way.each &&
+         way.syntax == config::Syntax::any &&
+         lower_case(setup.block.file).find(name.substr(0, name.find('-'))) == std::string::npos;
+}
+
 }  // namespace
 
+void sum_up_folders(const CheckRequest& request, Gate& gate) {
+  if (std::ranges::none_of(request.files, is_folder) || gate.products.empty()) return;
+  std::size_t blocks = 0, unknown = 0;
+  bool shows_use = request.system.has_value();
+  for (const JudgedProduct& product : gate.products) {
+    blocks += product.findings.size();
+    for (const Finding& finding : product.findings) {
+      if (!finding.now.advice) ++unknown;
+      shows_use = shows_use || product.before || !is_only_mentioned(product, *finding.now.setup);
+    }
+  }
+  const std::size_t unread = gate.files.unread.size();
+  if (unknown + unread > 0)
+    gate.notes.insert(
+        gate.notes.begin(),
+        fmt::format(
+            "Unknown: {} of {} of settings{}.", unknown,
+            so_many(static_cast<std::int64_t>(blocks), "block"),
+            unread > 0 ? ", and " + so_many(static_cast<std::int64_t>(unread), "file") : ""));
+  if (shows_use) return;
+  const Configuration& first = gate.products.front().now;
+  const std::string& file = first.setups.front().block.file;
+  gate.doubts.push_back({{Promise::cannot_tell,
+                          fmt::format("no setting was found, and {0} only mentions {1}. To judge "
+                                      "its defaults, add --system {1}.",
+                                      file, first.product.name()),
+                          file, 1}});
+}
+
 void judge_products(const CheckRequest& request, Gate& gate) {
-  Survey now = survey_of(request.files, request.system, request.set);
+  Survey now =
+      survey_of(request.files, request.system, request.set, {request.exclude, request.files});
   // If the new files have one product, the earlier files are read as that product's.
   const bool is_sole = now.products.size() == 1 && std::ranges::none_of(request.against, is_folder);
   std::optional<Survey> before =
       former_survey(request, is_sole ? now.products.front().product : request.system, gate.notes);
-  if (before) {
+  gate.is_unchanged = before && are_equal(before->walked, now.walked);
+  if (gate.is_unchanged) {
+    before->products = now.products;
+  } else if (before) {
     add_what_vanished(request, *before, now, request.files);
     add_what_vanished(request, now, *before, request.against);
   }
-  if (now.products.empty()) refuse_as_foreign(request.files, now, request.system);
-  gate.unread = now.walked.unread;
+  if (now.products.empty() && now.off.empty() && (!before || now.walked.unread.empty()))
+    refuse_as_foreign(request.files, now, request.system);
+  if (now.products.empty() && !(before && before->products.empty()))
+    gate.doubts.push_back(
+        {{Promise::cannot_tell, "no setting is left to judge.", request.files.front().name, 1}});
+  const bool goes_on = gate.is_unchanged || has_more_to_judge(request, now);
   for (const DetectedProduct& detected : now.products) {
     CheckRequest own = request;
     own.set = set_for(detected.product, now, request.set);
     own.is_explained = request.is_explained && now.products.size() == 1;
-    Configuration configuration = configuration_of(detected, own.set);
+    Configuration configuration = configuration_of(detected, own.set, goes_on);
     gate.products.push_back({std::move(own), std::move(configuration)});
-    if (before) add_former(*before, gate.products.back());
+    if (before) add_former(*before, goes_on, gate.products.back());
   }
-  if (!now.unclaimed.empty() && now.walked.names.size() > now.unclaimed.size())
-    gate.notes.push_back(fmt::format("No setting of {} was found in {}.",
-                                     request.system ? request.system->name() : "a product",
-                                     some_of(now.unclaimed)));
+  take_files(request, now, before, gate);
   if (gate.products.size() > 1 && !request.evidence.files.empty())
     share_evidence(request.evidence, gate);
   choose_for_rules(gate);

@@ -1,5 +1,7 @@
 #include "check/sources.hpp"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
@@ -64,9 +66,8 @@ bool is_passed_over(const fs::path& path) {
 }
 
 // Only long names count, because a name such as "timeout" stands in any large file.
-bool names_a_setting(const fs::path& path, std::uintmax_t size) {
+bool names_a_setting(const std::string& content) {
   constexpr std::size_t kTelling = 9;
-  const std::string content = lower_case(beginning_of(path, static_cast<std::size_t>(size)));
   for (const std::string& product : systems::System::names()) {
     for (const config::Wanted& setting : systems::System::find(product).value().wanted()) {
       if (setting.name.size() >= kTelling &&
@@ -77,21 +78,50 @@ bool names_a_setting(const fs::path& path, std::uintmax_t size) {
   return false;
 }
 
+// Whether the glob matches the last parts of the path. Only "**" matches across a slash.
+bool matches_end(std::string glob, const std::string& path) {
+  if (glob.starts_with("./")) glob.erase(0, 2);
+  while (glob.ends_with('/')) glob.pop_back();
+  if (const std::size_t any = glob.find("**/");
+      any != std::string::npos && matches_end(std::string(glob).erase(any, 3), path))
+    return true;
+  const int flags = glob.find("**") == std::string::npos ? FNM_PATHNAME : 0;
+  for (std::size_t at = 0; at < path.size(); ++at) {
+    if ((at == 0 || path[at - 1] == '/') && fnmatch(glob.c_str(), &path[at], flags) == 0)
+      return true;
+  }
+  return false;
+}
+
+std::string name_of_folder(const ConfigFile& folder) {
+  return (fs::path(folder.path) / "").lexically_normal().parent_path().filename().string();
+}
+
 class Walker {
  public:
-  explicit Walker(const std::function<void(FileGroup)>& take) : take_(take) {}
+  Walker(const Exclusion& exclusion, const std::function<void(FileGroup)>& take)
+      : exclusion_(exclusion), take_(take) {}
+
+  // `matched` is the path that the globs are held against.
+  bool excludes(const fs::path& matched, const std::string& name) {
+    const std::string path = matched.lexically_normal().string();
+    const auto is_it = [&](const std::string& glob) { return matches_end(glob, path); };
+    if (std::ranges::none_of(exclusion_.globs, is_it)) return false;
+    out_.excluded.push_back(printable(name));
+    return true;
+  }
 
   void take(FileGroup found) {
-    for (const config::Text& text : found.texts) {
-      out_.names.push_back(text.file());
+    for (std::size_t i = 0; i < found.texts.size(); ++i) {
+      const config::Text& text = found.texts[i];
+      out_.files.push_back({text.file(), found.places[i], text.content()});
       out_.has_words = out_.has_words || !text.words().empty();
     }
-    out_.places.insert(out_.places.end(), found.places.begin(), found.places.end());
     if (!found.texts.empty()) take_(std::move(found));
   }
 
-  // `below` ends with a slash, or is empty.
-  void walk(const fs::path& folder, const std::string& below) {
+  // `below` ends with a slash, or is empty. `matched` is the folder's path for excludes().
+  void walk(const fs::path& folder, const std::string& below, const fs::path& matched) {
     std::error_code error;
     // A link may lead to a folder that was read before.
     if (!seen_.insert(fs::canonical(folder, error)).second) return;
@@ -100,6 +130,9 @@ class Walker {
       entries.push_back(at->path().lexically_normal());
     if (error) return leave(folder, folder.string() + ": cannot read: " + error.message());
     std::sort(entries.begin(), entries.end());
+    std::erase_if(entries, [&](const fs::path& entry) {
+      return excludes(matched / entry.filename(), entry.string());
+    });
     FileGroup found;
     for (const fs::path& entry : entries) {
       if (fs::is_regular_file(entry, error)) read(entry, below, found);
@@ -108,15 +141,16 @@ class Walker {
     for (const fs::path& entry : entries) {
       const std::string name = entry.filename().string();
       const bool is_foreign = name.starts_with('.') || name == "node_modules" || name == "vendor";
-      if (!is_foreign && fs::is_directory(entry, error)) walk(entry, below + name + "/");
+      if (!is_foreign && fs::is_directory(entry, error))
+        walk(entry, below + name + "/", matched / name);
     }
   }
 
   WalkedFiles walked() && { return std::move(out_); }
 
  private:
-  void leave(const fs::path& path, const std::string& message) {
-    out_.unread.push_back({printable(path.string()), message});
+  void leave(const fs::path& path, const std::string& message, const std::string& content = "") {
+    out_.unread.push_back({printable(path.string()), message, content});
   }
 
   void read(const fs::path& path, const std::string& below, FileGroup& found) {
@@ -132,10 +166,13 @@ class Walker {
       found.texts.push_back(read_config({path.string(), path.string()}));
       found.places.push_back(below + path.filename().string());
     } catch (const Failure& failure) {
-      if (failure.code != kInvalid || names_a_setting(path, size)) leave(path, failure.message);
+      if (failure.code != kInvalid) return leave(path, failure.message);
+      const std::string content = beginning_of(path, static_cast<std::size_t>(size));
+      if (names_a_setting(lower_case(content))) leave(path, failure.message, content);
     }
   }
 
+  const Exclusion& exclusion_;
   const std::function<void(FileGroup)>& take_;
   WalkedFiles out_;
   std::set<fs::path> seen_;
@@ -150,19 +187,27 @@ bool is_folder(const ConfigFile& file) {
   return fs::is_directory(file.path, error);
 }
 
-WalkedFiles walk(const std::vector<ConfigFile>& files, const std::function<void(FileGroup)>& take) {
+WalkedFiles walk(const std::vector<ConfigFile>& files, const Exclusion& exclusion,
+                 const std::function<void(FileGroup)>& take) {
+  Walker walker(exclusion, take);
   FileGroup named{{}, {}, true};
   for (const ConfigFile& file : files) {
-    if (is_folder(file)) continue;
+    if (is_folder(file) || walker.excludes(file.name, file.name)) continue;
     named.texts.push_back(read_config(file));
     named.places.push_back(fs::path(file.name).filename().string());
   }
-  Walker walker(take);
   walker.take(std::move(named));
   const bool has_several = std::ranges::count_if(files, is_folder) > 1;
   for (const ConfigFile& file : files) {
-    const fs::path name = (fs::path(file.path) / "").lexically_normal().parent_path().filename();
-    if (is_folder(file)) walker.walk(file.path, has_several ? name.string() + "/" : "");
+    if (!is_folder(file)) continue;
+    const std::string name = name_of_folder(file);
+    auto root = std::ranges::find(exclusion.roots, file.path, &ConfigFile::path);
+    if (root == exclusion.roots.end())
+      root = std::ranges::find_if(exclusion.roots, [&](const ConfigFile& one) {
+        return is_folder(one) && (!has_several || name_of_folder(one) == name);
+      });
+    walker.walk(file.path, has_several ? name + "/" : "",
+                root != exclusion.roots.end() ? root->path : file.path);
   }
   return std::move(walker).walked();
 }

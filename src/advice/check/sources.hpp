@@ -22,19 +22,34 @@ struct FileGroup {
 /// A file or a folder that may have settings, but could not be read.
 struct UnreadFile {
   std::string path;
-  std::string message;  ///< The error, which begins with the path.
+  std::string message;       ///< The error, which begins with the path.
+  std::string content = {};  ///< Empty if that is not known.
+  bool is_excused = false;   ///< It was the same before the change.
+};
+
+struct ReadFile {
+  std::string name, place, content;
 };
 
 struct WalkedFiles {
   std::vector<UnreadFile> unread;
-  std::vector<std::string> names, places;  ///< Of all files that were read.
-  bool has_words = false;                  ///< False if all files are blank.
+  std::vector<ReadFile> files;
+  std::vector<std::string> excluded;
+  bool has_words = false;  ///< False if all files are blank.
+};
+
+/// What --exclude leaves out.
+struct Exclusion {
+  std::vector<std::string> globs;
+  /// The new folders. Their paths stand in for those of the earlier ones, so both lose the same.
+  std::vector<ConfigFile> roots;
 };
 
 bool is_folder(const ConfigFile& file);
 
 /// Calls `take` with the named files, then with those of each folder, in the order of their paths.
 /// Throws Failure if a named file is no configuration, or if a folder is too large.
-WalkedFiles walk(const std::vector<ConfigFile>& files, const std::function<void(FileGroup)>& take);
+WalkedFiles walk(const std::vector<ConfigFile>& files, const Exclusion& exclusion,
+                 const std::function<void(FileGroup)>& take);
 
 }  // namespace flatline::study

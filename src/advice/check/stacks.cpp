@@ -68,11 +68,12 @@ class LayerJudge {
   [[nodiscard]] JudgedConflict judged(const systems::Conflict& conflict) const {
     JudgedConflict out{conflict, now_.origins[conflict.layer].first};
     if (conflict.harm == systems::Harm::remark) return out;
-    out.is_excused = std::ranges::any_of(before_.relations.conflicts, [&](const auto& old) {
-      return old.name == conflict.name && old.between == conflict.between &&
-             old.harm >= conflict.harm && old.excess >= conflict.excess &&
-             became(old.layer, conflict.layer);
-    });
+    out.is_excused = gate_.is_unchanged ||
+                     std::ranges::any_of(before_.relations.conflicts, [&](const auto& old) {
+                       return old.name == conflict.name && old.between == conflict.between &&
+                              old.harm >= conflict.harm && old.excess >= conflict.excess &&
+                              became(old.layer, conflict.layer);
+                     });
     if (!out.is_excused)
       out.promise = conflict.harm == systems::Harm::broken ? Promise::broken : Promise::cannot_tell;
     return out;
@@ -91,7 +92,7 @@ class LayerJudge {
         one.seconds = figure_for(target, recovery.steps.back().ends);
         one.promise = promise_for(one.seconds, target);
       }
-      one.is_excused = one.promise != Promise::held && was_no_quicker(one);
+      one.is_excused = one.promise != Promise::held && (gate_.is_unchanged || was_no_quicker(one));
       if (one.is_excused) one.promise = Promise::held;
       if (out.target == nullptr ||
           std::tie(one.promise, one.is_excused) > std::tie(out.promise, out.is_excused))

@@ -34,6 +34,8 @@ void add_check_options(po::options_description& options) {
       "only this product, by name or file (default: all whose settings are in the files)")(
       "against", takes_many("FILE"),
       "the file or folder before a change: only what got worse fails; repeatable")(
+      "exclude", takes_many("GLOB"),
+      "leave out the files and folders that match, such as tests or '*.example'; repeatable")(
       "evidence", takes_many("FILE"),
       "a log of alarms, heartbeats or pauses, which then judges the false alarms; further logs may "
       "follow it")(
@@ -138,11 +140,17 @@ std::string path_in_repository(const std::string& file) {
 
 void annotate(const study::Checked& checked, const Delivery& delivery) {
   for (const study::Complaint& one : checked.complaints) {
+    std::error_code error;
+    // A pipe, or a file that the change has removed, is no place in the repository.
+    const bool has_place = one.file != "-" && !one.file.starts_with("/dev/") &&
+                           std::filesystem::is_regular_file(one.file, error);
     // GitHub reads annotations on both streams. Any format but the table needs a clean stdout.
-    (delivery.format == "table" ? std::cout : std::cerr)
-        << (one.promise == study::Promise::broken ? "::error" : "::warning")
-        << " file=" << for_github(path_in_repository(one.file), true) << ",line=" << one.line
-        << ",title=flatline check::" << for_github(one.sentence, false) << std::endl;
+    std::ostream& out = delivery.format == "table" ? std::cout : std::cerr;
+    out << (one.promise == study::Promise::broken ? "::error " : "::warning ");
+    if (has_place)
+      out << "file=" << for_github(path_in_repository(one.file), true) << ",line=" << one.line
+          << ",";
+    out << "title=flatline check::" << for_github(one.sentence, false) << std::endl;
   }
 }
 
@@ -166,6 +174,7 @@ int check_command(const Command& command, const Arguments& arguments) {
   request.is_explained = delivery.tells_why || !delivery.html.empty() || !delivery.out.empty();
   request.files = config_files(values, "file");
   request.against = config_files(values, "against");
+  request.exclude = texts_of(values, "exclude");
   request.evidence = evidence_of(values, request.files);
   request.system = request.evidence.alarms.system;
   request.set = simulation.overrides.set;
@@ -208,6 +217,7 @@ const Command commands::check{
      "survives  outlast this pause: 10s, or one of flatline list silences\n"
      "at-most   false alarms per node: 1/month, or \"2/week per cluster\"\n"
      "against   the file before a change: only what got worse fails\n"
+     "exclude   leave out files and folders: tests, '*.example'\n"
      "evidence  a log of alarms, heartbeats or pauses to judge by\n"
      "set       describe your cluster: nodes=300, machines=rough\n"
      "system    judge only this product\n"

@@ -42,16 +42,6 @@ bool counts(const Text& text, const Way& way, std::size_t scope) {
          !mentions_any(text, way.without, scope);
 }
 
-// Helm charts keep the settings of a feature that has "enabled: false".
-bool is_turned_off(const Text& text, std::size_t scope) {
-  const std::vector<Word>& words = text.words();
-  for (std::size_t i = text.scopes()[scope].first; i + 1 < text.scopes()[scope].end; ++i) {
-    if (words[i].scope == scope && words[i].name == "enabled" && words[i + 1].name == "false")
-      return true;
-  }
-  return false;
-}
-
 // The blocks at the way's `under` paths, by scope. In a list, each item is a block.
 std::map<std::size_t, Block> own_blocks(const Text& text, const Way& way) {
   std::set<std::size_t> named;
@@ -68,8 +58,7 @@ std::map<std::size_t, Block> own_blocks(const Text& text, const Way& way) {
   std::map<std::size_t, Block> out;
   for (const std::size_t scope : all) {
     const Scope& block = text.scopes()[scope];
-    if ((block.first < block.end || !way.inside.empty()) && counts(text, way, scope) &&
-        !is_turned_off(text, scope))
+    if ((block.first < block.end || !way.inside.empty()) && counts(text, way, scope))
       out[scope] = {title_of(text, scope), text.file(), block.line, {}};
   }
   return out;
@@ -148,12 +137,14 @@ void add_filled_in(const Text& text, const Way& way, std::vector<Block>& blocks)
 }  // namespace
 
 std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,
-                              const std::vector<Hit>& hits) {
+                              const std::vector<Hit>& hits,
+                              const std::function<bool(std::size_t)>& is_off) {
   std::map<std::size_t, std::vector<Hit>> inside;
   std::vector<Hit> outside;
   for (const Hit& hit : hits) (hit.is_under ? inside[hit.scope] : outside).push_back(hit);
   std::vector<Block> out;
   for (auto& [scope, block] : own_blocks(text, way)) {
+    if (is_off(scope)) continue;
     const std::size_t arm = arm_of_head(text, scope);
     keep_largest(inside[scope], way.largest);
     block.settings = final_values(text, inside[scope], arm);

@@ -52,6 +52,36 @@ std::size_t read_arguments(std::string_view code, std::size_t at, Call& call) {
   return at;
 }
 
+std::string sole_string_of(std::string_view arguments) {
+  constexpr std::string_view kBlanks = " \t\r\n";
+  const std::size_t first = arguments.find_first_of("\"'`");
+  if (first == std::string_view::npos) return "";
+  const std::size_t last = arguments.find(arguments[first], first + 1);
+  if (last == std::string_view::npos || last != arguments.find_last_not_of(" \t\r\n,")) return "";
+  std::string front(arguments.substr(0, first));
+  std::erase_if(front, [&](char c) { return kBlanks.find(c) != std::string_view::npos; });
+  // A single letter is a prefix, as in f"...".
+  const bool is_plain = front.size() <= 1 || front.substr(size_of_name(front)) == "+";
+  return is_plain ? std::string(arguments.substr(first, last - first)) : "";
+}
+
+// Whether the call at this word stands in a branch, or beside an alternative in its line.
+bool is_chosen(const Text& text, std::size_t at) {
+  const std::vector<Word>& words = text.words();
+  for (std::size_t scope = words[at].scope; scope != 0; scope = text.scopes()[scope].parent) {
+    if (is_one_of(text.scopes()[scope].name, {"if", "elif", "else", "unless"})) return true;
+  }
+  const auto chooses = [&](const Word& word) {
+    return word.row == words[at].row &&
+           (word.behind == '|' || is_one_of(word.name, {"or", "else", "?", "??"}));
+  };
+  constexpr std::size_t kNear = 30;
+  for (std::size_t i = at - std::min(at, kNear); i < std::min(words.size(), at + kNear); ++i) {
+    if (chooses(words[i])) return true;
+  }
+  return false;
+}
+
 std::vector<Call> calls_in(const Text& text, std::string_view function) {
   const std::string_view code = text.content();
   const std::vector<Word>& words = text.words();
@@ -69,13 +99,16 @@ std::vector<Call> calls_in(const Text& text, std::string_view function) {
       at = end_of_string_or_comment(code, at);
     } else if (code[at] == '(' && code.substr(0, at).ends_with(function)) {
       Call call{0, line, line};
+      const std::size_t first = at + 1;
       at = read_arguments(code, at, call);
+      call.sole_string = sole_string_of(code.substr(first, at - first));
       line = call.last_line;
       while (word < words.size() && words[word].line <= call.line &&
              (words[word].line < call.line || !words[word].text.ends_with(function)))
         ++word;
       if (word == words.size() || words[word].line != call.line) continue;
       call.is_quoted = is_in_long_string || words[word].is_quoted;
+      if (is_chosen(text, word)) call.sole_string.clear();
       call.word = word++;
       out.push_back(std::move(call));
     }

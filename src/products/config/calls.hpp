@@ -20,6 +20,9 @@ struct Call {
   bool unpacks = false;       ///< The call unpacks a list or a dictionary: f(**options).
   bool has_variable = false;  ///< Some argument is more than a plain string.
   bool is_quoted = false;     ///< The call is inside a string, such as a docstring.
+  /// The string that is the only argument, perhaps behind "name +". Empty if there is none, or if
+  /// the call is one of a choice.
+  std::string sole_string = {};
 };
 
 /// A setting that is an argument of a call.

@@ -6,6 +6,7 @@
 
 #include "config/hidden_settings.hpp"
 #include "config/hits.hpp"
+#include "config/switches.hpp"
 #include "config/syntaxes.hpp"
 #include "config/tree.hpp"
 #include "config/word_kinds.hpp"
@@ -155,8 +156,12 @@ class Search {
 
   void read(const Text& text) {
     if (is_about_programs(way_)) return read_silent_programs(text);
-    const bool has_sign = std::any_of(way_.signs.begin(), way_.signs.end(),
-                                      [&](const std::string& sign) { return fulfils(text, sign); });
+    const Switches switches(text);
+    const auto is_on = [&](std::size_t at) { return !switch_of(text, switches, at); };
+    const bool has_sign = std::ranges::any_of(way_.signs, [&](const std::string& sign) {
+      return fulfils(text, sign) &&
+             (switches.all().empty() || std::ranges::any_of(text.mentioning(sign), is_on));
+    });
     found_.has_sign = found_.has_sign || has_sign;
     for (const auto& [condition, sentence] : way_.notes) {
       if (condition.empty() || fulfils(text, condition)) note(sentence);
@@ -166,7 +171,18 @@ class Search {
     std::erase_if(hits, [&](const Hit& hit) { return is_optional(hit.given); });
     if (way_.syntax == Syntax::sentinel)
       return add(text, sentinel_blocks(hidden_, files_, text, wanted_, hits));
-    if (way_.each) return add(text, each_block(hidden_, text, way_, hits));
+    const auto note_off = [&](const std::optional<std::size_t>& key) {
+      if (key) note(switches.note_on(*key));
+      return key.has_value();
+    };
+    if (way_.each)
+      return add(text, each_block(hidden_, text, way_, hits, [&](std::size_t scope) {
+                   return note_off(switches.around(scope));
+                 }));
+    const std::size_t off = std::erase_if(hits, [&](const Hit& hit) {
+      return !is_on(hit.word) && (!hit.is_own || note_off(switch_of(text, switches, hit.word)));
+    });
+    if (off > 0 && hits.empty() && !has_sign) return;
     const auto is_own = [](const Hit& hit) { return hit.is_own && !hit.is_vague; };
     const bool has_own = std::any_of(hits.begin(), hits.end(), is_own);
     found_.has_own = found_.has_own || has_own;
@@ -215,6 +231,17 @@ class Search {
   }
 
  private:
+  // The key that switches off the word. One that the way lists in `only` makes a block unknown
+  // instead.
+  [[nodiscard]] std::optional<std::size_t> switch_of(const Text& text, const Switches& switches,
+                                                     std::size_t at) const {
+    const std::optional<std::size_t> key = switches.around(text.words()[at].scope);
+    const auto lists_it = [&](const auto& only) {
+      return std::ranges::count(text.find(only.first), *key, &Text::Match::word) > 0;
+    };
+    return key && std::ranges::none_of(way_.only, lists_it) ? key : std::nullopt;
+  }
+
   void add(const Text& text, std::vector<Block> blocks) {
     for (Block& block : blocks) {
       if (!text.flaw().empty()) block.set(unknown_block(text, text.flaw_line(), text.flaw()));

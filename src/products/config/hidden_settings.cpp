@@ -5,6 +5,7 @@
 #include <set>
 #include <string_view>
 
+#include "config/tree.hpp"
 #include "config/value.hpp"
 #include "config/word_kinds.hpp"
 #include "flatline/base/words.hpp"
@@ -54,6 +55,60 @@ Paths beginnings_of(const Paths& paths) {
 
 bool begins_with_template(std::string_view word) {
   return word.starts_with("{{") || word.starts_with("{%") || word.starts_with("<%");
+}
+
+// The line of a key that stands twice, also once with dots and once as a block; 0 if none does.
+int line_of_repeated_key(const Tree& tree, const Node& node, const std::string& above,
+                         std::set<std::string>& seen) {
+  std::set<std::string> own;
+  for (std::size_t i = 0; node.kind == Node::Kind::mapping && i + 1 < node.children.size();
+       i += 2) {
+    const Node &key = tree.nodes[node.children[i]], &value = tree.nodes[node.children[i + 1]];
+    if (key.text == "<<") continue;
+    const std::string path = std::string(above).append(key.text).append(".");
+    if (!own.insert(key.text).second) return key.line;
+    if (value.kind != Node::Kind::mapping && !seen.insert(path).second) return key.line;
+    if (const int line = line_of_repeated_key(tree, value, path, seen); line > 0) return line;
+  }
+  return 0;
+}
+
+// The line at which a whole text meets the condition "twice" or "documents" of Way::unknown, or 0.
+int line_that_meets(const std::string& condition, std::string_view content, const Way& way) {
+  const Tree tree = parse_tree(content, "");
+  for (const std::size_t document : tree.documents) {
+    const Node& root = tree.nodes[document];
+    std::set<std::string> seen;
+    if (condition == "twice") {
+      if (const int line = line_of_repeated_key(tree, root, "", seen); line > 0) return line;
+      continue;
+    }
+    // Manifests have several documents too, but no sign of the product at their top.
+    const auto is_sign = [&](std::size_t child) {
+      return std::ranges::any_of(way.signs, [&](const std::string& sign) {
+        return sign.substr(0, sign.find('.')) == tree.nodes[child].text;
+      });
+    };
+    if (tree.documents.size() > 1 && std::ranges::any_of(root.children, is_sign))
+      return tree.nodes[tree.documents[1]].line;
+  }
+  return 0;
+}
+
+void add_odd_layout(const Text& text, const Way& way, std::vector<Given>& out) {
+  for (const auto& [condition, why] : way.unknown) {
+    if (!text.is_parsed() || !is_one_of(condition, {"twice", "documents"})) continue;
+    if (const int line = line_that_meets(condition, text.content(), way); line > 0)
+      out.push_back(unknown_block(text, line, why));
+    for (const Embedded& inner : text.embedded()) {
+      const auto is_in_it = [&](const std::string& sign) {
+        return inner.text.find(sign.substr(0, sign.find_first_of(". "))) != std::string::npos;
+      };
+      if (std::ranges::none_of(way.signs, is_in_it)) continue;
+      if (const int line = line_that_meets(condition, inner.text, way); line > 0)
+        out.push_back(unknown_block(text, std::min(inner.last_line, inner.line + line - 1), why));
+    }
+  }
 }
 
 }  // namespace
@@ -192,12 +247,13 @@ std::vector<Given> HiddenSettings::in_block(const Text& text, std::size_t scope)
   std::vector<Given> out;
   for (std::size_t at = text.scopes()[scope].first; at < text.scopes()[scope].end; ++at) {
     const Word& word = text.words()[at];
-    // Some wrappers nest the settings one block deeper than the product does.
+    // Some wrappers nest the settings deeper than the product does.
     const auto is_it = [&](const Wanted& one) { return lower_case(one.name) == word.name; };
     const auto setting = std::find_if(wanted_.begin(), wanted_.end(), is_it);
-    if (word.scope != scope && text.scopes()[word.scope].parent == scope && word.assigns &&
-        setting != wanted_.end() && setting->is_main)
-      add_main(text, word, "stands one block deeper than the product has it", out);
+    if (word.scope != scope && (way_.each || text.scopes()[word.scope].parent == scope) &&
+        word.assigns && !word.is_prose && !word.is_in_string && setting != wanted_.end())
+      out.push_back({setting->name, word.text, text.file(), word.line, true, 0, false,
+                     "stands in a deeper block than the product has it"});
     if (word.scope != scope) continue;
     add_include(text, at, out);
     add_inserted(text, at, out);
@@ -211,6 +267,7 @@ std::vector<Given> HiddenSettings::in_file(const Text& text, const std::vector<H
   std::vector<Given> out;
   if (!text.flaw().empty()) out.push_back(unknown_block(text, text.flaw_line(), text.flaw()));
   add_not_simulated(text, out);
+  add_odd_layout(text, way_, out);
   std::set<std::size_t> places;
   const Paths paths = beginnings_of(way_.under);
   for (const std::string& path : paths) {

@@ -8,7 +8,7 @@
 
 #include "config/calls.hpp"
 #include "config/connections.hpp"
-#include "config/uri_uses.hpp"
+#include "config/tree.hpp"
 #include "config/uris.hpp"
 #include "config/value.hpp"
 #include "config/word_kinds.hpp"
@@ -68,7 +68,7 @@ class Finder {
       if (argument->key) look_in_calls(setting, argument->function, *argument->key);
       return;
     }
-    if (name.find('?') != std::string::npos) return look_in_uris(setting, name, std::nullopt);
+    if (name.find('?') != std::string::npos) return look_in_uris(setting, name, "");
     const std::size_t first = hits_.size();
     if (name.starts_with('/')) take(setting, name.substr(1), false);
     if (!name.starts_with('/') && way_.under.empty()) take(setting, name, false);
@@ -117,30 +117,41 @@ class Finder {
 
   // Finds a URI parameter such as "amqp?heartbeat". `function`, if given, takes such a URI, so a
   // query without a scheme counts too.
-  void look_in_uris(const Wanted& setting, const std::string& name,
-                    const std::optional<std::string>& function) {
+  void look_in_uris(const Wanted& setting, const std::string& name, const std::string& function) {
     const std::size_t mark = name.find('?');
-    const std::string scheme = name.substr(0, mark), key = name.substr(mark);
-    const std::vector<Parameter> parameters = parameters_named(text_, key);
-    if (parameters.empty()) return;
-    const UriUses uses(text_, key.substr(1) + "=");
+    const std::string scheme = name.substr(0, mark);
+    const bool is_data = !text_.is_code() || has_ending(text_.file(), {"config", "toml"});
     std::vector<std::size_t> in_whole_uris;  // indices into hits_
-    for (const Parameter& found : parameters) {
-      const int line = words_[found.word].line;
+    for (const Parameter& found : parameters_named(text_, name.substr(mark))) {
+      if (taken_.contains(found.word)) continue;
+      const bool is_sure = is_written_in_call(found.word);
       if (found.scheme) {
         const std::string& written = words_[*found.scheme].name;
         if (!written.ends_with(scheme) && !written.ends_with(scheme + "s")) continue;
         in_whole_uris.push_back(hits_.size());
         take_parameter(setting, found.word,
-                       uses.is_sure(line) ? "" : "stands in a URI that may not be the one in use");
-      } else if (function && !calls_.calls_of(*function).empty()) {
-        // url + "?heartbeat=5" surely reaches the function only if it is written inside the call.
-        const bool is_in_call = uses.receiver_in(line).ends_with(*function);
+                       is_sure || is_data ? "" : "stands in a URI that may not be the one in use");
+      } else if (!function.empty() && !calls_.calls_of(function).empty()) {
         take_parameter(setting, found.word,
-                       is_in_call ? "" : "may be added to the URI that " + *function + " is given");
+                       is_sure ? "" : "may be added to the URI that " + function + " is given");
       }
     }
     doubt_unless_equal(in_whole_uris);
+  }
+
+  // Code can replace a string in countless ways. So a URI is sure only if it is written as the
+  // whole argument of a function that the way names.
+  bool is_written_in_call(std::size_t at) {
+    return std::ranges::any_of(way_.names, [&](const auto& name) {
+      const std::optional<Argument> argument = argument_named(name.second);
+      if (!argument || argument->key.value_or("").find('?') == std::string::npos) return false;
+      const std::vector<Call>& calls = calls_.calls_of(argument->function);
+      const auto next = std::ranges::lower_bound(calls, at, {}, &Call::word);
+      if (next == calls.begin()) return false;
+      const Call& call = *std::prev(next);
+      return words_[at].line <= call.last_line &&
+             call.sole_string.find(words_[at].text + "=") != std::string::npos;
+    });
   }
 
   // A later URI does not replace an earlier one, so different values make all of them unknown.
@@ -170,13 +181,15 @@ class Finder {
     const auto value = parse_number(hit.given.value);
     for (const auto& [condition, why] : way_.unknown) {
       const std::size_t mark = condition.find_first_of("=>");
-      if (mark == std::string::npos || !value.ok() || hit.given.is_variable ||
+      if (mark == std::string::npos || hit.given.is_variable ||
           lower_case(condition.substr(0, mark)) != last_key(words_[hit.word]))
         continue;
       const auto limit = parse_number(condition.substr(mark + 1));
-      if (!limit.ok() || (condition[mark] == '=' ? value.value() != limit.value()
-                                                 : value.value() <= limit.value()))
-        continue;
+      const bool is_met = value.ok() && limit.ok()
+                              ? (condition[mark] == '=' ? value.value() == limit.value()
+                                                        : value.value() > limit.value())
+                              : !value.ok() && condition.substr(mark) == "=unit";
+      if (!is_met) continue;
       hit.given.is_variable = true;
       hit.given.why_unknown = "is " + hit.given.value + ", " + why;
     }

@@ -1,6 +1,8 @@
 #pragma once
 // Readers for syntaxes in which a setting's name alone does not show what it applies to.
 
+#include <cstddef>
+#include <functional>
 #include <vector>
 
 #include "config/hidden_settings.hpp"
@@ -20,8 +22,10 @@ std::vector<Block> sentinel_blocks(const HiddenSettings& hidden, const std::vect
                                    const Text& text, const std::vector<Wanted>& wanted,
                                    const std::vector<Hit>& named);
 
-/// A Block for each block of the text at the way's `under` paths.
+/// A Block for each block of the text at the way's `under` paths, unless `is_off` holds for its
+/// scope.
 std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,
-                              const std::vector<Hit>& hits);
+                              const std::vector<Hit>& hits,
+                              const std::function<bool(std::size_t)>& is_off);
 
 }  // namespace flatline::config

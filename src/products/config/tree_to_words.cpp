@@ -74,7 +74,9 @@ Holds holds_of(const Node& value) {
   const bool is_number =
       is_digit(value.text[0]) &&
       value.text.find_first_not_of("0123456789_.+xabcdefABCDEF") == std::string::npos;
-  return is_plain && is_number ? Holds::number : Holds::text;
+  const bool has_base_60 = value.text[0] > '0' && is_digit(value.text.back()) &&
+                           value.text.find_first_not_of("0123456789:") == std::string::npos;
+  return is_plain && (is_number || has_base_60) ? Holds::number : Holds::text;
 }
 
 bool has_lines(const Node& node) {

@@ -99,11 +99,18 @@ bool stands_in_code(const Text& text, const Word& word) {
          (ends_argument || text.is_code() || has_ending(text.file(), {"tf", "hcl"}));
 }
 
-// Reads a number by the rules of YAML 1.1, as the products' parsers do: 30_000, 0x1e, 030.
+// Reads a number by the rules of YAML 1.1, as the products' parsers do: 30_000, 0x1e, 030, 2:00.
 std::string parsed_number(const std::string& written) {
   constexpr int kOctal = 8, kHexadecimal = 16;
   std::string digits = written;
   std::erase(digits, '_');
+  if (const std::size_t colon = digits.rfind(':'); colon != std::string::npos) {
+    constexpr double kBase = 60;
+    const auto high = parse_number(parsed_number(digits.substr(0, colon)));
+    const auto low = parse_number(digits.substr(colon + 1));
+    const bool fits = high.ok() && low.ok() && low.value() < kBase;
+    return fits ? format_number(high.value() * kBase + low.value(), kDigits) : written;
+  }
   if (digits.size() > 1 && digits[0] == '0') {
     const bool is_hexadecimal = digits[1] == 'x';
     const char* const end = digits.data() + digits.size();

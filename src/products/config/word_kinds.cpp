@@ -87,6 +87,10 @@ std::string letters_of(std::string_view name) {
   return out;
 }
 
+bool may_hide_others(std::string_view why_unknown) {
+  return why_unknown.starts_with("may stand in") || why_unknown.starts_with("may be among");
+}
+
 bool has_variable(std::string_view word) {
   return word.find_first_of("${<%@") != std::string_view::npos;
 }

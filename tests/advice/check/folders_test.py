@@ -103,7 +103,7 @@ class Folders(GateTest):
     def test_refusals(self):
         self.files("d", nginx_conf="server {\n  listen 80;\n}\n")
         self.refuse(3, ["check", "d", *SOON], "d: ", "none was found")
-        self.files("d", sentinel_conf=sentinel(), etcd_yml=etcd("soon"))
+        self.files("d", etcd_yml=etcd("soon"))
         self.refuse(3, ["check", "d", *SOON], "d/etcd.yml:5", "soon")
 
     @slow

@@ -117,33 +117,22 @@ OPTIONAL_URIS = [
     ("a.py", "def open(to=None):\n    if to is None:\n        to = pika.URLParameters(URI)\n    use(to)"),
     ("a.py", "LOCAL = URI\nBROKER = os.getenv('URL', f'{LOCAL}')"),
     ("a.go", "if safe {\n\tamqp.DialTLS(given, keys)\n} else {\n\tamqp.Dial(URI)\n}\n"),
+    ("a.py", "app = Celery('shop', broker=URI)\napp.conf.update(given)"),
+    ("settings.py", "OLD_BROKER = URI"),
+    ("a.js", "const config = {};\nconfig.url = URI;\nObject.assign(config, given);\namqp.connect(config.url);"),
+    ("a.py", "URL = URI\nfrom local import *\nconnect_robust(URL)"),
+    ("a.js", "function connect(usual) { return open(given); }\nconnect(URI);"),
+    ("a.js", "amqp.connect(URI + '0');"),
     ("a.cs", "class Options {\n  public string Uri = URI;\n}"),
 ]
 SURE_URIS = [
-    ("a.go", 'const (\n\tqueue = "a"\n\turl = URI\n)\nfunc main() { conn, err := amqp.Dial(url) }\n'),
-    ("a.go", "var url string = URI\nfunc main() { conn, err := amqp.Dial(url) }\n"),
-    ("a.ts", "class A {\n  private readonly url = URI;\n  open() { return amqp.connect(this.url); }\n}"),
-    ("a.js", "const BROKER = URI;\nmodule.exports = { BROKER };"),
-    ("a.rs", "let link = Connection::connect(URI, ConnectionProperties::default()).await?;"),
     ("a.py", "place = pika.URLParameters(URI)\nlink = pika.BlockingConnection(place)"),
-    ("settings.py", "CELERY_BROKER_URL = URI"),
-    ("a.py", "app = Celery('shop', broker=URI)"),
-    ("a.py", "app = Celery('shop')\napp.conf.broker_url = URI"),
-    ("a.py", "url = URI\nasync def main():\n    print(url)\n    return await aio_pika.connect_robust(url=url)"),
-    ("a.py", "class A:\n    def open(self):\n        self.url = URI\n        connect_robust(self.url)"),
-    ("a.cs", "var factory = new ConnectionFactory { Uri = new Uri(URI) };\nfactory.CreateConnection();"),
-    ("a.exs", "config :shop,\n  pool: 4,\n  url: URI"),
+    ("a.py", "link = await aio_pika.connect_robust(\n    URI,\n)"),
     ("a.toml", "[broker]\n  urls = [URI]"),
-    ("a.kt", "val uri: String? = URI\nfactory.setUri(uri)"),
-    ("a.rb", "url = URI\nputs url if verbose\nBunny.new(url).start"),
-    ("a.go", "const usual = URI\nurl := usual\nconn, err := amqp.Dial(url)\n"),
-    ("a.js", "const port = given || 1;\nconst url = URI; // or another\nif (url || port) amqp.connect(url);"),
-    ("a.js", "const url = URI\nconst port = given ? 1 : 2\namqp.connect(url, given || {})"),
+    ("a.rb", "Bunny.new(URI).start"),
+    ("a.js", "const port = given || 1;\namqp.connect(URI);"),
     ("a.js", "amqp.connect(`amqp://${host}/?heartbeat=30`);"),
     ("a.go", "if conn, err := amqp.Dial(URI); err != nil {\n}\n"),
-    ("A.java", 'String url = null;\nurl = URI;\nurl = url + "&a=1";\nfactory.setUri(url);'),
-    ("a.py", "DEFAULT = URI\nif fast:\n    pika.URLParameters(DEFAULT)\n"),
-    ("a.py", "pika.URLParameters(os.getenv('URL', 'amqp://mq/') + '?heartbeat=30')"),
 ]
 UNKNOWN = [
     ("rabbitmq.conf", SERVER.format(0), "leaves it to each client"),
@@ -158,7 +147,7 @@ UNKNOWN = [
     ("worker.py", PIKA.format(600) + "pika.URLParameters(os.environ['MQ'])\n", "may stand in the URI"),
     ("worker.py", "import pika\np = pika.ConnectionParameters(heartbeat=5)\np.heartbeat = 90\n", "replaced in line 3"),
     ("worker.py", "import pika\nurl = 'amqp://mq/?heartbeat=5'\nparams = pika.URLParameters(url)\n"
-     "params.heartbeat = 90\n", "replaced in line 4"),
+     "params.heartbeat = 90\n", "the one in use"),
     ("celeryconfig.py", "broker_heartbeat = 5\nif slow:\n    broker_heartbeat = 60\n", "replaced in line 3"),
     ("A.java", "f.setRequestedHeartbeat(5);\nuse(f);\nf.setRequestedHeartbeat(60);\n", "replaced in line 3"),
     ("worker.py", PIKA.format("BEAT"), "decided elsewhere"),
@@ -320,16 +309,16 @@ class Configurations(ProductTest):
             with self.subTest(value):
                 client = self.write("a.py", f"import pika\nurl = {value}\npika.URLParameters(url)\n")
                 self.assertIn(reason, self.checked(CANNOT_TELL, client, *TOLD)["sentence"])
-        self.succeed("check", self.write("a.py", f"import pika\nurl = {uri}\npika.URLParameters(url)\n"),
-                     "--within", "10m")
+        self.succeed("check", self.write("a.py", f"import pika\npika.URLParameters({uri})\n"), "--within", "10m")
 
     def test_a_uri_that_the_code_may_pass_over_is_unknown(self):
         for name, code in OPTIONAL_URIS:
             with self.subTest(code):
                 client = self.write(name, code.replace("URI", URI))
-                self.assertRegex(self.checked(CANNOT_TELL, client, *TOLD)["sentence"], "the one in use|may be added")
+                self.assertRegex(self.checked(CANNOT_TELL, client, *TOLD)["sentence"],
+                                 "the one in use|may be added|may stand in the URI")
 
-    def test_a_uri_is_sure_beside_choices_of_other_things(self):
+    def test_a_uri_is_sure_as_the_whole_argument_of_a_known_function(self):
         for name, code in SURE_URIS:
             with self.subTest(code):
                 self.succeed("check", self.write(name, code.replace("URI", URI)), "--within", "10m")

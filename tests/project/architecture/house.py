@@ -70,7 +70,8 @@ OWNERS = {
 }
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusion/doubts.hpp",
-          "conclusion/lot_judge.hpp", "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp",
+          "conclusion/lot_judge.hpp", "config/switches.hpp", "config/word_kinds.hpp",
+          "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp",
           "paper/usual_grids.hpp", "rare/vouched.hpp", "report/grid_gap.hpp", "report/situation.hpp",
           "results/counted_mark.hpp", "results/outside_kind.hpp", "scenario/node_sample.hpp",
           "scenario/target_period.hpp", "scenario/time_range.hpp", "sim/dialogue.hpp", "sim/duration_statistics.hpp",
