@@ -41,7 +41,7 @@ runs:
       shell: bash
       run: '"$GITHUB_ACTION_PATH/tools/gate-action" locate'
 
-    - uses: actions/cache/restore@v4
+    - uses: actions/cache/restore@v5
       with:
         key: ${{ steps.locate.outputs.key }}
         path: ${{ steps.locate.outputs.program }}
@@ -54,7 +54,7 @@ runs:
       run: '"$GITHUB_ACTION_PATH/tools/gate-action" build'
 
     # actions/cache alone would save nothing after a red gate.
-    - uses: actions/cache/save@v4
+    - uses: actions/cache/save@v5
       if: steps.build.outputs.is-new == 'true'
       with:
         key: ${{ steps.locate.outputs.key }}

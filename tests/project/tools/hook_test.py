@@ -49,6 +49,11 @@ class Hook(RepositoryTest):
         self.assert_commit({"deploy/sentinel.conf": None}, "exit code: 3")
 
     @slow
+    def test_it_sees_the_variable_behind_a_setting(self):
+        self.commit({"deploy/sentinel.conf": sentinel("{{ wait }}"), "deploy/vars.yml": "wait: 5000\n"})
+        self.assert_commit({"deploy/vars.yml": "wait: 90000\n"}, "exit code: 12")
+
+    @slow
     def test_it_sees_a_change_behind_a_link(self):
         (self.work / "deploy").mkdir()
         (self.work / "deploy/sentinel.conf").symlink_to("../shared/one.conf")
