@@ -96,7 +96,9 @@ void tell_of_heartbeats(const Observed& observed, std::vector<std::string>& out)
     const trace::TraceFacts facts =
         is_kept ? senders.front().heard->facts
                 : for_each_arrival(file, [](const trace::Arrival&, std::int64_t) {});
-    if (!is_kept) std::ranges::move(sentences_on(facts.doubts), std::back_inserter(out));
+    if (!is_kept) {
+      for (std::string& doubt : sentences_on(facts.doubts)) out.push_back(std::move(doubt));
+    }
     lines += facts.left_out;
     if (facts.guess.empty() || !guessed.insert(facts.guessed_form).second ||
         guessed.size() > kMostGuesses)

@@ -62,7 +62,8 @@ class Resume(ProgramTest):
     def test_an_interrupted_sweep_ends_with_130_and_goes_on(self):
         code, out, err = self.stop_with(signal.SIGINT)
         self.assertEqual((code, out), (130, ""))
-        self.assertRegex(err, r"interrupted; [2-7] of 8 simulations are done and saved in out, the same command continues")
+        self.assertRegex(err,
+                         r"interrupted; [2-7] of 8 simulations are done and saved in out, the same command continues")
         self.assertIn("out", err)
         # Another plan must not touch what is kept, finished or not.
         parts = self.parts()

@@ -86,7 +86,7 @@ class Fit(ProgramTest):
         self.succeed("validate", "fitted/scenario.json")
         done = self.succeed("run", "fitted/scenario.json", "--set", "duration=10m", "--format", "json", "-q")
         self.assertEqual([row["label"] for row in json.loads(done.out)], ["fixed_timeout", "nfd_e", "phi_normal"])
-        self.assertIn("cells", self.succeed("sweep", "fitted/scenario.json", "--dry-run").out)
+        self.assertIn("combinations", self.succeed("sweep", "fitted/scenario.json", "--dry-run").out)
 
     def test_the_report_stands_alone_and_equal_traces_give_equal_bytes(self):
         self.simulate(PLANTED, "t.csv.gz")

@@ -4,6 +4,7 @@
 
 #include "trace/text/encoding.hpp"
 #include "trace/text/labels.hpp"
+#include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {
 
@@ -56,8 +57,8 @@ std::string RowSenders::guess_shown_by(std::span<const std::string_view> row) co
     for (const std::string_view field : row) text.append(field).append(" ");
   }
   text = as_utf8(trimmed(text));
-  std::ranges::replace_if(
-      text, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+  std::replace_if(
+      text.begin(), text.end(), [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
   if (text.size() > kLongestShown) {
     std::size_t end = kLongestShown;
     while ((text[end] & 0xc0) == 0x80) --end;
