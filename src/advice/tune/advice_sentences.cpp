@@ -33,7 +33,14 @@ Sentences AdviceWriter::write() {
   } else {
     lead_with_range();
   }
-  for (const std::string& doubt : sentences_on(advice_.origin.doubts)) say(out_.closing, doubt);
+  // A long list of doubts would push the answer off the screen.
+  constexpr std::size_t kFewDoubts = 4;
+  const std::vector<std::string> doubts = sentences_on(advice_.origin.doubts);
+  const bool all_fit = doubts.size() <= kFewDoubts;
+  for (const std::string& doubt : doubts)
+    say(out_.closing, doubt, all_fit || out_.closing.empty() ? Need::always : Need::much);
+  if (!all_fit)
+    say(out_.closing, fmt::format("There are {} doubts in all; --why shows each.", doubts.size()));
   for (const std::string& aside : advice_.origin.left_aside) say(out_.closing, aside);
   for (const systems::Conflict& conflict : advice_.conflicts) say(out_.closing, conflict.text);
   if (advice_.traffic)
