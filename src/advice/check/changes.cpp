@@ -230,7 +230,9 @@ const Bearing* first_unclear(const Bearings& these, const Bearings& others, bool
     if (std::ranges::equal(own, theirs, {}, &Bearing::text, &Bearing::text)) continue;
     if (is_removal && theirs.size() >= own.size()) continue;
     const std::vector<const Bearing*> mine = unclear_of(own), old = unclear_of(theirs);
-    const auto differs = std::ranges::mismatch(mine, old, {}, &Bearing::text, &Bearing::text).in1;
+    const auto is_same = [](const Bearing* a, const Bearing* b) { return a->text == b->text; };
+    const auto differs =
+        std::mismatch(mine.begin(), mine.end(), old.begin(), old.end(), is_same).first;
     if (differs != mine.end()) return *differs;
   }
   return nullptr;
@@ -251,17 +253,21 @@ void doubt_changes_of(std::size_t p, const std::vector<FileChange>& changes, Gat
   const ProductVersion now(configuration, names, has_hidden),
       before(product.before, names, has_hidden);
   const VariableNames variables = is_strict ? variables_of(now, gate.files) : VariableNames();
+  const auto is_replaced = [&](const auto& entry) {
+    const std::string& setting = entry.second.front().setting;
+    return !setting.empty() && is_set(product.request, setting);
+  };
   for (const FileChange& change : changes) {
     const auto old_text = text_of(change.before), text = text_of(change.now);
-    const Bearings was =
-        old_text ? before.bearings_in(*old_text, variables, is_strict) : Bearings();
-    const Bearings is = text ? now.bearings_in(*text, variables, is_strict) : Bearings();
+    Bearings was = old_text ? before.bearings_in(*old_text, variables, is_strict) : Bearings();
+    Bearings is = text ? now.bearings_in(*text, variables, is_strict) : Bearings();
+    std::erase_if(was, is_replaced);
+    std::erase_if(is, is_replaced);
     const Bearing* const added = first_unclear(is, was, false);
     // What is left after a removal was judged, unless it only passes as no worse.
     const Bearing* const one =
         added == nullptr && (is_excused || is_strict) ? first_unclear(was, is, true) : added;
-    if (one == nullptr || (!one->setting.empty() && is_set(product.request, one->setting)))
-      continue;
+    if (one == nullptr) continue;
     const std::string& file = (change.now != nullptr ? change.now : change.before)->name;
     const std::string what = added != nullptr ? fmt::format("{}:{} has changed", file, one->line)
                              : change.now != nullptr

@@ -1,7 +1,5 @@
 #include "check/product_detection.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <map>
 #include <set>
@@ -200,7 +198,7 @@ class ProductDetector {
     std::ranges::stable_sort(ranked_,
                              [](const Ranked& a, const Ranked& b) { return b.rank < a.rank; });
     for (Ranked& one : ranked_) out_.products.push_back(std::move(one.detected));
-    walked.unread.insert(walked.unread.end(), out_.walked.unread.begin(), out_.walked.unread.end());
+    doubt_switches(switches_, walked);
     out_.walked = std::move(walked);
     return std::move(out_);
   }
@@ -217,7 +215,7 @@ class ProductDetector {
     return known != ranked_.end() ? known : ranked_.insert(known, {{product, {}}, {}});
   }
 
-  // Keeps the notes on what is switched off. Which of two files of values wins is not known.
+  // Keeps the notes on what is switched off.
   void note_off(std::size_t file, const config::Paths& notes) {
     const config::Text& text = (*beside_)[file];
     const config::Switches switches(text);
@@ -227,20 +225,8 @@ class ProductDetector {
       out_.off.push_back(note);
       out_.with_off.push_back(places_[file]);
       is_used_[file] = true;
-      std::string path = "enabled";
-      for (std::size_t at = scope; at != 0; at = text.scopes()[at].parent)
-        path.insert(0, ".").insert(0, text.scopes()[at].name);
-      path.insert(0, "^.");
-      for (const config::Text& other : *beside_) {
-        const std::vector<config::Text::Match> keys = other.find(path);
-        if (keys.empty() || config::is_false(other, keys.back().word)) continue;
-        const std::string message = fmt::format(
-            "{}:{}: this switches settings off, but {}:{} may switch them on; expected the merged "
-            "values, or --exclude for one of the files",
-            text.file(), text.words()[key].line, other.file(),
-            other.words()[keys.back().word].line);
-        out_.walked.unread.push_back({text.file(), message, text.content()});
-      }
+      switches_.push_back(
+          {text.file(), text.content(), switches.path_of(scope), text.words()[key].line});
     }
   }
 
@@ -432,6 +418,7 @@ class ProductDetector {
   std::vector<ProductSearch> searches_;
   std::vector<Ranked> ranked_;
   Survey out_;
+  std::vector<OffSwitch> switches_;
   InheritedDefaults defaults_;  // of all folders so far
 
   // The state of the current group of files.

@@ -1,5 +1,6 @@
 #include "check/sources.hpp"
 
+#include <fmt/format.h>
 #include <fnmatch.h>
 
 #include <algorithm>
@@ -8,6 +9,7 @@
 #include <iterator>
 #include <set>
 
+#include "config/switches.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/base/words.hpp"
@@ -111,6 +113,15 @@ class Walker {
     return true;
   }
 
+  // The folders above the working directory do not count.
+  bool excludes_named(const std::string& name) {
+    fs::path path = name;
+    for (; path.is_relative() && path.has_parent_path(); path = path.parent_path()) {
+      if (excludes(path, name)) return true;
+    }
+    return excludes(path, name);
+  }
+
   void take(FileGroup found) {
     for (std::size_t i = 0; i < found.texts.size(); ++i) {
       const config::Text& text = found.texts[i];
@@ -182,6 +193,23 @@ class Walker {
 
 }  // namespace
 
+void doubt_switches(const std::vector<OffSwitch>& switches, WalkedFiles& walked) {
+  for (const ReadFile& file : walked.files) {
+    if (switches.empty() || lower_case(file.content).find("enabled") == std::string::npos) continue;
+    const Result<config::Text> text = config::Text::read(file.content, file.name);
+    if (!text.ok()) continue;
+    for (const OffSwitch& off : switches) {
+      const std::vector<config::Text::Match> keys = text.value().find(off.path);
+      if (keys.empty() || config::is_false(text.value(), keys.back().word)) continue;
+      const std::string message = fmt::format(
+          "{}:{}: this switches settings off, but {}:{} may switch them on; expected the merged "
+          "values, or --exclude for one of the files",
+          off.file, off.line, file.name, text.value().words()[keys.back().word].line);
+      walked.unread.push_back({off.file, message, off.content});
+    }
+  }
+}
+
 bool is_folder(const ConfigFile& file) {
   std::error_code error;
   return fs::is_directory(file.path, error);
@@ -192,7 +220,7 @@ WalkedFiles walk(const std::vector<ConfigFile>& files, const Exclusion& exclusio
   Walker walker(exclusion, take);
   FileGroup named{{}, {}, true};
   for (const ConfigFile& file : files) {
-    if (is_folder(file) || walker.excludes(file.name, file.name)) continue;
+    if (is_folder(file) || walker.excludes_named(file.name)) continue;
     named.texts.push_back(read_config(file));
     named.places.push_back(fs::path(file.name).filename().string());
   }

@@ -45,6 +45,17 @@ struct Exclusion {
   std::vector<ConfigFile> roots;
 };
 
+/// A key "enabled: false" that keeps settings from being judged.
+struct OffSwitch {
+  std::string file, content;
+  std::string path;  ///< As config::Text::find() takes it.
+  int line = 1;
+};
+
+/// Marks the file of a switch as unread if any file may turn that switch on. Which of two files of
+/// values wins is not known.
+void doubt_switches(const std::vector<OffSwitch>& switches, WalkedFiles& walked);
+
 bool is_folder(const ConfigFile& file);
 
 /// Calls `take` with the named files, then with those of each folder, in the order of their paths.

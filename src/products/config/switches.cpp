@@ -25,6 +25,8 @@ bool is_false(const Text& text, std::size_t key) {
 }
 
 Switches::Switches(const Text& text) : text_(text) {
+  // In a program, "enabled" is a variable like any other.
+  if (text.is_code()) return;
   std::set<std::size_t> maybe_on;
   for (const Text::Match& match : text.find("enabled")) {
     const Word& key = text.words()[match.word];
@@ -47,6 +49,13 @@ std::optional<std::size_t> Switches::around(std::size_t scope) const {
     if (scope == 0) break;
   }
   return std::nullopt;
+}
+
+std::string Switches::path_of(std::size_t scope) const {
+  std::string path = "enabled";
+  for (; scope != 0; scope = text_.scopes()[scope].parent)
+    path.insert(0, ".").insert(0, text_.scopes()[scope].name);
+  return path.insert(0, "^.");
 }
 
 std::string Switches::note_on(std::size_t word) const {

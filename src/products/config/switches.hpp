@@ -20,6 +20,8 @@ class Switches {
   [[nodiscard]] std::optional<std::size_t> around(std::size_t scope) const;
   /// The words of all such keys, by the block that each switches off.
   [[nodiscard]] const std::map<std::size_t, std::size_t>& all() const { return by_scope_; }
+  /// The path of the key in this block, from the top of the file, as Text::find() takes it.
+  [[nodiscard]] std::string path_of(std::size_t scope) const;
   /// The note that says what the key at this word keeps from being judged.
   [[nodiscard]] std::string note_on(std::size_t word) const;
 

@@ -58,6 +58,10 @@ class Changes(TreeTest):
         self.assertEqual((answer["file"], answer["line"]), ("new1/v/a.yml", 2))
         self.assertNotIn("no worse", " ".join(answer["sentences"]))
 
+    def test_set_excuses_only_its_own_setting(self):
+        now = NESTED.replace("15", "500").replace("8", "4")
+        self.compared(CANNOT_TELL, {"a.yaml": NESTED}, {"a.yaml": now}, "--set", "failureThreshold=3")
+
     def test_added_and_removed_lines_and_files(self):
         for change in ({"v/b.yml": "db_wait: 600\n"}, {"v/a.yml": "size: 1\n"},
                        {"v/a.yml": "db_wait: 30\ndb_wait: 9\n"}, {"v/a.yml": "old:\n  db_wait: 30\n"}):
@@ -241,6 +245,19 @@ class LeftOut(TreeTest):
         self.files("d", values_yaml=self.OFF + probe(10, 3), prod_yaml="sentinel:\n  enabled: true\n")
         self.assertIn("prod.yaml:2", self.judged(CANNOT_TELL, "d", *SOON)["sentence"])
         self.judged(BROKEN, self.write("redis.conf", "cluster-node-timeout 90000\n[tls]\nenabled = false\n"), *SOON)
+
+    def test_a_file_of_another_folder_may_switch_it_on(self):
+        before = {"values.yaml": self.OFF + probe(10, 3), "env/prod.yaml": "sentinel:\n  enabled: false\n"}
+        answer = self.compared(CANNOT_TELL, before, {**before, "env/prod.yaml": "sentinel:\n  enabled: true\n"})
+        self.assertIn("prod.yaml:2", answer["sentence"])
+
+    def test_a_variable_of_a_program_is_no_switch(self):
+        code = "class A {\n  boolean enabled = false;\n  void f() { factory.setRequestedHeartbeat(600); }\n}\n"
+        self.judged(BROKEN, self.tree("d", {"A.java": code, "pod.yaml": probe(10, 3)}), *SOON)
+
+    def test_exclude_takes_the_folders_of_named_files(self):
+        self.tree("d", {"pod.yaml": probe(10, 3), "tests/pod.yaml": probe(100, 3)})
+        self.judged(HELD, "d/pod.yaml", "d/tests/pod.yaml", *SOON, "--exclude", "tests")
 
     @slow
     def test_exclude(self):

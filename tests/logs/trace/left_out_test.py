@@ -127,6 +127,15 @@ class Guesses(Reading):
         replayed = self.succeed("replay", "x.log", "--detector", "fixed_timeout", "--set", "timeout=3s")
         self.assertIn(shown, flowing(replayed.err))
 
+    def test_a_guessed_sender_shows_the_columns(self):
+        self.write("x.csv", lines(f"{at(n)},192.0.2.{host},OK,1.5" for n in range(60) for host in (1, 9)))
+        self.assertIn(f'here of 192.0.2.1: "{at(0)} | 192.0.2.1 | OK | 1.5"', self.said("inspect", "x.csv"))
+
+    def test_a_zookeeper_client_without_a_session_does_not_pause(self):
+        line = "{} INFO Client session timed out, have not heard from server in 3600ms for sessionid {}, closing"
+        self.write("zk.log", lines(line.format(at(60 * n), "0x1a" if n < 2 else "0x0") for n in range(5)))
+        self.assertIn("2 pauses", self.said("inspect", "zk.log"))
+
     def test_the_word_heartbeat_does_not_outvote_the_log(self):
         for state in ("Standby is serving - heartbeat suspended.", "heartbeat skipped"):
             with self.subTest(state):

@@ -51,10 +51,13 @@ std::optional<Problem> RowSenders::heard_by_others(std::size_t sender) {
 std::string RowSenders::guess_shown_by(std::span<const std::string_view> row) const {
   constexpr std::size_t kLongestShown = 150;
   std::string text(rows_.lines().last().substr(0, rows_.lines().last().find_first_of("\r\n")));
+  // If only the sender's column is guessed, the reader needs to see where the columns part.
+  const bool shows_columns = layout_.sender && rows_.guess().form.empty();
   // The time may stand above the line, and an object may fill many lines.
-  if (text.find(row[layout_.at.column.index]) == std::string::npos) {
+  if (shows_columns || text.find(row[layout_.at.column.index]) == std::string::npos) {
     text.clear();
-    for (const std::string_view field : row) text.append(field).append(" ");
+    for (const std::string_view field : row)
+      text.append(text.empty() ? "" : shows_columns ? " | " : " ").append(field);
   }
   text = as_utf8(trimmed(text));
   std::replace_if(
