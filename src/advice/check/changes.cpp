@@ -238,6 +238,24 @@ const Bearing* first_unclear(const Bearings& these, const Bearings& others, bool
   return nullptr;
 }
 
+// The product's ways, without those that the ways in use rule out: beside liveness probes, a
+// readiness probe is another setting.
+std::vector<config::Way> ways_that_matter(const Configuration& configuration) {
+  std::vector<config::Way> ways = configuration.product.ways();
+  std::erase_if(ways, [&](const config::Way& way) {
+    const auto is_in_place = [&](const std::string& part) {
+      return !way.under.empty() && lower_case(way.under.front()).find(part) != std::string::npos;
+    };
+    bool is_ruled_out = false;
+    for (const Reading& reading : configuration.readings) {
+      if (reading.way.under == way.under) return false;
+      is_ruled_out = is_ruled_out || std::ranges::any_of(reading.way.unlike, is_in_place);
+    }
+    return is_ruled_out;
+  });
+  return ways;
+}
+
 void doubt_changes_of(std::size_t p, const std::vector<FileChange>& changes, Gate& gate) {
   JudgedProduct& product = gate.products[p];
   const bool has_hidden = std::ranges::any_of(gate.stacks, [](const JudgedStack& one) {
@@ -248,7 +266,7 @@ void doubt_changes_of(std::size_t p, const std::vector<FileChange>& changes, Gat
       has_hidden || std::ranges::any_of(product.findings, [](const Finding& one) {
         return one.is_excused && !one.now.advice;
       });
-  const SettingNames names(product.now.product, product.now.product.ways());
+  const SettingNames names(product.now.product, ways_that_matter(product.now));
   const std::optional<Configuration> configuration = product.now;
   const ProductVersion now(configuration, names, has_hidden),
       before(product.before, names, has_hidden);
