@@ -78,7 +78,7 @@ bool lists(const std::string& topic, const std::string& name) {
 }
 
 /// `first`, whose words have blanks between them, and what follows.
-Arguments joined(std::string_view first, const Arguments& rest) {
+Arguments after_command(std::string_view first, const Arguments& rest) {
   Arguments out;
   for (std::size_t at = 0; at < first.size();) {
     const std::size_t end = std::min(first.find(' ', at), first.size());
@@ -93,8 +93,9 @@ Arguments drawing(const Arguments& rest) {
   const std::string file = rest.empty() ? "" : study::found_file(rest.front());
   const bool is_file = is_plain_file(file);
   const bool is_product = !rest.empty() && study::is_system(rest.front());
-  if (is_product || (is_file && study::is_scenario(file))) return joined("sweep --summary", rest);
-  return joined(is_file ? "figure" : "report", rest);
+  if (is_product || (is_file && study::is_scenario(file)))
+    return after_command("sweep --summary", rest);
+  return after_command(is_file ? "figure" : "report", rest);
 }
 
 bool is_results_folder(const std::string& path) {
@@ -171,12 +172,12 @@ std::vector<std::string> products_telling_of(const std::string& word) {
 Arguments with_topic(const Arguments& arguments) {
   if (arguments.empty() || is_topic(arguments.front())) return arguments;
   const std::string& word = arguments.front();
-  if (study::is_system(word)) return joined("system", arguments);
-  if (detect::find_detector(word) != nullptr) return joined("detector", arguments);
-  if (lists("protocols", word)) return joined("protocol", arguments);
-  if (study::is_scenario(study::found_file(word))) return joined("causes", arguments);
+  if (study::is_system(word)) return after_command("system", arguments);
+  if (detect::find_detector(word) != nullptr) return after_command("detector", arguments);
+  if (lists("protocols", word)) return after_command("protocol", arguments);
+  if (study::is_scenario(study::found_file(word))) return after_command("causes", arguments);
   if (study::is_scenario_key(word) && products_with(word).empty())
-    return joined("scenario", arguments);
+    return after_command("scenario", arguments);
   nothing_to_explain(word);
 }
 
@@ -185,14 +186,14 @@ Arguments with_command(const Arguments& arguments) {
   if (find_command(word) != nullptr) return arguments;
   const Arguments rest(arguments.begin() + 1, arguments.end());
   for (const Synonym& known : kSynonyms) {
-    if (word == known.word) return joined(known.meant, rest);
+    if (word == known.word) return after_command(known.meant, rest);
   }
   if (std::find(kDrawingWords.begin(), kDrawingWords.end(), word) != kDrawingWords.end())
     return drawing(rest);
   const auto& topics = study::topics();
   if (std::any_of(topics.begin(), topics.end(), [&](const auto& t) { return t.name == word; }))
-    return joined("list", arguments);
-  if (!word.starts_with("-") && is_topic(word)) return joined("explain", arguments);
+    return after_command("list", arguments);
+  if (!word.starts_with("-") && is_topic(word)) return after_command("explain", arguments);
   const std::string file = study::found_file(word);
   const bool is_product = study::is_system(word);
   const bool is_file = is_plain_file(file);
