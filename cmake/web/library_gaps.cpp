@@ -7,6 +7,11 @@ std::to_chars_result std::to_chars(char* first, char* last, double value) {
   return flatline::web::put(flatline::web::shortest(value), first, last);
 }
 
+std::to_chars_result std::to_chars(char* first, char* last, double value, chars_format format) {
+  if (format != chars_format::fixed) return {last, errc::not_supported};
+  return flatline::web::put(flatline::web::shortest(value, false), first, last);
+}
+
 std::to_chars_result std::to_chars(char* first, char* last, double value, chars_format format,
                                    int precision) {
   return flatline::web::put(flatline::web::printed(value, format, precision), first, last);

@@ -15,6 +15,8 @@ namespace std {  // NOLINT(cert-dcl58-cpp): the sources call these names.
 #if _LIBCPP_VERSION < 14000
 #define FLATLINE_LACKS_TO_CHARS
 to_chars_result to_chars(char* first, char* last, double value);
+/// REQUIRES: the format is `fixed`.
+to_chars_result to_chars(char* first, char* last, double value, chars_format format);
 to_chars_result to_chars(char* first, char* last, double value, chars_format format, int precision);
 
 template <typename To, typename From>

@@ -30,8 +30,8 @@ inline std::string printed(double value, std::chars_format format, int precision
   return text;
 }
 
-/// The fewest digits that read back as `value`, with an exponent if that is shorter.
-inline std::string shortest(double value) {
+/// The fewest digits that read back as `value`, with an exponent if that is shorter and allowed.
+inline std::string shortest(double value, bool may_have_exponent = true) {
   if (!std::isfinite(value)) return printed(value, std::chars_format::general, 1);
   const auto reads_back = [&](const std::string& text) {
     return std::strtod(text.c_str(), nullptr) == value;
@@ -48,7 +48,7 @@ inline std::string shortest(double value) {
   const auto exponent = static_cast<int>(std::strtol(&text[text.find('e') + 1], nullptr, 10));
   const std::string plain =
       printed(value, std::chars_format::fixed, std::max(0, decimals - exponent));
-  return plain.size() <= text.size() ? plain : text;
+  return !may_have_exponent || plain.size() <= text.size() ? plain : text;
 }
 
 inline std::to_chars_result put(const std::string& text, char* first, char* last) {

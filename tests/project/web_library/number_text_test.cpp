@@ -40,6 +40,11 @@ TEST_CASE("the browser's program writes the digits of the standard library, all 
   }
 }
 
+TEST_CASE("the browser's program writes a setting without an exponent") {
+  for (const double value : {0.0, 0.1, 8.0, -2.5e-9, 1.5e15, 1e22})
+    REQUIRE(shortest(value, false) == by_library(value, std::chars_format::fixed));
+}
+
 TEST_CASE("the browser's program reads and refuses the same numbers") {
   std::vector<std::string> texts{"",     "-",   "+1",    " 1",  "0x10",     "1e",  "1e+",   ".5",
                                  "5.",   ".",   "1e999", "inf", "-1e-999",  "nan", "0e99",  "1,5",
