@@ -163,6 +163,7 @@ class Guesses(Reading):
         for doubt, content in {
             "no regular interval": lines(f"{at(second)} user typed ping" for second in chance),
             "take turns": "time,shop\n" + lines(f"{at(5 * n)},{('east', 'west')[n % 2]}" for n in range(200)),
+            "several addresses": lines(f"{at(60 * n)},192.0.2.{1 + (n in (1, 3, 5))},OK,1.5" for n in range(200)),
             "may be none": lines(f"{at(n)} db-{n % 2},OK,1" for n in range(200)),
             "seem to tell of a failure": lines(f"{at(n)} heartbeat overdue" for n in range(200)),
             "lines before line": lines(f"{at(n)} " + ("copied one" if n < 150 else "heartbeat") for n in range(200)),

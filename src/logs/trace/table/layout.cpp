@@ -24,6 +24,14 @@ bool are_numbered_names(const std::vector<std::string_view>& names) {
   return kinds.size() * kNamesOfAKind <= names.size();
 }
 
+// Whether the column holds two or more IPv4 addresses, and nothing else.
+bool holds_addresses(const Contents& column) {
+  return column.distinct > 1 && std::ranges::all_of(column.cells, [](std::string_view cell) {
+           return std::ranges::count(cell, '.') == 3 &&
+                  cell.find_first_not_of("0123456789.") == std::string_view::npos;
+         });
+}
+
 class LayoutChooser {
  public:
   LayoutChooser(const FieldRows& rows, const ArrivalOptions& options)
@@ -275,7 +283,7 @@ void LayoutChooser::choose_sender() {
 }
 
 // A guessed name is no list of fields and no result. Without a sender, a column whose values take
-// turns may name the senders under a heading that is not known.
+// turns or are addresses may name the senders under a heading that is not known.
 std::string LayoutChooser::doubt_on_sender() const {
   if (out_.sender) {
     const std::vector<std::string_view>& cells = contents_[*out_.sender].cells;
@@ -286,14 +294,16 @@ std::string LayoutChooser::doubt_on_sender() const {
     return odd == cells.end() ? ""
                               : "\"" + shown(*odd) + "\" is taken for a sender, but may be none.";
   }
-  std::size_t column = 0;
-  while (column < contents_.size() &&
-         (column == out_.at.column.index || contents_[column].is_time() ||
-          rank_of(name(column), Meaning::text) || !tells_senders_apart(column)))
-    ++column;
-  if (column == contents_.size()) return "";
-  return "All heartbeats count for one sender, but the values of \"" + rows_.name_of(column) +
-         "\" take turns. If they name senders, call that field \"sender\".";
+  for (std::size_t column = 0; column < contents_.size(); ++column) {
+    if (column == out_.at.column.index || rank_of(name(column), Meaning::text)) continue;
+    const bool take_turns = !contents_[column].is_time() && tells_senders_apart(column);
+    if (take_turns || holds_addresses(contents_[column]))
+      return std::string("All heartbeats count for one sender, but the values of \"")
+          .append(rows_.name_of(column))
+          .append(take_turns ? "\" take turns" : "\" are several addresses")
+          .append(". If they name senders, call that field \"sender\".");
+  }
+  return "";
 }
 
 void LayoutChooser::look_at_order() {
