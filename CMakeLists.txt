@@ -120,6 +120,7 @@ if(NOT FLATLINE_CORE_ONLY)
 
   flatline_room(advice/tune            USES base random world qos oracle scenario sim rare results sweep report study
                                             conclusion systems product_study trace recordings PRIVATE ${json} ${fmt} COLD -Og)
+  target_include_directories(flatline_tune PRIVATE ${PROJECT_SOURCE_DIR}/src/logs)  # for the shared headers of recordings
   flatline_room(advice/check           USES base qos scenario sweep report study conclusion config systems product_study
                                             trace recordings tune PRIVATE ${json} ${fmt} COLD -Og)
   target_include_directories(flatline_check PRIVATE ${PROJECT_SOURCE_DIR}/src/products)  # for the shared headers of config

@@ -38,16 +38,4 @@ std::string false_alarms_text(std::int64_t count);
 /// What the lines say of the setting: "a timeout of 10s". REQUIRES: `log.dials` is not empty.
 std::string timeouts_text(const trace::AlarmLog& log);
 
-/// The log's values of the product's dial.
-struct LoggedDial {
-  std::vector<std::string> values;  ///< As the product takes them.
-  /// If the lines add a time for each node: the number of nodes for which it was taken off.
-  std::optional<std::int64_t> nodes;
-};
-LoggedDial dial_in(const trace::AlarmLog& log, const systems::System& product);
-
-/// Adds the doubts on whether the alarms are those of the settings that `ran`.
-void doubt_setting(const trace::AlarmLog& log, const systems::System& product,
-                   const std::vector<systems::System>& ran, std::vector<trace::Doubt>& doubts);
-
 }  // namespace flatline::study

@@ -91,6 +91,10 @@ constexpr bool is_of_leader(Sign sign) {
 constexpr bool is_of_lease(Sign sign) {
   return sign >= Sign::stands_by && sign <= Sign::gives_up;
 }
+/// Whether the sign tells if the writer's log would show an alarm.
+constexpr bool is_of_sight(Sign sign) {
+  return sign == Sign::witness || sign == Sign::blind;
+}
 /// Whether a pattern must say which node is meant.
 constexpr bool is_of_node(Sign sign) {
   return !is_of_leader(sign) && sign != Sign::nothing && sign != Sign::acts &&
@@ -117,8 +121,8 @@ struct TellingLimits {
 
 /// The lines of one product.
 struct LogWords {
-  std::string name;               ///< "cassandra"
-  std::vector<Telling> tellings;  ///< The first one that matches an alarm is used.
+  std::string name;                     ///< "cassandra"
+  std::vector<Telling> tellings;        ///< The first one that matches an alarm is used.
   std::vector<TellingLimits> limits{};  ///< One for each telling, or none.
 };
 

@@ -11,6 +11,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
+#include "recordings/alarm_setting.hpp"
 #include "tune/set_values.hpp"
 #include "tune/steps.hpp"
 

@@ -1,4 +1,4 @@
-// The setting that a log of alarms says has run.
+#include "recordings/alarm_setting.hpp"
 
 #include <fmt/format.h>
 

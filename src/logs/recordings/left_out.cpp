@@ -173,8 +173,9 @@ Duration longest_absence(Duration interval) {
 
 TraceInput without_crashes(const TraceInput& sender) {
   if (!sender.heard) return sender;
-  const Duration interval = sender.heard->facts.interval.value_or(usual_gap_of(sender));
-  const Duration limit = longest_absence(usual_gap_of(sender));
+  const Duration usual = usual_gap_of(sender);
+  const Duration interval = sender.heard->facts.interval.value_or(usual);
+  const Duration limit = longest_absence(usual);
   const auto closed = std::make_shared<trace::SenderTrace>();
   std::optional<trace::Arrival> last;
   std::int64_t highest = 0, numbers = 0, skipped = 0;  // The last two are what the crashes took.

@@ -14,6 +14,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "recordings/alarm_setting.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/silences.hpp"
 

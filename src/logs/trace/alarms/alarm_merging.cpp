@@ -267,7 +267,7 @@ void build_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
   name_from_above(signs, log);
   std::stable_sort(signs.all.begin(), signs.all.end(),
                    [](const NodeSign& a, const NodeSign& b) { return a.at_ns < b.at_ns; });
-  std::erase_if(signs.all, [](const NodeSign& sign) { return sign.sign >= Sign::witness; });
+  std::erase_if(signs.all, [](const NodeSign& sign) { return is_of_sight(sign.sign); });
   drop_ignored(signs);
   const std::vector<bool> is_named = name_nodes(signs, log);
   log.names_sessions = signs.capabilities.names_sessions;

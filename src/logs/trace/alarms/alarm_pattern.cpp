@@ -192,7 +192,7 @@ SignMatcher::SignMatcher(const SignPattern& pattern)
   each_ = std::move(parsed.each);
   at_front_ = parsed.at_front;
   is_self_ = parsed.is_self || sign_ == Sign::starts || sign_ == Sign::stops ||
-             sign_ == Sign::cut_off || is_of_lease(sign_) || sign_ >= Sign::witness;
+             sign_ == Sign::cut_off || is_of_lease(sign_) || is_of_sight(sign_);
 
   ago_ns_ = parsed.ago_ns;
 }

@@ -77,7 +77,7 @@ void doubt_lines(const std::vector<ScannedLog>& logs, const ProductMatch& match,
 void doubt_sight(const Signs& signs, const std::string& advice, AlarmLog& log) {
   std::vector<NodeSign> all;
   std::ranges::copy_if(signs.all, std::back_inserter(all), [](const NodeSign& sign) {
-    return sign.sign >= Sign::witness || is_verdict(sign.sign);
+    return is_of_sight(sign.sign) || is_verdict(sign.sign);
   });
   std::ranges::stable_sort(all, {}, &NodeSign::at_ns);
   std::set<std::uint32_t> known, seeing;

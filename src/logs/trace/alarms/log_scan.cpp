@@ -32,18 +32,6 @@ bool has_words(std::string_view line) {
   return false;
 }
 
-// The line for a sentence. A long one loses its beginning, where the stamp stands.
-std::string quoted_line(std::string_view line) {
-  constexpr std::size_t kLongest = 160;
-  line = trimmed(line);
-  std::size_t from = line.size() - std::min(line.size(), kLongest);
-  while (from > 0 && from < line.size() && (line[from] & 0xC0) == 0x80) ++from;
-  std::string text = as_utf8(line.substr(from));
-  std::ranges::replace_if(
-      text, [](unsigned char c) { return c < ' ' || c == 0x7F; }, ' ');
-  return (from > 0 ? "\"..." : "\"") + text + "\"";
-}
-
 }  // namespace
 
 void add_value(std::vector<std::string>& values, std::string_view value) {
@@ -179,7 +167,7 @@ void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std:
       add_value(seen.sign == Sign::dial ? told.dials : told.releases, seen.id);
       continue;
     }
-    if (seen.sign >= Sign::witness && last_ &&
+    if (is_of_sight(seen.sign) && last_ &&
         std::exchange(told.sights[writer], seen.sign) == seen.sign)
       continue;
     if (is_verdict(seen.sign)) told.sights.erase(writer);
@@ -190,7 +178,7 @@ void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std:
       continue;
     }
     if (is_verdict(seen.sign) && told.verdicts++ == 0)
-      told.first_verdict = std::to_string(number) + ": " + quoted_line(line);
+      told.first_verdict = std::to_string(number) + ": " + quoted_line(line, KeptPart::end);
     if (++signs_ > kMostSigns || names_.size() > kMostNames) continue;
     const Moment moment = (has_stamp ? last_ : inherited_).value_or(Moment{});
     if (waits) waiting_.emplace_back(&told, told.signs.size());

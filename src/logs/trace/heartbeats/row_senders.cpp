@@ -49,7 +49,6 @@ std::optional<Problem> RowSenders::heard_by_others(std::size_t sender) {
 }
 
 std::string RowSenders::guess_shown_by(std::span<const std::string_view> row) const {
-  constexpr std::size_t kLongestShown = 150;
   std::string text(rows_.lines().last().substr(0, rows_.lines().last().find_first_of("\r\n")));
   // If only the sender's column is guessed, the reader needs to see where the columns part.
   const bool shows_columns = layout_.sender && rows_.guess().form.empty();
@@ -59,18 +58,10 @@ std::string RowSenders::guess_shown_by(std::span<const std::string_view> row) co
     for (const std::string_view field : row)
       text.append(text.empty() ? "" : shows_columns ? " | " : " ").append(field);
   }
-  text = as_utf8(trimmed(text));
-  std::replace_if(
-      text.begin(), text.end(), [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
-  if (text.size() > kLongestShown) {
-    std::size_t end = kLongestShown;
-    while ((text[end] & 0xc0) == 0x80) --end;
-    text.replace(end, std::string::npos, "...");
-  }
   const std::string sender =
       layout_.sender ? ", here of " + as_utf8(shown(called(row[*layout_.sender]))) : "";
   return "Lines like line " + std::to_string(rows_.line()) + " are taken for heartbeats" + sender +
-         ": \"" + text + "\"";
+         ": " + quoted_line(text, KeptPart::beginning);
 }
 
 Problem RowSenders::no_target() const {

@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "trace/text/loki_reply.hpp"
+#include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -34,6 +35,18 @@ std::string as_utf8(std::string_view text) {
     out += code >= 0x80 ? static_cast<char>(0x80 | (code & 0x3f)) : c;
   }
   return out;
+}
+
+std::string quoted_line(std::string_view line, KeptPart kept) {
+  constexpr std::size_t kLongest = 160;
+  std::string text = as_utf8(trimmed(line));
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+  if (text.size() <= kLongest) return '"' + text + '"';
+  std::size_t cut = kept == KeptPart::end ? text.size() - kLongest : kLongest;
+  while ((text[cut] & 0xc0) == 0x80) --cut;
+  return kept == KeptPart::end ? "\"..." + text.substr(cut) + '"'
+                               : '"' + text.substr(0, cut) + "...\"";
 }
 
 // Without a byte order mark, UTF-16 of Latin text is recognised by a 0 in every second byte.

@@ -14,6 +14,11 @@ namespace flatline::trace {
 /// spreadsheets write.
 std::string as_utf8(std::string_view text);
 
+enum class KeptPart : unsigned char { beginning, end };
+/// The line in quotes, for a sentence: valid UTF-8 without control characters. Of a long line, only
+/// one part is kept.
+std::string quoted_line(std::string_view line, KeptPart kept);
+
 class TextReader {
  public:
   explicit TextReader(ByteReader bytes) : bytes_(std::move(bytes)) {}

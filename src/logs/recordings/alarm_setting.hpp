@@ -1,0 +1,26 @@
+#pragma once
+// The setting that a log of alarms says has run.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/systems/system.hpp"
+#include "flatline/trace/alarms.hpp"
+
+namespace flatline::study {
+
+/// The log's values of the product's dial.
+struct LoggedDial {
+  std::vector<std::string> values;  ///< As the product takes them.
+  /// If the lines add a time for each node: the number of nodes for which it was taken off.
+  std::optional<std::int64_t> nodes;
+};
+LoggedDial dial_in(const trace::AlarmLog& log, const systems::System& product);
+
+/// Adds the doubts on whether the alarms are those of the settings that `ran`.
+void doubt_setting(const trace::AlarmLog& log, const systems::System& product,
+                   const std::vector<systems::System>& ran, std::vector<trace::Doubt>& doubts);
+
+}  // namespace flatline::study
