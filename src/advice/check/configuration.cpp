@@ -11,6 +11,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/product.hpp"
+#include "systems/beyond_simulation.hpp"
 
 namespace flatline::study {
 namespace {
@@ -102,7 +103,8 @@ class SetupMaker {
   }
 
   [[nodiscard]] Setup refused(config::Block block, const Problems& problems) const {
-    if (!goes_on_) fail(kInvalid, problems);
+    if (!goes_on_ && !std::ranges::all_of(problems, systems::is_beyond_simulation))
+      fail(kInvalid, problems);
     const Problem& first = problems.front();
     const config::Given doubt{
         "<<", first.message + (first.expected.empty() ? "" : "; expected " + first.expected),

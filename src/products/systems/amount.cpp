@@ -5,6 +5,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
+#include "systems/beyond_simulation.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {
@@ -48,8 +49,8 @@ Result<double> parse_time(const Fact& fact, std::string_view text) {
     ns = static_cast<double>(time.value().ns);
   }
   constexpr double kLongest = 366 * 86400e9;
-  if (ns < 0 || ns > kLongest || std::fmod(ns, fact.has_fractions ? kMs : step) != 0)
-    return refusal(text, expected);
+  if (ns > kLongest) return beyond_simulation(text, "a time of at most a year");
+  if (ns < 0 || std::fmod(ns, fact.has_fractions ? kMs : step) != 0) return refusal(text, expected);
   return ns;
 }
 
@@ -59,7 +60,7 @@ Result<double> parse_amount(const Fact& fact, std::string_view text) {
   if (is_time(fact.unit)) return parse_time(fact, text);
   if (fact.unit == Unit::count) {
     const auto count = parse_typed_count(text);
-    if (!count.ok() || count.value() > 1'000'000'000) return refusal(text, "a whole number");
+    if (!count.ok() || count.value() > INT32_MAX) return refusal(text, "a whole number");
     return static_cast<double>(count.value());
   }
   if (fact.unit == Unit::word) {

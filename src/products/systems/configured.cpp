@@ -4,6 +4,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
+#include "systems/beyond_simulation.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {
@@ -141,8 +142,12 @@ Result<std::string> System::value_in(const config::Way& way, const config::Given
     for (const auto& [name, unit] : way.bare) value += name == given.name ? unit : "";
   }
   const auto amount = parse_amount(fact, value);
-  if (!amount.ok()) return refusal(amount.problems().front().expected);
-  return value;
+  if (amount.ok()) return value;
+  const Problem& cause = amount.problems().front();
+  Problem problem = refusal(cause.expected);
+  if (is_beyond_simulation(cause))
+    problem.message = beyond_simulation(given.name + " " + given.value, "").message;
+  return problem;
 }
 
 }  // namespace flatline::systems

@@ -68,6 +68,7 @@ struct Fact {
   std::vector<Quantity> usual;     ///< The default: one, or one per release or word of the profile.
   std::vector<Bound> bounds;       ///< Lower ones first.
   bool is_clamped = false;         ///< What lies beyond is brought back in silence, not refused.
+  bool has_own_limit = false;      ///< The upper end is flatline's, not the product's.
   std::optional<Quantity> step;    ///< The product cuts it to a whole multiple of this.
   std::optional<Quantity> follows;  ///< What tune makes of it with the dial, unless it is set.
   bool only_if_set = false;         ///< Its default is that of the scenario.
@@ -123,8 +124,8 @@ struct Product {
   Former former;
   std::string watched = "node", alarms_name = "false alarms";
   std::optional<OnMachines> machines;  ///< Nothing: its scenario has all its troubles.
-  std::vector<std::string> also;  ///< Other names.
-  std::vector<std::string> variants;  ///< Names under which its file changes some of its keys.
+  std::vector<std::string> also;       ///< Other names.
+  std::vector<std::string> variants;   ///< Names under which its file changes some of its keys.
   /// Products that flatline does not know and that this one comes nearest to, each with what
   /// differs.
   std::vector<std::pair<std::string, std::string>> near;

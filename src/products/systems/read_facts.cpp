@@ -53,9 +53,12 @@ class FactReader {
     fact.bare_is_ms = static_cast<bool>(reader_.get(spot, "without_unit"));
     if (fact.bare_is_ms)
       reader_.word(reader_.get(spot, "without_unit"), std::array<std::string_view, 1>{"ms"});
-    if (const Spot beyond = reader_.get(spot, "beyond"))
-      fact.is_clamped =
-          reader_.word(beyond, std::array<std::string_view, 2>{"refused", "clamped"}) == 1;
+    if (const Spot beyond = reader_.get(spot, "beyond")) {
+      const auto kind =
+          reader_.word(beyond, std::array<std::string_view, 3>{"refused", "clamped", "unknown"});
+      fact.is_clamped = kind == 1;
+      fact.has_own_limit = kind == 2;
+    }
     // A clamped value depends on its bounds, so they may refer only to earlier parameters.
     const std::size_t known = fact.is_clamped ? at : out.facts.size();
     for (const auto& [key, upper, allowed] :

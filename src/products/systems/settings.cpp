@@ -9,6 +9,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/scenario/node.hpp"
+#include "systems/beyond_simulation.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {
@@ -107,10 +108,12 @@ Problems Settings::refusals() const {
     const Fact& fact = product_.facts[i];
     // No value can be brought back to an end that is itself left out.
     if (broken(i) == nullptr || (fact.is_clamped && broken(i)->is_allowed)) continue;
-    Problem problem;
-    problem.message = product_.name + " does not take " + fact.name + " " +
-                      format_amount(fact, asked(i)) + (given_[i] ? "" : ", the default, then");
-    problem.expected = allowed(fact);
+    const std::string what =
+        fact.name + " " + format_amount(fact, asked(i)) + (given_[i] ? "" : ", the default, then");
+    Problem problem = beyond_simulation(what, allowed(fact));
+    const bool is_own_limit =
+        fact.has_own_limit && broken(i)->is_upper && !broken(i)->at.of && !broken(i)->at.formula;
+    if (!is_own_limit) problem.message = product_.name + " does not take " + what;
     (given_[i] ? problems : of_defaults).push_back(std::move(problem));
   }
   const auto kind = product_.machines ? product_.machines->place : std::nullopt;
