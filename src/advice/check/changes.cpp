@@ -108,15 +108,21 @@ class ProductVersion {
       out[name + "\n" + one.place].push_back(
           {setting, one.text, text.words()[at].line, is_understood});
     };
+    // A file may be a value by itself, as in "$(cat wait)".
+    if (const std::string name = config::letters_of(config::without_folders(text.file()));
+        variables.contains(name))
+      out["$" + name].push_back({"", text.content(), 1, false});
     for (std::size_t at = 0; at < text.words().size(); ++at) {
       const config::Word& word = text.words()[at];
       if (const auto spelling = names_.spelt_at(text, at);
-          spelling && (spelling->is_telling || is_near_unknown) && has_value(text, at))
+          spelling && has_value(text, at) &&
+          (is_near_unknown || names_.is_telling(text, at, *spelling)))
         add(at, spelling->setting, spelling->setting, true);
       if (const std::string name = variable_in(word, variables); !name.empty())
         add(at, "$" + name, "", false);
       if (const config::Given* given = is_strict ? unknown_at(text, at) : nullptr)
-        add(at, "?" + given->name, given->name == "<<" ? "" : given->name, false);
+        add(config::is_name_of_entry(text.words(), at + 1) ? at + 1 : at, "?" + given->name,
+            given->name == "<<" ? "" : given->name, false);
     }
     return out;
   }
@@ -124,7 +130,7 @@ class ProductVersion {
  private:
   static bool has_value(const config::Text& text, std::size_t at) {
     const std::vector<config::Word>& words = text.words();
-    return words[at].assigns || (at > 0 && words[at - 1].name == "name") ||
+    return words[at].assigns || config::is_name_of_entry(words, at) ||
            (at + 1 < words.size() &&
             (is_digit(words[at + 1].text[0]) || config::has_variable(words[at + 1].text) ||
              words[at].is_quoted || words[at].text.starts_with('-') ||

@@ -112,7 +112,7 @@ Confidence confidence_of(const config::Text& text, const ProductSearch::ConfigFo
 std::optional<FileMatch> match_of(const FileTexts& alone, std::size_t file,
                                   const ProductSearch& one, const config::Paths& beside,
                                   bool is_known, config::Paths* notes = nullptr) {
-  std::optional<FileMatch> by_sign;
+  std::optional<FileMatch> by_sign, by_key;
   for (std::size_t m = 0; m < one.forms.size(); ++m) {
     const ProductSearch::ConfigForm& form = one.forms[m];
     if (!is_known && form.way.guessed == config::Guessed::along) continue;
@@ -125,8 +125,12 @@ std::optional<FileMatch> match_of(const FileTexts& alone, std::size_t file,
     match.has_sign = found.has_sign;
     if (match.sets) return match;
     if (!by_sign && match.confidence != Confidence::none) by_sign = match;
+    // A key that overrides a setting counts in any file beside the product's.
+    const auto is_there = [&](const auto& key) { return !alone.front().find(key.first).empty(); };
+    if (!by_key && !stands_alone(form.way) && std::ranges::any_of(form.way.only, is_there))
+      by_key = match;
   }
-  return by_sign;
+  return by_sign ? by_sign : by_key;
 }
 
 // What tells the files of two members of a cluster from two parts of one configuration.

@@ -46,6 +46,11 @@ std::string beginning_of(const fs::path& path, std::size_t bytes) {
   return text;
 }
 
+bool begins_as_scenario(const std::string& front) {
+  return front.find("\"nodes\"") != std::string::npos &&
+         front.find("\"watch\"") != std::string::npos;
+}
+
 // Documents, data, backups and flatline's own files name settings without setting them.
 bool is_passed_over(const fs::path& path) {
   static const std::vector<std::string> kEndings{
@@ -63,7 +68,7 @@ bool is_passed_over(const fs::path& path) {
   const auto has = [&](const char* key) { return front.find(key) != std::string::npos; };
   const bool is_utf16 = front.starts_with("\xff\xfe") || front.starts_with("\xfe\xff");
   const bool is_own =
-      name.extension() == ".json" && (has("\"verdict\"") || (has("\"nodes\"") && has("\"watch\"")));
+      name.extension() == ".json" && (has("\"verdict\"") || begins_as_scenario(front));
   return is_own || (!is_utf16 && front.find('\0') != std::string::npos);
 }
 
@@ -195,7 +200,7 @@ class Walker {
 
 void doubt_switches(const std::vector<OffSwitch>& switches, WalkedFiles& walked) {
   for (const ReadFile& file : walked.files) {
-    if (switches.empty() || lower_case(file.content).find("enabled") == std::string::npos) continue;
+    if (switches.empty() || lower_case(file.content).find("enable") == std::string::npos) continue;
     const Result<config::Text> text = config::Text::read(file.content, file.name);
     if (!text.ok()) continue;
     for (const OffSwitch& off : switches) {
@@ -222,6 +227,12 @@ WalkedFiles walk(const std::vector<ConfigFile>& files, const Exclusion& exclusio
   for (const ConfigFile& file : files) {
     if (is_folder(file) || walker.excludes_named(file.name)) continue;
     named.texts.push_back(read_config(file));
+    if (file.name.ends_with(".json") && begins_as_scenario(named.texts.back().content()) &&
+        !named.texts.back().find("^.watch").empty())
+      fail(kInvalid,
+           fmt::format("{0}: this is a scenario, not a product's configuration. To judge it:  "
+                       "flatline run {0} --within TIME",
+                       file.name));
     named.places.push_back(fs::path(file.name).filename().string());
   }
   walker.take(std::move(named));

@@ -70,6 +70,7 @@ SettingNames::SettingNames(const systems::System& product, const std::vector<con
   for (const config::Way& way : ways) {
     unlike_.insert(unlike_.end(), way.unlike.begin(), way.unlike.end());
     // Nothing but its own block shows such a product.
+    is_probe_ = is_probe_ || way.guessed == config::Guessed::last;
     if (way.guessed == config::Guessed::last && !way.under.empty())
       products_.push_back(lower_case(way.under.front()));
     config::Pairs names = way.names;
@@ -132,11 +133,29 @@ std::optional<Spelling> SettingNames::spelt_at(const config::Text& text, std::si
   return is_other ? std::nullopt : best;
 }
 
+bool SettingNames::is_telling(const config::Text& text, std::size_t at,
+                              const Spelling& spelling) const {
+  if (!spelling.is_telling || !is_probe_) return spelling.is_telling;
+  const config::Word& word = text.words()[at];
+  const std::string around = blocks_around(text, word.scope, config::Text::kMostDepth) + word.name +
+                             lower_case(config::without_folders(text.file()));
+  if (has_any_part(around, {"probe", "live", "health", "check"})) return true;
+  // Two settings of a probe in one block are hardly anything else.
+  constexpr std::size_t kNear = 24;
+  const config::Scope& block = text.scopes()[word.scope];
+  const std::size_t end = std::min(block.end, at + kNear);
+  for (std::size_t i = std::max(block.first, at - std::min(at, kNear)); i < end; ++i) {
+    const auto other = text.words()[i].scope == word.scope ? spelt_at(text, i) : std::nullopt;
+    if (other && other->is_telling && other->setting != spelling.setting) return true;
+  }
+  return false;
+}
+
 std::optional<Spelling> SettingNames::misspelt_at(const config::Text& text, std::size_t at) const {
   const std::vector<config::Word>& words = text.words();
   const config::Word& word = words[at];
   const bool is_key = word.assigns || word.begins || word.is_quoted || word.text.starts_with('-') ||
-                      (at > 0 && words[at - 1].name == "name");
+                      config::is_name_of_entry(words, at);
   std::size_t value = at + 1;
   if (value < words.size() && words[value].name == "value") ++value;
   if (!is_key || value >= words.size() || word.holds == config::Holds::nothing ||
@@ -181,8 +200,9 @@ std::vector<config::Given> SettingNames::misspelt_in(const config::Text& text,
   for (std::size_t at = 0; at < text.words().size(); ++at) {
     const std::optional<Spelling> spelling = misspelt_at(text, at);
     if (!spelling || switches.around(text.words()[at].scope)) continue;
+    const config::Word& word = text.words()[at];
     if (!needs_product || has_any_part(spelling->front, products_) ||
-        has_any_part(text.words()[at].name, products_))
+        has_any_part(blocks_around(text, word.scope, 2).append(word.name), products_))
       out.push_back(misspelt_setting(text, at, spelling->setting));
   }
   return out;

@@ -27,6 +27,11 @@ class SettingNames {
   /// The setting that the word at this index names, together with the blocks around it.
   [[nodiscard]] std::optional<Spelling> spelt_at(const config::Text& text, std::size_t at) const;
 
+  /// Whether the word is unlikely to mean anything else in its place. Autoscalers, webhooks and
+  /// programs use the names of a probe too, so these need a second sign.
+  [[nodiscard]] bool is_telling(const config::Text& text, std::size_t at,
+                                const Spelling& spelling) const;
+
   /// Makes each setting unknown that a block lacks, and that the text has in another spelling.
   void doubt_absent(const config::Text& text, bool by_block, config::Found& found) const;
 
@@ -47,6 +52,7 @@ class SettingNames {
 
   std::vector<Name> names_;
   std::vector<std::string> unlike_, products_;
+  bool is_probe_ = false;
 };
 
 }  // namespace flatline::study

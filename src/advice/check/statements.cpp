@@ -11,11 +11,12 @@ namespace {
 // Words of templates and shells that name no variable, or that every second variable has.
 bool is_keyword(std::string_view name) {
   return config::is_one_of(
-      name, {"if",      "elif",  "else",   "end",     "endif",  "endfor",  "for",    "in",
-             "is",      "not",   "and",    "or",      "eq",     "ne",      "with",   "range",
-             "then",    "true",  "false",  "defined", "none",   "default", "toyaml", "tpl",
-             "include", "ref",   "values", "value",   "key",    "item",    "name",   "valuefrom",
-             "var",     "local", "int",    "quote",   "indent", "nindent", "set",    "context"});
+      name,
+      {"if",     "elif",    "else", "end",     "endif",     "endfor", "for",     "in",   "is",
+       "not",    "and",     "or",   "eq",      "ne",        "with",   "range",   "then", "true",
+       "false",  "defined", "none", "default", "toyaml",    "tpl",    "include", "ref",  "values",
+       "value",  "key",     "item", "name",    "valuefrom", "var",    "local",   "int",  "quote",
+       "indent", "nindent", "set",  "context", "define"});
 }
 
 // Adds the last part of each path: "ttl" of "{{ .Values.db.ttl | int }}" and of "ttl.get()".
@@ -68,8 +69,13 @@ Statement Statements::around(std::size_t at) const {
   Statement out;
   for (out.first = at; out.first > 0 && words_[out.first - 1].row == word.row;) --out.first;
   out.end = end_of_row(at);
-  const bool is_named = at > 0 && config::is_one_of(words_[at - 1].name, {"name", "key", "option"});
-  if (is_named && word.scope != 0 && !word.assigns) {
+  const auto defines = [](const config::Word& one) {
+    return one.text.starts_with("{{") && one.text.find("define \"") != std::string::npos;
+  };
+  if (defines(word)) {
+    // A named template of Helm lasts until the next one at most.
+    while (out.end < words_.size() && !defines(words_[out.end])) ++out.end;
+  } else if (config::is_name_of_entry(words_, at) && word.scope != 0 && !word.assigns) {
     out.first = std::min(out.first, scopes[word.scope].first);
     out.end = std::max(out.end, scopes[word.scope].end);
   } else if (out.end < words_.size()) {
@@ -102,6 +108,8 @@ void Statements::add_variables(const Statement& statement, VariableNames& names)
     add_names_in(words_[at].text, names);
   for (std::size_t at = statement.first; at < statement.end; ++at) {
     const config::Word& word = words_[at];
+    // The path of a patch names the setting itself.
+    if (at > 0 && words_[at - 1].name == "path" && !config::has_variable(word.text)) continue;
     if (word.holds == config::Holds::reference) add_names_in(word.scalar, names);
     if (config::has_variable(word.text)) {
       add_names_in(word.text.substr(word.text.find_first_of("${<%@")), names);
@@ -110,7 +118,11 @@ void Statements::add_variables(const Statement& statement, VariableNames& names)
     // Elsewhere, any word in a value may be a variable, as in "var.interval" or "BASE * 2".
     const bool is_value = at > statement.first && !word.assigns && word.behind != '(' &&
                           !word.text.starts_with('-') && !is_digit(word.text[0]);
-    const auto assigns = [](const config::Word& one) { return one.assigns; };
+    // The arguments of a call are values too, except for a key in quotes.
+    const bool is_argument = text_.is_code() && !(word.is_quoted && word.behind == ',');
+    const auto assigns = [&](const config::Word& one) {
+      return one.assigns || (is_argument && one.behind == '(');
+    };
     const auto from = words_.begin() + static_cast<std::ptrdiff_t>(statement.first);
     if (is_value && !word.is_in_string
             ? std::any_of(from, from + static_cast<std::ptrdiff_t>(at - statement.first), assigns)

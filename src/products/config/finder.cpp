@@ -189,7 +189,10 @@ class Search {
     if (places_.empty()) places_.push_back({"", text.file(), 1, {}});
     read_places(text, hits);
     read_context(text);
-    if (!has_sign && !has_own) return;
+    if (!has_sign && !has_own) {
+      if (!way_.apart) hidden_.add_not_simulated(text, doubts_);
+      return;
+    }
     for (const Hit& hit : hits) {
       if (hit.is_vague) doubts_.push_back(hit.given);
     }

@@ -33,6 +33,8 @@ class HiddenSettings {
   [[nodiscard]] std::vector<Given> in_block(const Text& text, std::size_t scope) const;
   /// The findings in all parts of the file where the product's settings could stand.
   [[nodiscard]] std::vector<Given> in_file(const Text& text, const std::vector<Hit>& hits) const;
+  /// Only the keys that choose a mode or override a setting. They count in any file.
+  void add_not_simulated(const Text& text, std::vector<Given>& out) const;
 
  private:
   void add_main(const Text& text, const Word& word, const std::string& why,
@@ -40,7 +42,6 @@ class HiddenSettings {
   void add_include(const Text& text, std::size_t at, std::vector<Given>& out) const;
   void add_inserted(const Text& text, std::size_t at, std::vector<Given>& out) const;
   void add_resets(const Text& text, std::vector<Given>& out) const;
-  void add_not_simulated(const Text& text, std::vector<Given>& out) const;
 
   const std::vector<Text>& files_;
   const Way& way_;

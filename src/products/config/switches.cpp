@@ -28,7 +28,9 @@ Switches::Switches(const Text& text) : text_(text) {
   // In a program, "enabled" is a variable like any other.
   if (text.is_code()) return;
   std::set<std::size_t> maybe_on;
-  for (const Text::Match& match : text.find("enabled")) {
+  std::vector<Text::Match> keys = text.find("enabled");
+  for (const Text::Match& match : text.find("enable")) keys.push_back(match);
+  for (const Text::Match& match : keys) {
     const Word& key = text.words()[match.word];
     const Scope& block = text.scopes()[key.scope];
     // The sections of an INI file make no blocks, so a key there may belong to any of them.
@@ -52,7 +54,7 @@ std::optional<std::size_t> Switches::around(std::size_t scope) const {
 }
 
 std::string Switches::path_of(std::size_t scope) const {
-  std::string path = "enabled";
+  std::string path = last_key(text_.words()[by_scope_.at(scope)]);
   for (; scope != 0; scope = text_.scopes()[scope].parent)
     path.insert(0, ".").insert(0, text_.scopes()[scope].name);
   return path.insert(0, "^.");

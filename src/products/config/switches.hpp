@@ -10,7 +10,7 @@
 
 namespace flatline::config {
 
-/// The keys "enabled" of one file that are false.
+/// The keys "enabled" and "enable" of one file that are false.
 class Switches {
  public:
   /// REQUIRES: `text` outlives this object.

@@ -162,8 +162,12 @@ std::optional<std::size_t> place_of_value(const Text& text, std::size_t key) {
   if (value.row == words[at - 1].row) {
     const bool is_key = words[key].begins || words[key].assigns ||
                         words[key].text.starts_with('-') || words[key].name == "value";
+    // In code, a key in quotes or a constant may be followed by its value: put(KEY, wait).
+    const std::string& name = words[key].text;
+    const bool is_pair = text.is_code() && words[key].behind == ',' && !value.is_quoted &&
+                         (words[key].is_quoted || (name.back() >= 'A' && name.back() <= 'Z'));
     const bool counts =
-        is_literal(value.text) || has_variable(value.text) || (is_key && !value.begins);
+        is_literal(value.text) || has_variable(value.text) || is_pair || (is_key && !value.begins);
     return counts ? std::optional(at) : std::nullopt;
   }
   // Lists of arguments, and what Redis prints, have the value alone on the next line.

@@ -91,6 +91,12 @@ bool may_hide_others(std::string_view why_unknown) {
   return why_unknown.starts_with("may stand in") || why_unknown.starts_with("may be among");
 }
 
+bool is_name_of_entry(const std::vector<Word>& words, std::size_t at) {
+  return at > 0 && at < words.size() &&
+         is_one_of(words[at - 1].name,
+                   {"name", "key", "option", "path", "parameterkey", "optionname"});
+}
+
 bool has_variable(std::string_view word) {
   return word.find_first_of("${<%@") != std::string_view::npos;
 }

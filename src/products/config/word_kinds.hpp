@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "flatline/config/text.hpp"
 
@@ -30,6 +31,10 @@ std::string last_key(const Word& word);
 
 /// Lower case without separators, so that "tickTime", "tick-time" and "TICK_TIME" are equal.
 std::string letters_of(std::string_view name);
+
+/// Whether the word at this index is a name whose value stands under another key of its block, as
+/// in {name: A, value: 1}, {ParameterKey: A, ParameterValue: 1} and {path: /a, value: 1}.
+bool is_name_of_entry(const std::vector<Word>& words, std::size_t at);
 
 /// Whether a template or a shell fills in a part of the word.
 bool has_variable(std::string_view word);

@@ -32,6 +32,21 @@ MARKED = [
     {"etcd.j2": BRANCH.replace("=5", "=»5").replace("=2", "=«2"), "hosts": "db wan=»1\nweb size=«4\n"},
     {"compose.yaml": "services:\n  a:\n    image: etcd:v«3\n    environment:\n      ETCD_ELECTION_TIMEOUT: ${WAIT}\n",
      ".env": "WAIT=»2000\nPORT=«80\n"},
+    {"A.java": "class A {\n  static final int WAIT = »30000;\n  static final int SIZE = «8;\n  void f() {\n"
+               "    props.put(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, WAIT);\n  }\n}\n"},
+    {"A.java": "class A {\n  int beat = »10;\n  int size = «8;\n  void f() {\n"
+               "    factory.setRequestedHeartbeat(beat);\n  }\n}\n"},
+    {"t/pod.yaml": probe('{{ include "every" . }}', 3),
+     "t/_helpers.tpl": '{{- define "every" -}}\n»10\n{{- end -}}\n{{- define "size" -}}\n«8\n{{- end -}}\n'},
+    {"group.yaml": "Type: AWS::ElasticLoadBalancingV2::TargetGroup\n"
+                   "Properties:\n  HealthCheckIntervalSeconds: !Ref Every\n",
+     "values.json": '[{"ParameterKey": "Every",\n"ParameterValue": "»10"},\n'
+                    '{"ParameterKey": "Size",\n"ParameterValue": "«8"}]'},
+    {"start.sh": "etcd --name a --election-timeout=$(cat /etc/wait)\n", "wait": "»1000\n", "size": "«8\n"},
+    {"pod.yaml": probe(10, 3),
+     "kustomization.yaml": "patches:\n- patch: |-\n    - op: replace\n      path: /spec/livenessProbe/periodSeconds\n"
+                           "      value: »10\n    - op: replace\n      path: /spec/replicas\n      value: «2\n"},
+    {"sentinel.conf": sentinel(), "app.json": '{"Kafka": {\n"SessionTimeoutMs": »30000,\n"Size": «8}}'},
 ]
 
 
@@ -92,6 +107,16 @@ class Changes(TreeTest):
     def test_a_line_that_no_reader_takes_is_doubted_beside_a_held_one(self):
         both = probe(10, 3) + "sidecar:\n  check:\n    periodSeconds: {}\n"
         self.compared(CANNOT_TELL, {"a.yml": both.format(30)}, {"a.yml": both.format(1)})
+
+    @slow
+    def test_the_names_of_a_probe_mean_other_things_too(self):
+        for name, text in {"scale.yaml": "policies:\n- type: Pods\n  periodSeconds: {}\n",
+                           "hook.yaml": "webhooks:\n- timeoutSeconds: {}\n",
+                           "app.py": "timeout_seconds = {}\n"}.items():
+            with self.subTest(name):
+                self.compared(HELD, *({"pod.yaml": probe(10, 3), name: text.format(n)} for n in (5, 9)))
+        pair = "hc:\n  periodSeconds: {}\n  failureThreshold: 3\n"
+        self.compared(CANNOT_TELL, *({"pod.yaml": probe(10, 3), "values.yaml": pair.format(n)} for n in (5, 9)))
 
     @slow
     def test_a_stack_with_unknown_values_passes_an_unrelated_change(self):
@@ -188,6 +213,27 @@ class OddFiles(TreeTest):
         self.compared(CANNOT_TELL, odd, {**odd, "etcd.yml": etcd("later")})
         self.compared(CANNOT_TELL, odd, {**odd, "deep.json": odd["deep.json"] + "1"})
         self.judged(HELD, "old1/etcd.yml", "--against", "new1/etcd.yml", *SOON)
+
+    def test_a_value_beyond_the_simulation_is_not_invalid(self):
+        for every, failures in ((10, 9999), (10, 2147483647), (2147483647, 3)):
+            self.write("pod.yaml", probe(every, failures))
+            self.assertIn("does not simulate", self.judged(CANNOT_TELL, "pod.yaml", *SOON)["sentence"])
+
+    def test_a_key_that_overrides_counts_in_another_file(self):
+        self.tree("d", {"spark-defaults.conf": "spark.master yarn\nspark.network.timeout 30s\n",
+                        "submit.sh": "spark-submit --conf spark.storage.blockManagerHeartbeatTimeoutMs=1200s a.py\n"})
+        self.assertIn("submit.sh:1", self.judged(CANNOT_TELL, "d", "--within", "4m")["sentence"])
+
+    def test_a_product_that_is_switched_off_is_not_judged(self):
+        for name, text in {"redis.conf": "cluster-enabled no\ncluster-node-timeout 5000\n",
+                           "my.cnf": '[mysqld]\nwsrep_on=OFF\nwsrep_provider_options="evs.suspect_timeout=PT9S"\n',
+                           "values.yaml": "sentinel:\n  enable: false\n  downAfterMilliseconds: 600000\n"}.items():
+            self.write(name, text)
+            self.judged(CANNOT_TELL, name, *SOON)
+
+    def test_a_scenario_is_no_configuration(self):
+        self.write("a.json", '{"nodes": {"a": 2}, "watch": {"push": {"interval": "1s"}}}')
+        self.assertIn("flatline run a.json", self.flatline("check", "a.json", "--system", "heartbeat", *SOON).err)
 
     def test_a_mention_alone_is_not_held(self):
         self.files("d", compose_yaml="environment:\n  KAFKA_PROCESS_ROLES: broker\n  KAFKA_NODE_ID: 1\n")
