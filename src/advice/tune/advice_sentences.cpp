@@ -72,7 +72,13 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (blames_a_node()) say(out_.lead, advice_.causes->sentences.front());
   say(out_.lead, answer(one));
   for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
-  std::string facts = fmt::format("It {}.", facts_of(advice_, one));
+  // If the sentences so far have also spoken of today's setting, "it" could be either.
+  const bool follows_base = base_ != nullptr && base_ != &one &&
+                            ((base_->is_broken() && !advice_.reasons.empty()) ||
+                             (advice_.standing == Standing::met && is_unshipped(advice_, *base_)));
+  std::string facts =
+      fmt::format("{} {}.", follows_base ? "With " + name_of(one, base_) + ", it" : "It",
+                  facts_of(advice_, one));
   if (const std::string more = comparison_with_silences(advice_); !more.empty())
     facts += " " + more;
   say(out_.lead, facts);
@@ -346,7 +352,7 @@ std::string AdviceWriter::other_end(const Candidate& other) const {
   const char* suffices = !advice_.survives.empty() ? "waits long enough"
                          : advice_.seen            ? "is quiet enough if your count was a lucky one"
                                                    : "is quiet enough";
-  return fmt::format("Only {} {}, but it needs {} for a crash{}.",
+  return fmt::format("The slower {} {}, but it needs {} for a crash{}.",
                      name_of(other, &advice_.choice()), suffices,
                      time_text(advice_, other.detection_p99.mean),
                      is_unshipped(advice_, other) && !is_unshipped(advice_, advice_.choice())

@@ -214,6 +214,16 @@ class Picker {
     return end;
   }
 
+  // The first patient step after `chosen`. `wanted` may lie beyond it, as a default that stays
+  // does.
+  std::optional<std::size_t> other_end(std::size_t chosen, std::size_t wanted) {
+    if (!is_patient(wanted)) return std::nullopt;
+    // A count says nothing about the false alarms of quicker settings.
+    const bool is_blind = evaluator_.judges_alarms() && evaluator_.is_counted_today();
+    const std::size_t from = std::min(wanted, std::max(chosen + 1, is_blind ? ladder_.start : 0));
+    return first_where(from, wanted, from, [&](std::size_t i) { return is_patient(i); });
+  }
+
   // `wanted` is too slow, so this picks the most patient step that is quick enough.
   Pick last_quick(std::size_t wanted) {
     const auto is_slow = [&](std::size_t i) { return !is_quick(i); };
@@ -221,8 +231,7 @@ class Picker {
     if (slow == 0) {
       const std::size_t usable = first_where(
           0, wanted, 0, [&](std::size_t i) { return !evaluator_.figures(id(i)).always_suspects; });
-      const bool has_other_end = !is_patient(usable) && is_patient(wanted);
-      return {usable, has_other_end ? std::optional(wanted) : std::nullopt, false, true};
+      return {usable, is_patient(usable) ? std::nullopt : other_end(usable, wanted), false, true};
     }
     if (!is_patient(slow - 1) && ladder_.between) {
       const std::size_t from = slow;
@@ -233,11 +242,7 @@ class Picker {
       if (patient < slow) return {wants_margin() ? with_margin(patient) : patient};
     }
     if (is_patient(slow - 1)) return {slow - 1};
-    Pick out{slow - 1};
-    if (is_patient(wanted))
-      out.other_end = evaluator_.judges_alarms()
-                          ? wanted
-                          : first_where(slow, wanted, slow, [&](auto i) { return is_patient(i); });
+    Pick out{slow - 1, other_end(slow - 1, wanted)};
     // A longer wait that spares no alarm of the log is no gain.
     const auto left = [&](std::size_t i) { return evaluator_.count(id(i)).most; };
     if (evaluator_.basis() == Basis::alarms && request_.survives.empty() &&

@@ -42,12 +42,20 @@ class BrokenSettings(Asking):
     def test_pauses_of_the_users_own_are_outlasted(self):
         told = self.told("heartbeat", "--set", "pause_length=5s..90s")
         self.assertTrue(told.startswith("Set timeout to 100 s. With timeout 15 s, the default is broken"), told)
+        self.assertIn("With timeout 100 s, it notices 99 % of crashes", told)
+
+    @slow
+    def test_the_slower_setting_that_suffices_is_the_first_and_not_the_default(self):
+        asked = ("zookeeper", "--set", "nodes=10", "--survives", "azure-maintenance", "--within")
+        for within in ("5s", "10s"):
+            told = self.told(*asked, within, code=10)
+            self.assertIn("The slower sessionTimeout 18000 (18 s) waits long enough", told)
 
     @slow
     def test_a_time_limit_that_allows_only_broken_settings_says_so(self):
         told = self.told("heartbeat", *sets("pause_length=5s..90s", "interval=5s"), "--within", "30s")
         self.assertRegex(told, r"^Set timeout to \d+ s\. But it makes more than one false alarm an hour")
-        self.assertRegex(told, r"Only timeout \d+ s is quiet enough")
+        self.assertRegex(told, r"The slower timeout \d+ s is quiet enough")
 
     @slow
     def test_the_users_own_limit_decides(self):

@@ -36,7 +36,7 @@ class Told(ProgramTest):
         self.assertTrue(19 < float(answer["setting"]["timeout"].removesuffix("s")) <= 21, answer["setting"])
         told = " ".join(answer["sentences"])
         self.assertRegex(told, r"^Set timeout to [\d.]+ s\. That is an estimate")
-        self.assertRegex(told, r"Only timeout 2\d s is quiet enough if your count was a lucky one")
+        self.assertRegex(told, r"The slower timeout 2\d s is quiet enough if your count was a lucky one")
         self.assertAlmostEqual(answer["now"]["false_alarms_per_node_month"]["hi"], 30 * 13.06, delta=1)
 
     @slow

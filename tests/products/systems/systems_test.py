@@ -391,7 +391,7 @@ class Systems(ProductTest):
             done = self.flatline("tune", system, "--within", within, "--at-most", "0.02/month", "--quiet")
             self.assertEqual(done.code, 10, done)
             self.assertRegex(" ".join(done.out.split()),
-                             r"^No setting meets all your targets\. The nearest is .* Only .* is quiet enough")
+                             r"^No setting meets all your targets\. The nearest is .* The slower .* is quiet enough")
             self.assertNotIn("Paste", done.out)
 
     def test_tune_searches_what_its_user_pastes_and_nothing_else(self):
