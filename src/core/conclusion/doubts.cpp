@@ -66,12 +66,9 @@ report::Doubts doubts_of(const std::string& folder, const report::Conclusion& c,
   // Without targets, the choice is the fastest setting that keeps this limit.
   if (asked.targets.empty()) asked.targets = given_targets({}, {"1/month"});
   const std::optional<report::GridGap> gap = report::gap_beside_choice(c);
-  if (gap && !sim::has_program(plan.base)) {
-    const report::Parameter& dial = c.grid.table.parameters[gap->parameter];
-    const std::string axis = dial.name == "wait" ? "timeout" : dial.name;
-    doubts.tune_command =
-        tune_command(source.command, folder, axis, asked.targets, search_option(dial, axis, *gap));
-  }
+  if (gap && !sim::has_program(plan.base))
+    doubts.tune_command = tune_command(source.command, folder, asked.targets,
+                                       opening_of(c, *gap, plan.base.sweep.axes));
   std::vector<sweep::World> worlds = worlds_of_choice(c, plan);
   if (worlds.empty()) return doubts;
   add_examples(worlds, doubts);

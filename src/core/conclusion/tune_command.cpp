@@ -7,6 +7,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/study/dial.hpp"
 #include "scenario/target_period.hpp"
 
 namespace flatline::study {
@@ -42,11 +43,41 @@ std::string option_for(const scenario::Target& target) {
          for_shell((quantile == "p99" ? "" : quantile + ":") + target.text.substr(sign + 4));
 }
 
+// From the choice to its neighbour. At an edge they reach a quarter, or eight times, of the choice.
+std::string values_of_gap(const report::Parameter& dial, const report::GridGap& gap) {
+  constexpr int kSteps = 6, kDigits = 2;
+  const double chosen = gap.chosen.number;
+  const double other = gap.neighbour ? gap.neighbour->number : chosen * (gap.is_below ? 0.25 : 2);
+  const bool is_count = !dial.is_time && chosen == std::floor(chosen) &&
+                        (!gap.neighbour || other == std::floor(other));
+  const bool is_open = dial.is_time && !gap.neighbour && !gap.is_below;
+  std::vector<std::string> values;
+  for (int step = 0; step < kSteps; ++step) {
+    const double value = is_open ? chosen * std::pow(8, step / (kSteps - 1.0))
+                                 : chosen + (other - chosen) * step / kSteps;
+    std::string text = is_count ? std::to_string(std::max(1LL, std::llround(value)))
+                                : format_number(value, step == 0 ? 12 : kDigits);
+    if (dial.is_time) text += 's';
+    if (!holds(values, text)) values.push_back(text);
+  }
+  if (gap.is_below) std::reverse(values.begin(), values.end());
+  std::string list;
+  for (const std::string& value : values) list.append(list.empty() ? "" : ",").append(value);
+  return list;
+}
+
+// `option` is "--axis NAME=..." or "--axis=NAME=...". Products write "-" where a column has "_".
+bool is_axis_of(std::string option, std::string name) {
+  std::erase(option, '\'');
+  option.erase(0, std::string_view("--axis=").size());
+  for (std::string* text : {&option, &name}) std::replace(text->begin(), text->end(), '-', '_');
+  return option.starts_with(name + "=");
+}
+
 }  // namespace
 
 std::string tune_command(const std::string& made_by, const std::string& folder,
-                         const std::string& dial, const std::vector<scenario::Target>& targets,
-                         const std::string& search) {
+                         const std::vector<scenario::Target>& targets, const Opening& opening) {
   static const std::set<std::string> kWithoutValue{"--summary", "--all", "--quiet",
                                                    "--until-decided", "--no-detection-csv"};
   const std::vector<std::string> words = shell_words(made_by);
@@ -62,8 +93,7 @@ std::string tune_command(const std::string& made_by, const std::string& folder,
         word == "-j" || (word.starts_with("--") && word.find('=') == std::string::npos &&
                          !kWithoutValue.contains(word));
     const std::string whole = has_next && i + 1 < words.size() ? word + " " + words[++i] : word;
-    const bool is_other_axis =
-        bare.starts_with("--axis") && whole.find(dial + "=") == std::string::npos;
+    const bool is_other_axis = bare.starts_with("--axis") && !is_axis_of(whole, opening.replaces);
     if (bare.starts_with("--set") || bare.starts_with("--seed") || bare.starts_with("--plugin") ||
         is_other_axis)
       options += " " + whole;
@@ -76,26 +106,24 @@ std::string tune_command(const std::string& made_by, const std::string& folder,
     options.clear();
   }
   for (const scenario::Target& target : targets) options += " " + option_for(target);
-  return "flatline tune " + file + options + " " + search;
+  return "flatline tune " + file + options + (opening.option.empty() ? "" : " ") + opening.option;
 }
 
-std::string search_option(const report::Parameter& dial, const std::string& axis,
-                          const report::GridGap& gap) {
-  constexpr int kSteps = 6, kDigits = 2;
-  if (dial.name != "fall" && dial.name != "wait") return "--search between";
-  const double chosen = gap.chosen.number;
-  const double other = gap.neighbour ? gap.neighbour->number : chosen * (gap.is_below ? 0.25 : 2);
-  std::vector<std::string> values;
-  for (int step = 0; step < kSteps; ++step) {
-    const double value = chosen + (other - chosen) * step / kSteps;
-    const std::string text = dial.is_time ? format_number(value, step == 0 ? 12 : kDigits) + "s"
-                                          : std::to_string(std::max(1LL, std::llround(value)));
-    if (!holds(values, text)) values.push_back(text);
+Opening opening_of(const report::Conclusion& c, const report::GridGap& gap,
+                   const std::vector<scenario::Axis>& axes) {
+  const report::Parameter& dial = c.grid.table.parameters[gap.parameter];
+  const report::GridDetector& detector = c.grid.detectors[c.choice.best->detector];
+  const bool is_product = static_cast<bool>(c.asked.survives);
+  if (is_product) return {"", dial.name};
+  if (dial.label == detector.label && dial.name == dial_of_kind(detector.kind) &&
+      dial.name != "fall")
+    return {"--search between"};
+  const std::string key = dial.name == "wait" ? "timeout" : dial.name;
+  std::string name = key;
+  for (const scenario::Axis& axis : axes) {
+    if (axis.name == dial.label + "." + key || axis.name.ends_with("/" + key)) name = axis.name;
   }
-  if (gap.is_below) std::reverse(values.begin(), values.end());
-  std::string list;
-  for (const std::string& value : values) list += (list.empty() ? "" : ",") + value;
-  return "--axis " + axis + "=" + list;
+  return {"--axis " + for_shell(name + "=" + values_of_gap(dial, gap)), name};
 }
 
 }  // namespace flatline::study

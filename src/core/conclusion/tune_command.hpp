@@ -4,20 +4,26 @@
 #include <string>
 #include <vector>
 
+#include "flatline/scenario/scenario.hpp"
 #include "flatline/scenario/target.hpp"
 #include "report/grid_gap.hpp"
 
 namespace flatline::study {
 
-/// From the command line that made the results in `folder`. It keeps what changed the scenario,
-/// except for an axis of `dial`, and names the targets. `search` is the option that opens the grid.
-std::string tune_command(const std::string& made_by, const std::string& folder,
-                         const std::string& dial, const std::vector<scenario::Target>& targets,
-                         const std::string& search);
+/// What makes `tune` try the values of a gap.
+struct Opening {
+  std::string option;
+  std::string replaces = {};  ///< The name of an axis that must go, or `tune` would keep to it.
+};
 
-/// The option that lets `tune` try the values of a gap. It cannot search between values of `fall`
-/// or of a ping's wait, so these are listed.
-std::string search_option(const report::Parameter& dial, const std::string& axis,
-                          const report::GridGap& gap);
+/// `tune` searches the dial of a detector, and that of a product. It tries any other key only as
+/// listed, so the option then lists values. REQUIRES: the conclusion has a choice.
+Opening opening_of(const report::Conclusion& conclusion, const report::GridGap& gap,
+                   const std::vector<scenario::Axis>& axes);
+
+/// From the command line that made the results in `folder`. It keeps what changed the scenario,
+/// and names the targets.
+std::string tune_command(const std::string& made_by, const std::string& folder,
+                         const std::vector<scenario::Target>& targets, const Opening& opening);
 
 }  // namespace flatline::study

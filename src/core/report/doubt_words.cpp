@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "conclusion_notes.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "grid_gap.hpp"
@@ -62,8 +61,8 @@ std::string gap_said(const Grid& grid, const GridGap& gap) {
   }
   const char* const further = parameter.is_time ? (gap.is_below ? "shorter" : "longer")
                                                 : (gap.is_below ? "lower" : "higher");
-  return capitalised(parameter.name) + " " + gap.chosen.said + " lies at the edge of the grid. A " +
-         further + " one may be better";
+  return "The grid ends at " + parameter.name + " " + gap.chosen.said + ". A " + further +
+         " one may be better";
 }
 
 }  // namespace

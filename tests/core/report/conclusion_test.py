@@ -154,9 +154,9 @@ class GivenTables(Concluding):
     def test_the_edge_of_the_grid_and_a_far_neighbour_are_named(self):
         quiet, noisy = (0.1, 0.06, 0.15), (40, 30, 50)
         self.table((1, 20, 20, quiet), (1, 30, 30, quiet))
-        self.assertIn("Timeout 20 s lies at the edge of the grid. A shorter one", self.summary("r"))
+        self.assertIn("The grid ends at timeout 20 s. A shorter one", self.summary("r"))
         self.table((1, 20, 20, (90, 80, 99)), (1, 30, 30, noisy))
-        self.assertIn("Timeout 30 s lies at the edge of the grid. A longer one", self.summary("r"))
+        self.assertIn("The grid ends at timeout 30 s. A longer one", self.summary("r"))
         self.table((1, 3.5, 3.5, noisy), (1, 20, 20, quiet))
         self.assertIn("The grid jumps from timeout 3.5 s to 20 s.", self.summary("r"))
         self.table((1, 19, 19, noisy), (1, 20, 20, quiet))
