@@ -68,7 +68,7 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   if (!figures.tripped_by.empty())
     all.push_back(fmt::format(
         "The rate leaves out faults that do not recur, and crashes. Of those, this setting errs "
-        "at: {}.",
+        "at: {}. The detection times include such faults.",
         figures.tripped_by));
   if (searched.rests_on_tie)
     all.emplace_back(

@@ -5,7 +5,9 @@
 #include <map>
 
 #include "choosing.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
 #include "fleet_words.hpp"
 #include "grid_counter.hpp"
@@ -145,6 +147,51 @@ void add_only_counted(const Conclusion& c, std::vector<Remark>& out) {
                      (count == 1 ? "its rate is" : "their rates are") + because(*first)});
 }
 
+// A single setting that always suspects is usual in a grid. A whole detector is a mistake.
+void add_useless_detectors(const Grid& grid, std::vector<Remark>& out) {
+  std::map<std::uint32_t, const GridPoint*> useless;
+  for (const GridPoint& point : grid.points) useless.emplace(point.detector, &point);
+  for (const GridPoint& point : grid.points) {
+    if (!point.always_suspects) useless.erase(point.detector);
+  }
+  std::vector<std::string> names;
+  for (const auto& [detector, point] : useless) {
+    names.push_back(detector_said(grid.detectors[detector]));
+    for (std::size_t p = 0; p < grid.values.size(); ++p) {
+      std::string hint = missing_axis(grid.table.parameters[p], grid.value_of(*point, p).text);
+      if (!hint.empty()) out.push_back({Priority::important, std::move(hint)});
+    }
+  }
+  if (!names.empty() && names.size() < grid.detectors.size())
+    out.insert(out.begin(), {Priority::important,
+                             "Never chosen: " + joined(names, " and ") +
+                                 (names.size() == 1 ? ", which suspects" : ", which suspect") +
+                                 " healthy nodes all the time."});
+}
+
+// No table has detection times without the one-off faults. Names those that touch enough of the
+// run to move the time.
+void add_one_offs_in_time(const Conclusion& c, std::vector<Remark>& out) {
+  const auto duration = parse_duration(c.input.source.duration);
+  if (!c.choice.best || !std::isfinite(c.choice.best->time.mean) || !duration.ok()) return;
+  // Half the share of the crashes that may take longer than the time.
+  const double notable = c.grid.time_measure == Measure::detection_max    ? 0
+                         : c.grid.time_measure == Measure::detection_p999 ? 0.0005
+                                                                          : 0.005;
+  std::vector<std::string> names;
+  for (const OneOffs& faults : c.input.source.one_offs) {
+    double touched = 0;
+    for (const auto& [from, to] : faults.spans) touched += to - from + c.choice.best->time.mean;
+    if (!holds(faults.causes, std::string("restart")) &&
+        (faults.spans.empty() || touched > notable * duration.value().seconds()))
+      names.push_back(faults.name);
+  }
+  if (!names.empty())
+    out.push_back({Priority::essential,
+                   "The detection times include crashes during " + joined(names, " and ") +
+                       ". For the usual times, simulate without such faults."});
+}
+
 std::string gray_caution(const Grid& grid) {
   return "In a gray failure a service dies while its heartbeats go on. Of " +
          readable_count(grid.gray_failures) + " in the run, no setting noticed " +
@@ -172,9 +219,11 @@ std::string average_note(const Conclusion& c) {
 std::vector<Remark> cautions_of(const Conclusion& c) {
   const Grid& grid = c.grid;
   std::vector<Remark> out;
+  add_useless_detectors(grid, out);
   add_two_states(c, out);
   add_only_counted(c, out);
   add_left_out(c, out);
+  add_one_offs_in_time(c, out);
   add_counted_standing(c, out);
   add_idle_counter(c, out);
   if (c.choice.best && c.choice.best->is_assumed)

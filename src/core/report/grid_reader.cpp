@@ -179,7 +179,8 @@ class GridReader {
       is_changed = is_changed || own.is_changed;
       if (r == rate_at) tripped = std::move(own);
     }
-    point.apart = is_changed && !asked_.limits.empty() ? asked_.judge(rows) : point.counted;
+    const bool may_differ = is_changed && !asked_.limits.empty() && !point.always_suspects;
+    point.apart = may_differ ? asked_.judge(rows) : point.counted;
     const Row& row = rows[rate_at.value_or(0)];
     point.cell = row.cell;
     point.index = static_cast<std::uint32_t>(grid_.points.size());

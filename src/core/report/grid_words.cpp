@@ -70,7 +70,15 @@ bool has_two_states(const Grid& grid) {
                      [](const GridPoint& point) { return point.has_two_states; });
 }
 
+std::string missing_axis(const Parameter& parameter, const std::string& value) {
+  if (parameter.name != "setting" || parameter.varies || value != "0") return "";
+  return "The program " + parameter.label +
+         " ran only with the setting 0. Sweep others with --axis " + parameter.label +
+         ".setting=A,B.";
+}
+
 std::string rate_cell(const GridPoint& point) {
+  if (point.always_suspects) return "all the time";
   if (!point.rate.has_mean() && point.rate.has_hi() && !point.is_estimated) return "none seen";
   return count_said(point.rate);
 }

@@ -14,7 +14,7 @@ std::string time_words(const Grid& grid);
 std::string rate_unit(const Grid& grid);
 /// For a table: "5.1 s", "never", "unknown".
 std::string time_cell(const GridPoint& point);
-/// For a table: "6 a year", "none seen".
+/// For a table: "6 a year", "none seen", "all the time".
 std::string rate_cell(const GridPoint& point);
 /// The number of settings for which the estimate cannot vouch.
 std::size_t only_counted(const Grid& grid);
@@ -25,6 +25,9 @@ std::string messages_cell(const GridPoint& point);
 /// "99 % of crashes"
 std::string_view crashes_words(const Grid& grid);
 std::string_view standing_word(Standing standing);
+/// A hint at --axis if this is the setting of a program, and nobody has given it. Otherwise empty.
+std::string missing_axis(const Parameter& parameter, const std::string& value);
+
 /// Like time_cell(point), but a time within the limit is never rounded up beyond the limit.
 std::string time_cell(const Conclusion& conclusion, const GridPoint& point);
 /// "99 %", "mean"

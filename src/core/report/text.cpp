@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "base/time_units.hpp"
 #include "columns.hpp"
 #include "flatline/report/rows.hpp"
+#include "grid_words.hpp"
 #include "situation.hpp"
 
 namespace flatline::report {
@@ -30,6 +32,7 @@ struct Shape {
   std::string estimated;      // "down to 1/year"
   std::size_t counted = 0;    // rows for which the estimate cannot vouch
   std::set<std::string> states;
+  std::map<std::string, Row> distrusting;  // by label, a row with a P_A surely below 0.5
   Situation situation;
 };
 
@@ -50,6 +53,20 @@ std::string states_text(const std::set<std::string>& states) {
       out += (out.empty() ? "" : "; ") + std::string(state) + ": " + std::string(meaning);
   }
   return out + ".\n";
+}
+
+// Such rows look perfect: they notice a crash at once, and hardly ever raise a new alarm.
+std::string distrust_text(const Shape& shape) {
+  if (shape.distrusting.empty()) return "";
+  std::string out =
+      "P_A below 0.5: healthy nodes are mostly suspected, so times and rates mislead.\n";
+  for (const auto& [label, row] : shape.distrusting) {
+    for (std::size_t p = 0; p < shape.parameters.size(); ++p) {
+      const std::string hint = missing_axis(shape.parameters[p], row.parameters[p]);
+      if (!hint.empty()) out.append(printable(hint)).append("\n");
+    }
+  }
+  return out;
 }
 
 std::string standing_in_words(const Row& row) {
@@ -131,6 +148,7 @@ class Sample {
     shape_.has_together = shape_.has_together || is_together;
     shape_.states.insert(row.state);
     shape_.has_assumed = shape_.has_assumed || row.assumed;
+    if (row.of(Measure::query_accuracy).hi < 0.5) shape_.distrusting.try_emplace(row.label, row);
     shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();
     if (row.is_estimated()) shape_.estimated = row.estimated;
     shape_.counted += row.counted_because.empty() ? 0U : 1U;
@@ -242,9 +260,14 @@ Result<Situation> print_rows_of(const std::string& scenario, const TableLots& lo
   };
   for (const std::vector<Column>& columns : kept) print_lot(columns);
   if (rows > kMostRowsKept) done = for_each_lot(print_lot);
+  // A table of disconnects has no column P_A.
+  const std::string distrust =
+      shape.value().situation.disconnects ? "" : distrust_text(shape.value());
   if (done && style == TableStyle::markdown &&
-      (shape.value().has_together || shape.value().has_assumed || !shape.value().estimated.empty()))
+      (shape.value().has_together || shape.value().has_assumed ||
+       !shape.value().estimated.empty() || !distrust.empty()))
     print("\n");
+  if (done && !distrust.empty()) print(distrust);
   if (done && shape.value().has_together) print(states_text(shape.value().states));
   if (done && shape.value().has_assumed) {
     print("assumed: the record behind this scenario is too short to know so rare a rate.\n");

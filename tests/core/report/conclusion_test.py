@@ -214,6 +214,14 @@ class Simulated(Concluding):
         self.assertEqual(rates[0], rates[1])
         self.assertRegex(rates[0][0], r"a (day|month)")
 
+    def test_a_scripted_fault_that_moves_the_detection_time_is_named(self):
+        stall = {"stall": {"node": "monitor", "at": "10m", "length": "45s"}}
+        for duration, is_named in (("20m", True), ("1d", False)):
+            self.succeed("run", self.write("s.json", small(faults=[stall], duration=duration)), "--out", duration)
+            text = self.summary(duration)
+            self.assertEqual("The detection times include crashes during the stall at 10 min." in text, is_named, text)
+            self.assertEqual(float(re.search(r"crashes within (?:about )?([\d.]+) s", text)[1]) > 20, is_named, text)
+
     def test_it_says_so_if_only_a_scripted_fault_misses_the_targets(self):
         self.write("s.json", grid("s", nodes={"worker": 1, "monitor": 1}, link={"delay": "20ms"}, faults=[
             {"stall": {"node": "worker", "at": f"{hour}h", "length": "9s"}} for hour in range(1, 21)]))
