@@ -154,9 +154,9 @@ class GivenTables(Concluding):
     def test_the_edge_of_the_grid_and_a_far_neighbour_are_named(self):
         quiet, noisy = (0.1, 0.06, 0.15), (40, 30, 50)
         self.table((1, 20, 20, quiet), (1, 30, 30, quiet))
-        self.assertIn("Timeout 20 s lies at the edge of the grid. A shorter one", self.summary("r"))
+        self.assertIn("The grid ends at timeout 20 s. A shorter one", self.summary("r"))
         self.table((1, 20, 20, (90, 80, 99)), (1, 30, 30, noisy))
-        self.assertIn("Timeout 30 s lies at the edge of the grid. A longer one", self.summary("r"))
+        self.assertIn("The grid ends at timeout 30 s. A longer one", self.summary("r"))
         self.table((1, 3.5, 3.5, noisy), (1, 20, 20, quiet))
         self.assertIn("The grid jumps from timeout 3.5 s to 20 s.", self.summary("r"))
         self.table((1, 19, 19, noisy), (1, 20, 20, quiet))
@@ -213,6 +213,14 @@ class Simulated(Concluding):
             rates.append(re.findall(r"timeout \d+ s [\d.]+ s (none seen|[\d.]+ a \w+)", self.summary(name)))
         self.assertEqual(rates[0], rates[1])
         self.assertRegex(rates[0][0], r"a (day|month)")
+
+    def test_a_scripted_fault_that_moves_the_detection_time_is_named(self):
+        stall = {"stall": {"node": "monitor", "at": "10m", "length": "45s"}}
+        for duration, is_named in (("20m", True), ("1d", False)):
+            self.succeed("run", self.write("s.json", small(faults=[stall], duration=duration)), "--out", duration)
+            text = self.summary(duration)
+            self.assertEqual("The detection times include crashes during the stall at 10 min." in text, is_named, text)
+            self.assertEqual(float(re.search(r"crashes within (?:about )?([\d.]+) s", text)[1]) > 20, is_named, text)
 
     def test_it_says_so_if_only_a_scripted_fault_misses_the_targets(self):
         self.write("s.json", grid("s", nodes={"worker": 1, "monitor": 1}, link={"delay": "20ms"}, faults=[
