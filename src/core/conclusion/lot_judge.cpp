@@ -46,33 +46,22 @@ std::vector<SettingRows> LotJudge::settings() const {
   return out;
 }
 
-std::optional<std::size_t> LotJudge::row_for(const SettingRows& setting,
-                                             const scenario::Target& target) const {
-  std::vector<std::string> states;
-  for (std::size_t r = setting.first; r < setting.last; ++r) states.push_back(rows_[r].state);
-  const auto at = judged_state(target, states);
-  return at ? std::optional(setting.first + *at) : std::nullopt;
-}
-
-bool LotJudge::always_suspects(const SettingRows& setting) const {
-  const std::vector<scenario::Target>& targets = judging_.targets;
-  const auto rate = std::ranges::find_if(targets, &scenario::Target::is_rate);
-  const auto at = row_for(setting, rate != targets.end() ? *rate : targets.front());
-  return at && rows_[*at].always_suspects();
-}
-
 TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   const scenario::Target& target = judging_.targets[t];
+  std::vector<std::string> states;
+  for (std::size_t r = setting.first; r < setting.last; ++r) states.push_back(rows_[r].state);
   constexpr double kInfinite = std::numeric_limits<double>::infinity();
   TargetJudged out;
   out.target = t;
   out.excess = kInfinite;
-  out.row = row_for(setting, target);
-  if (!out.row) return out;
+  const auto at = judged_state(target, states);
+  if (!at) return out;
+  out.row = setting.first + *at;
   const report::Row& row = rows_[*out.row];
   out.measured = measured_in(row, target);
   out.rarest = rarest(target, row);
-  if (always_suspects(setting)) return out;
+  // A setting that hardly ever trusts a node raises few new alarms, so its rate proves nothing.
+  if (target.is_rate() && row.of(report::Measure::query_accuracy).hi < 0.5) return out;
   out.standing = standing_of(target, out.measured, out.rarest);
   const auto value = out.measured.mean ? out.measured.mean : out.measured.hi;
   out.excess = value.value_or(kInfinite) / target.most;

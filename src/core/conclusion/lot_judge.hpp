@@ -39,16 +39,11 @@ class LotJudge {
 
   [[nodiscard]] const report::Row& row(std::size_t number) const { return rows_[number]; }
   [[nodiscard]] std::vector<SettingRows> settings() const;
-  /// Whether it suspects healthy nodes all the time, in the state whose false alarms count. It then
-  /// notices every crash at once and may never raise a new alarm, but it misses every target.
-  [[nodiscard]] bool always_suspects(const SettingRows& setting) const;
   [[nodiscard]] TargetJudged judge(const SettingRows& setting, std::size_t target) const;
   /// The target that the setting is furthest from. REQUIRES: there is one.
   [[nodiscard]] TargetJudged worst(const SettingRows& setting) const;
 
  private:
-  [[nodiscard]] std::optional<std::size_t> row_for(const SettingRows& setting,
-                                                   const scenario::Target& target) const;
   [[nodiscard]] std::optional<double> rarest(const scenario::Target& target,
                                              const report::Row& row) const;
 

@@ -42,7 +42,8 @@ class Counted {
       ++outcome_.settings;
       can_tune_ = can_tune_ && !results::is_outside_kind(judge.row(at).kind);
       if (worst.standing == Standing::met) ++outcome_.meeting;
-      if (judge.always_suspects(setting)) continue;
+      // What suspects all the time notices every crash at once: nobody should run it.
+      if (judge.row(at).always_suspects()) continue;
       const report::Row& timed = judge.row(timed_row(judge, setting).value_or(at));
       const auto p99 = timed.measured(report::Measure::detection_p99).mean;
       Named next{{}, worst, p99.value_or(std::numeric_limits<double>::infinity()), {}};
@@ -184,10 +185,15 @@ Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging
   });
   if (!done) return done.problems();
   Outcome outcome = counted.outcome();
-  if (!counted.named()) {
+  const bool is_useful =
+      counted.named() && (outcome.meeting == 0 || counted.named()->worst.standing == Standing::met);
+  if (!is_useful) {
     outcome.sentence =
-        "No setting meets the targets, and all suspect healthy nodes at more than one in ten "
-        "heartbeats, or most of the time: try longer timeouts.";
+        std::string(outcome.meeting > 0 ? "The targets are met only by settings that suspect"
+                                        : "No setting meets the targets, and all suspect") +
+        " healthy nodes at more than one in ten heartbeats, or most of the time: try longer "
+        "timeouts, and ask for few "
+        "false alarms too (--at-most).";
     return outcome;
   }
   const Named& named = *counted.named();

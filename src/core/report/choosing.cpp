@@ -200,15 +200,16 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   Choice out;
   out.settings = all.size();
   const bool has_targets = !asked.limits.empty();
-  Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
-  for (const GridPoint* point : usable)
+  for (const GridPoint* point : all)
     out.meeting += has_targets && point->apart.standing == Standing::met ? 1U : 0U;
+  Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
   if (usable.empty()) return out;
   const auto is_blind = [](const GridPoint* point) { return std::isinf(point->time.mean); };
   if (out.meeting == 0 && !std::all_of(usable.begin(), usable.end(), is_blind))
     std::erase_if(usable, is_blind);
   const Shortlist shortlist = has_targets ? shortlist_with_targets(grid, asked, usable)
                                           : shortlist_without_targets(grid, usable);
+  if (out.meeting > 0 && shortlist.ground != Ground::met) return out;
   // If the targets do not limit the grid's rate, the fewest false alarms win.
   const bool wants_quiet = has_targets && std::isnan(rate_limit(grid, asked));
   const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {

@@ -364,8 +364,10 @@ class ConclusionWriter {
     } else if (choice_.settings == 0) {
       out_.headline = "No setting was tried under every condition";
     } else {
-      out_.headline = is_single() ? "The setting suspects healthy nodes all the time"
-                                  : "Every setting suspects healthy nodes all the time";
+      out_.headline = choice_.meeting > 0
+                          ? "Only settings that suspect healthy nodes all the time meet the targets"
+                      : is_single() ? "The setting suspects healthy nodes all the time"
+                                    : "Every setting suspects healthy nodes all the time";
       if (has_conditions()) out_.headline += " under some condition";
       out_.answer.push_back({Priority::essential,
                              "That is more than one false alarm in ten heartbeats, or suspicion "

@@ -19,7 +19,7 @@ class NoSetting(WithPrograms):
         self.assertRegex(flowing(self.sweep("--summary").out), "mine: setting 0 0 s all the time")
 
     def test_it_misses_a_limit_that_only_it_seems_to_keep(self):
-        done = self.sweep("--within", "1s")
+        done = self.sweep("--within", "1s", "--at-most", "30/h")
         self.assertEqual(done.code, 10, done)
         self.assertRegex(done.out, r"(?m)^missed +mine ")
         self.assertIn(HINT, done.out)

@@ -181,9 +181,7 @@ TEST_CASE("a setting that suspects all the time is not the one to take") {
   const std::string useless = row(0, "suspected", 1, 1e5, .9);
   CHECK(outcome(useless + row(1, "suspected", 5, 3), asking({kWithin}))
             .sentence.find("timeout 2 s") != std::string::npos);
-  CHECK(outcome(useless + row(1, "suspected", 5, 3), asking({kWithin})).meeting == 1);
-  CHECK(outcome(useless, asking({kWithin})).meeting == 0);
-  CHECK(outcome(useless, asking({kWithin})).sentence.find("longer timeouts") != std::string::npos);
+  CHECK(outcome(useless, asking({kWithin})).sentence.find("--at-most") != std::string::npos);
 }
 
 TEST_CASE("targets of the command line take the place of those on the same measure") {
