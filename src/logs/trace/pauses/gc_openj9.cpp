@@ -45,6 +45,7 @@ class OpenJ9 : public PauseParser {
       const std::size_t end = std::min(line.find('>', at), line.size() - 1);
       const std::string_view element = line.substr(at + 1, end - at);
       at = end;
+      if (element.starts_with("verbosegc") && !out_.empty()) out_.begin_run();
       if (element.starts_with("initialized id=\"1\"")) {
         std::string_view when = attribute(element, "timestamp");
         const auto stamp = take_stamp(when);

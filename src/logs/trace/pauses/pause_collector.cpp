@@ -83,8 +83,15 @@ std::optional<std::int64_t> longest_calm_in(const ToldPauses& file) {
   return out;
 }
 
-// The gaps between the sorted pauses in which one of the `breaks` lies.
-std::vector<Pause> gaps_around(std::vector<std::int64_t> breaks, const std::vector<Pause>& pauses) {
+// The gaps between the sorted pauses in which one of the `breaks` lies. An instant at which the
+// process `ran` also ends a gap.
+std::vector<Pause> gaps_around(std::vector<std::int64_t> breaks, std::vector<Pause> pauses,
+                               const std::vector<std::int64_t>& ran) {
+  const std::int64_t first = pauses.front().at_ns, last = pauses.back().at_ns;
+  for (const std::int64_t at : ran) {
+    if (at > first && at < last) pauses.push_back({at, 0});
+  }
+  if (!ran.empty()) sort_by_begin(pauses);
   std::sort(breaks.begin(), breaks.end());
   std::vector<Pause> out;
   std::int64_t end = end_of(pauses.front());
@@ -112,6 +119,7 @@ std::int64_t align(std::vector<ToldPauses>& files, std::vector<std::int64_t>& br
       for (Pause& pause : *list) pause.at_ns += by;
     }
     for (std::int64_t& at : file.started_at) at += by;
+    for (std::int64_t& at : file.ran_at) at += by;
   };
   const bool dated = std::all_of(files.begin(), files.end(), [](const ToldPauses& file) {
     return file.since_1970.has_value();
@@ -204,6 +212,7 @@ std::optional<Problem> PauseCollector::place(std::optional<std::int64_t> at_ns,
   before_ns_ = std::exchange(last_ns_, at_ns);
   last_list_ = &list;
   list.push_back({*at_ns, length_ns});
+  if (std::exchange(is_new_run_, false)) told_.started_at.push_back(*at_ns);
   return std::nullopt;
 }
 
@@ -315,7 +324,7 @@ PauseLog put_together(std::vector<ToldPauses> files, Duration threshold) {
       log.notes.push_back(std::to_string(dropped) +
                           " pauses stand in several files, and count once");
   }
-  std::vector<std::int64_t> breaks;
+  std::vector<std::int64_t> breaks, ran;
   const std::int64_t starts = align(files, breaks);
   std::vector<Pause> pauses, stops, stalls;
   std::int64_t unstamped = 0;
@@ -323,6 +332,7 @@ PauseLog put_together(std::vector<ToldPauses> files, Duration threshold) {
     append(pauses, file.pauses);
     append(stops, file.stops);
     append(stalls, file.stalls);
+    append(ran, file.ran_at);
     unstamped += file.stops_without_stamp;
     log.passed_over += file.passed_over;
     if (!file.empty() && !log.since_1970) log.since_1970 = file.since_1970;
@@ -368,7 +378,7 @@ PauseLog put_together(std::vector<ToldPauses> files, Duration threshold) {
   std::int64_t end = log.pauses.front().at_ns;
   for (const Pause& pause : log.pauses) end = std::max(end, end_of(pause));
   log.watched = Duration{end - log.pauses.front().at_ns};
-  log.unwatched = gaps_around(std::move(breaks), log.pauses);
+  log.unwatched = gaps_around(std::move(breaks), log.pauses, ran);
   for (const Pause& gap : log.unwatched) log.watched -= Duration{gap.length_ns};
   log.begins_ns = log.pauses.front().at_ns;
   if (threshold.ns > 0) {

@@ -97,6 +97,7 @@ class PauseLines : public PauseParser {
   const LineReader& lines_;
   PauseCollector& out_;
   std::map<std::string_view, std::vector<LoggedPause>> by_form_;
+  std::vector<LoggedPause> starts_and_stops_;
   std::vector<std::pair<GoCycle, std::optional<std::int64_t>>>
       cycles_;  // and when each was written
   std::size_t told_ = 0;
@@ -107,7 +108,12 @@ std::optional<Problem> PauseLines::take(std::string_view line) {
   if (const auto cycle = go_cycle(line)) {
     // A line without its own prefix would inherit the timestamp of the line above.
     cycles_.emplace_back(*cycle, behind_prefix(line) == 0 ? std::nullopt : out_.written());
-  } else if (const auto match = match_pause_line(line); match && out_.written()) {
+  } else if (const auto match = match_pause_line(line); match && !match->entry->is_pause()) {
+    if (out_.written() && starts_and_stops_.size() < kMostTold)
+      starts_and_stops_.push_back({match->entry, *out_.written()});
+    out_.passed_over();
+    return std::nullopt;
+  } else if (match && out_.written()) {
     by_form_[match->entry->form].push_back({match->entry, *out_.written(), match->length_ns});
   } else {
     if (match && !unstamped_)
@@ -142,6 +148,11 @@ std::optional<Problem> PauseLines::add_pauses(const std::vector<LoggedPause>& li
                        : out_.add(std::nullopt, pause.length, "pause");
     if (problem) return problem;
   }
+  for (const LoggedPause& line : starts_and_stops_) {
+    if (line.entry->form != first->form) continue;
+    out_.ran(line.written);
+    if (line.entry->reporting == PauseReporting::start) out_.started(line.written);
+  }
   out_.note("the log tells only of pauses " + std::string(first->logged));
   return std::nullopt;
 }
@@ -167,6 +178,11 @@ Result<std::string> PauseLines::finish() {
 }  // namespace
 
 bool is_pause_line(std::string_view line) {
+  const auto match = match_pause_line(line);
+  return (match && match->entry->is_pause()) || go_cycle(line);
+}
+
+bool is_line_of_run(std::string_view line) {
   return match_pause_line(line) || go_cycle(line);
 }
 

@@ -53,6 +53,9 @@ std::vector<PausePattern> parse_pause_entries(std::string_view text) {
                    "pause_lines.txt begins with a heading and a line");
     if (key == "line") {
       entries.push_back({heading, value, {}});
+    } else if (key == "starts" || key == "stops") {
+      entries.push_back(
+          {heading, value, {}, key == "starts" ? PauseReporting::start : PauseReporting::stop});
     } else {
       set_pause_field(key, value, entries.back());
     }
@@ -139,9 +142,10 @@ TextFinder finder_of_pauses(const std::vector<PausePattern>& entries) {
   texts.reserve(entries.size());
   for (const PausePattern& entry : entries) {
     texts.push_back(leading_text(entry.pattern));
-    FLATLINE_CHECK(!texts.back().empty() && entry.pattern.find("{length}") != std::string::npos,
-                   "each line in pause_lines.txt begins with fixed text and has a {length}");
-    FLATLINE_CHECK(!entry.logged.empty(), "each entry of pause_lines.txt says what is logged");
+    FLATLINE_CHECK(!texts.back().empty(), "each line in pause_lines.txt begins with fixed text");
+    if (!entry.is_pause()) continue;
+    FLATLINE_CHECK(!entry.logged.empty() && entry.pattern.find("{length}") != std::string::npos,
+                   "each pause in pause_lines.txt has a {length}, and says what is logged");
   }
   return TextFinder(texts);
 }

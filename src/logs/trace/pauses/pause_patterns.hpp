@@ -14,7 +14,9 @@ enum class PauseReporting : std::uint8_t {
   once,         ///< One line for each pause.
   repeated,     ///< Several lines may report one pause.
   approximate,  ///< The length includes other things. An exact line on the same pause is better.
-  stall         ///< One thread waits, and the line is repeated while it waits.
+  stall,        ///< One thread waits, and the line is repeated while it waits.
+  start,        ///< No pause: the process starts.
+  stop          ///< No pause: the process stops.
 };
 
 /// One entry of embedded/pause_lines.txt, whose head explains the fields.
@@ -26,6 +28,8 @@ struct PausePattern {
   PauseReporting reporting = PauseReporting::once;
   Unit default_unit = kMilliseconds;  ///< The unit of a number that has none.
   std::string_view unless{};          ///< A line with this text reports no pause.
+
+  [[nodiscard]] bool is_pause() const { return reporting < PauseReporting::start; }
 };
 
 struct PauseMatch {
@@ -34,7 +38,7 @@ struct PauseMatch {
   std::int64_t length_ns = 0;
 };
 
-/// The pause that a line reports, if any. A line without one costs a single pass.
+/// The pause, start or stop that a line reports. A line without one costs a single pass.
 std::optional<PauseMatch> match_pause_line(std::string_view line);
 
 }  // namespace flatline::trace

@@ -20,6 +20,7 @@ struct ToldPauses {
   std::int64_t stops_without_stamp = 0, passed_over = 0;
   std::int64_t starts = 1;  ///< Of the process, as far as its clock shows.
   std::vector<std::int64_t> started_at;  ///< The starts whose instant a date or a wrapper shows.
+  std::vector<std::int64_t> ran_at;      ///< Instants without a pause at which the process ran.
   std::optional<std::int64_t> since_1970;
   std::vector<PauseKind> kinds;
   std::vector<Repair> repairs;
@@ -45,6 +46,10 @@ class PauseCollector {
 
   /// The process was started at this stamp, which is a date.
   void started(std::int64_t ns) { told_.started_at.push_back(ns + shift_ns_); }
+  /// The process logged its start or its stop at this date, so it ran then.
+  void ran(std::int64_t ns) { told_.ran_at.push_back(ns + shift_ns_); }
+  /// The next pause belongs to a new run of the process.
+  void begin_run() { is_new_run_ = true; }
 
   /// A pause, or why it cannot be one: nothing tells when it was, or that is far before another
   /// one. `kind` is cut at its first number.
@@ -83,7 +88,7 @@ class PauseCollector {
   std::optional<std::int64_t> own_ns_;      // the last own stamp
   std::int64_t shift_ns_ = 0;               // from the process's clock to that of its first start
   std::optional<std::int64_t> to_outside_;  // from the latter to dates, or to the stamps in front
-  bool outside_is_date_ = false;
+  bool outside_is_date_ = false, is_new_run_ = false;
   std::vector<Span> spans_;    // each goes forwards in time
   std::optional<std::int64_t> last_ns_,
       before_ns_;                            // of the last two pauses; the last is in no span yet
@@ -159,6 +164,8 @@ bool is_openj9(std::string_view line);
 bool is_flight_record(std::string_view line);
 bool is_pause_line(std::string_view line);
 bool is_histogram_log(std::string_view line);
+/// Whether a program logs a pause, its start or its stop in this line.
+bool is_line_of_run(std::string_view line);
 
 /// "Total time for which application threads were stopped: 0.0123 seconds", which the HotSpot of
 /// all ages writes: its length if the line has one.

@@ -1,6 +1,7 @@
 #include "flatline/trace/pauses.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "flatline/base/check.hpp"
 #include "flatline/trace/rotated.hpp"
@@ -79,8 +80,18 @@ bool PauseScan::take(std::string_view line) {
   if (problem_ || trimmed(text).empty()) return false;
   // A collector's entry may go on in lines that its form does not claim.
   const bool stands_alone = format_ == Format::pause_lines;
-  if ((stands_alone || !has_begun_) && !form_of(format_).claims(trimmed(text))) {
+  const bool may_count = stands_alone ? is_line_of_run(trimmed(text))
+                                      : has_begun_ || form_of(format_).claims(trimmed(text));
+  if (!may_count) {
     out_.passed_over();
+    return false;
+  }
+  if (stands_alone && !is_pause_line(trimmed(text))) {
+    // A start or a stop needs a stamp of its own, and lends it to no pause.
+    const std::optional<Moment> of_pause = std::exchange(written_, {});
+    const std::string_view who = wrapping_of(text).container;
+    if (container_.empty() || who == container_) problem_ = read(text);
+    written_ = of_pause;
     return false;
   }
   has_begun_ = true;
