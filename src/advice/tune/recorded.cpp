@@ -230,6 +230,21 @@ std::vector<std::string> common_setting(const std::vector<FitRequest>& traces,
   return {"/watch/push/interval=" + format_duration(*interval)};
 }
 
+// A remark on all senders of a file is made once. Any other remark names its sender.
+void add_remarks_of(std::size_t which, const std::vector<FitRequest>& traces,
+                    const std::vector<Fitted>& fits, std::vector<std::string>& out) {
+  const TraceInput& input = traces[which].input;
+  for (const std::string& remark : fits[which].answer.remarks) {
+    std::string text = input.path;
+    for (std::size_t i = 0; i < traces.size() && text == input.path; ++i) {
+      const bool lacks_it = std::ranges::count(fits[i].answer.remarks, remark) == 0;
+      if (traces[i].input.path == input.path && lacks_it) text.append(", ").append(name_of(input));
+    }
+    text.append(": ").append(remark);
+    if (std::ranges::count(out, text) == 0) out.push_back(std::move(text));
+  }
+}
+
 }  // namespace
 
 const detect::DetectorInfo& detector_named(const std::string& name) {
@@ -303,10 +318,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
       longest = fitted.pauses.back();
       longest_in = trace.input.path;
     }
-    if (traces.size() <= kRemarked) {
-      for (const std::string& remark : fitted.answer.remarks)
-        out.origin.remarks.push_back(trace.input.path + ": " + remark);
-    }
+    if (traces.size() <= kRemarked) add_remarks_of(i, traces, fits, out.origin.remarks);
     const bool is_log = trace::is_pause_log(format);
     kind = kind_of(format);
     records.push_back(loaded.scenario.evidence->record);

@@ -106,6 +106,32 @@ class Runs(Reading):
         self.assertAlmostEqual(fitted["parameters"]["mean_time_between_s"]["value"], 25, delta=2)
         self.assertIn("does not count as watched", self.said("tune", "both.log"))
 
+    def test_the_header_of_openj9_begins_a_run(self):
+        def ends(date, uptime, number):
+            return f'<exclusive-end id="{number}" timestamp="{date:%Y-%m-%dT%H:%M:%S}.000" durationms="58.3" />'
+
+        self.write("gc.xml", "".join('<verbosegc version="1">\n' + collections(begin, ends) for begin in (0, 86400)))
+        self.assertAlmostEqual(self.inspect("gc.xml")["span_s"], 550, delta=1)
+
+    def test_a_product_logs_its_start_and_its_stop(self):
+        for pause, stop, start in (
+                ("JvmPauseMonitor: pause of approximately 1100ms", "NameNode: SHUTDOWN_MSG: ",
+                 "NameNode: STARTUP_MSG: "),
+                ("GCInspector.java:1 - G1 Young Generation GC in 300ms.", "Gossiper.java:1 - Announcing shutdown",
+                 "YamlConfigurationLoader.java:1 - Configuration location: file:/a"),
+                ("WARN o.e.m.j.JvmGcMonitorService [a] [gc][young][1][2] duration [1s]", "[a] stopping ...",
+                 "[a] version[8.1.0], pid[7], build[tar/1/2022-01-06T21:30:50Z]")):
+            first, second = (lines(f"{at(day + t)} {pause}" for t in (100, 200, 300)) for day in (0, 86400))
+            stops, starts = f"{at(1000)} {stop}\n", f"{at(86400)} {start}\n"
+            foreign = f"{at(86400)} Silo starting with GC settings\n"
+            for between, span in ((stops + starts, 1200), (starts, 500), (foreign, 86600)):
+                with self.subTest(between):
+                    self.write("a.log", first + between + second)
+                    self.assertAlmostEqual(self.inspect("a.log")["span_s"], span, delta=2)
+            self.write("a.log.1", first + stops)
+            self.write("a.log", starts + second)
+            self.assertAlmostEqual(self.inspect("a.log", "a.log.1")["span_s"], 1200, delta=2)
+
     def test_only_a_missing_part_of_one_run_is_not_watched(self):
         for stamp in (unified, hotspot):
             self.write("gc.log.0", collections(0, stamp))
@@ -186,6 +212,13 @@ class Files(Reading):
         for sentence in found["doubts"] + found["reading"]:
             self.assertIn(sentence, flowing(done.out))
         self.assertIn("left out: w-9", flowing(done.err))
+
+    def test_tune_makes_each_remark_once(self):
+        self.write("a.csv", workers(range(3010, 3030)))
+        said = flowing(self.flatline("tune", "a.csv").err)
+        self.assertEqual(said.count("a.csv: no send times"), 1, said)
+        for sender in ("w1", "w2"):
+            self.assertRegex(said, f"a.csv, {sender}: [0-9,]+ heartbeats")
 
     def test_short_senders_count_together(self):
         self.write("x.log", lines(f"{at(n)} heartbeat from w-{w}" for n in range(90) for w in range(4)))
