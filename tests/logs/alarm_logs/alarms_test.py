@@ -297,9 +297,9 @@ class Alarms(ProgramTest):
         removed, back = series({**ready, "node": "a"}, "000"), series({**ready, "node": "b"}, "0011", 300)
         self.assertEqual(self.told("a.json", answer([removed, back])), (1, 1, [30]))
         self.assertEqual(self.told("a.json", answer([removed, series({"shows": "recoveries"}, "1" * 300)])), (0, 1, []))
-        self.assertNotIn("cannot be told", self.succeed("inspect", "a.json").err)
+        self.assertNotIn("cannot be told", flowing(self.succeed("inspect", "a.json").out))
         self.assertEqual(self.told("a.json", answer([removed, series({}, "1" * 99)])), (1, 0, [45]))
-        self.assertIn("removed cannot be told from one that recovered", flowing(self.succeed("inspect", "a.json").err))
+        self.assertIn("removed cannot be told from one that recovered", flowing(self.succeed("inspect", "a.json").out))
 
     def test_other_alerts_are_left_out(self):
         def alert(name, state, values, begin=0):

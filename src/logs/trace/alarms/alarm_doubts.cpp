@@ -13,6 +13,22 @@ std::string alarms_text(std::int64_t count) {
   return std::to_string(count) + (count == 1 ? " alarm" : " alarms");
 }
 
+// Without a return between them, close reports on one node may all belong to one outage.
+void doubt_repeats(AlarmLog& log) {
+  std::map<std::string_view, std::int64_t> latest;
+  std::int64_t close = 0;
+  for (const Alarm& alarm : log.alarms) {
+    const auto [last, is_first] = latest.try_emplace(alarm.node, alarm.at_ns);
+    if (!is_first && alarm.at_ns - last->second <= 2 * kLongestAbsence.ns) ++close;
+    last->second = alarm.at_ns;
+  }
+  if (close * 4 <= std::ssize(log.alarms)) return;
+  log.doubts.push_back({"In " + alarms_text(close) +
+                            ", the node was down shortly before, and nothing tells of its return. "
+                            "These may be samples of one outage. Export the healthy times too.",
+                        false, true});
+}
+
 }  // namespace
 
 void doubt_shared_addresses(const std::vector<SeenAlarm>& alarms, const Signs& signs,
@@ -47,6 +63,9 @@ void doubt_alarms(const LogCapabilities& capabilities, std::int64_t repeated, Al
     log.doubts.push_back({"All " + alarms_text(all) +
                           " began within one second. Either one cause struck all nodes, or the "
                           "times in the file are not those of the alarms."});
+  // A product reports each alarm once. Other sources may repeat a state.
+  if (!log.tells_ends && !log.is_of_leader && (capabilities.may_repeat || log.product.empty()))
+    doubt_repeats(log);
   if (!log.tells_ends) return;
   const std::int64_t false_alarms = log.count(Fate::alive), unknown = log.count(Fate::unknown);
   if (repeated > 0)

@@ -250,11 +250,10 @@ class SampleSignBuilder {
     if (joined_ > 0)
       log_.repairs.push_back({"new nodes that are not up at first, which is no alarm", joined_, 0});
     if (lacks_recoveries_)
-      log_.repairs.push_back(
+      log_.doubts.push_back(
           {"The series exist only while a node is down, so a node that was removed cannot be told "
            "from one that recovered and may count as a false alarm. The query in "
-           "docs/guide/alarms.md tells them apart.",
-           0, 0});
+           "docs/guide/alarms.md tells them apart."});
     if (broad_metric_)
       log_.doubts.push_back(
           {*broad_metric_ == kNodeConditions
