@@ -198,10 +198,6 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
   if (is_guessed(read, *match) && match->verdicts > 0)
     first.push_back(doubt_on_guess(read.logs, *match));
   // An empty file is the user's word that there was no alarm.
-  const bool is_unknown =
-      !options.words.are_given && std::ranges::none_of(matches, [&](const ProductMatch& one) {
-        return one.product == match->product;
-      });
   const bool has_lines = std::ranges::any_of(read.logs, &ScannedLog::lines);
   SignsRead out = signs_of(std::move(read.logs), *match,
                            product.tellings.empty() ? none : product.tellings[match->telling],
@@ -211,11 +207,13 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
   for (const auto& [node, zone] : read.zones) out.signs.in_zone(node, zone);
   describe(read, matches, *match, options, out.log);
   if (match->telling < product.limits.size()) out.log.limits = product.limits[match->telling];
+  // A start or a symptom proves nothing: clients and other parts of a product log them too.
+  const bool is_unknown = !options.words.are_given && match->marks + match->verdicts == 0 &&
+                          std::ranges::all_of(out.signs.signs().all, is_addition, &NodeSign::sign);
   if (const std::string& advice = out.log.limits.without_witness; has_lines && !advice.empty()) {
     doubt_sight(out.signs.signs(), advice, out.log);
   } else if (has_lines && is_unknown) {
-    first.push_back({"No line is known as one of " + product.name +
-                         ", so nothing shows that this log would tell of an alarm.",
+    first.push_back({"No line shows that this log would tell of an alarm of " + product.name + ".",
                      true, false});
   }
   out.log.doubts.insert(out.log.doubts.begin(), first.begin(), first.end());

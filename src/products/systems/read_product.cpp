@@ -228,11 +228,12 @@ class ProductReader {
   void read_log(Product& out) {
     // Where two patterns fit one line, the earlier key speaks.
     static const std::vector<std::string> kSays{
-        "ignore",  "leaves",         "flapped",   "down",       "still_down", "left",   "restarted",
-        "up",      "alive",          "stays",     "leaderless", "leads",      "named",  "acts",
-        "gone",    "beyond_timeout", "leader",    "handover",   "self",       "starts", "stops",
-        "cut_off", "symptom",        "stands_by", "acquires",   "gives_up",   "dial",   "release",
-        "joins",   "rejoins",        "holder",    "address",    "witness",    "blind",  "mark"};
+        "ignore",    "leaves",   "flapped", "down",           "still_down", "left",
+        "restarted", "up",       "alive",   "stays",          "leaderless", "leads",
+        "named",     "acts",     "gone",    "beyond_timeout", "leader",     "handover",
+        "self",      "starts",   "stops",   "cut_off",        "symptom",    "stands_by",
+        "acquires",  "gives_up", "dial",    "release",        "joins",      "rejoins",
+        "holder",    "address",  "blind",   "witness",        "mark"};
     static const std::vector<std::string> kTexts{"without_witness", "other_setting", "unspared",
                                                  "dial_per_node"};
     std::vector<std::string> keys = kSays;

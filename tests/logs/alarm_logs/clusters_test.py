@@ -77,7 +77,9 @@ class Clusters(ProgramTest):
             with self.subTest(run):
                 lines = logs_of(run)[name].splitlines(keepends=True)[:3 if "mongo" in run else 16]
                 found = self.inspect(self.write("start.log", "".join(lines)), "--system", TRUTH[run]["system"])
-                self.assertEqual((found["kind"], found["alarms"], found["doubts"]), ("alarms", 0, []))
+                # A server of ZooKeeper has not shown yet that it leads.
+                doubts = ["Only the leader" in doubt for doubt in found["doubts"]]
+                self.assertEqual((found["kind"], found["alarms"], doubts), ("alarms", 0, [True] * ("zoo" in run)))
 
 
 if __name__ == "__main__":

@@ -83,6 +83,19 @@ class Exports(TrustTest):
     def test_bursts_of_healthy_rows_prove_nothing(self):
         self.assertIn("They may be the outages themselves", " ".join(self.export("status", "true")["doubts"]))
 
+    def test_samples_of_outages_are_doubted_in_every_format(self):
+        rows = [(stamp(day * DAY + 60 * i), f"web-{day % 2}") for day in (0, 3, 10) for i in range(5)]
+        for name, head, row, options, doubt in (
+                ("a.csv", "time,host,status\n", "{},{},DOWN\n", [], "In 12 alarms, the node was down shortly before"),
+                ("a.jsonl", "", '{{"time": "{}", "host": "{}", "status": "DOWN"}}\n', [], "In 12 alarms"),
+                ("a.log", "", "{} {} is DOWN\n", ["--down", "{node} is DOWN"], "In 12 alarms"),
+                ("b.csv", "time,host,value\n", "{},{},DOWN\n", [], "only while a node is down")):
+            with self.subTest(name):
+                self.write(name, head + "".join(row.format(*cells) for cells in rows))
+                self.assertIn(doubt, " ".join(self.ask("inspect", name, *options)["doubts"]))
+        self.write("a.csv", "time,host,status\n" + "".join(f"{at},{host},DOWN\n" for at, host in rows[::5]))
+        self.assertEqual(self.ask("inspect", "a.csv")["doubts"], [])
+
     def test_an_old_kubelet_reports_on_itself(self):
         rows = [f"{age} {age} 1 {{kubelet w-4}} Normal {reason} Node w-4 status is now: {reason}\n"
                 for age, reason in (("9m", "NodeNotReady"), ("8m", "NodeReady"))]
@@ -116,6 +129,67 @@ class QuietLogs(TrustTest):
         self.assertRegex(self.ask("inspect", "s1.log")["doubts"][0], "^For 6[01] % of its time")
         self.assertRegex(self.ask("inspect", "s2.log")["doubts"][0], "^For 4[01] % of its time")
         self.assertEqual(self.ask("inspect", "s1.log", "s2.log")["doubts"], [])
+
+    def doubts(self, system, lines):
+        return " ".join(self.inspect(lines, "--system", system)["doubts"])
+
+    def test_only_one_role_logs_the_alarms(self):
+        waits = "leaderelection.go:257] attempting to acquire leader lease kube-system/a..."
+        holds = "leaderelection.go:271] successfully acquired lease kube-system/a"
+        mongo = '{{"t":{{"$date":"x"}},"s":"I","ctx":"a","msg":"{}"}}'.format
+        for system, other, role in (
+                ("zookeeper", "[main:LearnerSessionTracker@116] - Committing global session 0x1",
+                 "[main:LeaderSessionTracker@104] - Committing global session 0x1"),
+                ("zookeeper", "[main:QuorumPeerMain@1] - Starting quorum peer", "- running in standalone mode"),
+                ("kafka-broker", "[QuorumController id=2] In the new epoch 3, the leader is 1.",
+                 "[QuorumController id=2] Becoming the active controller at epoch 4"),
+                ("kafka-consumer", "Startup complete. (kafka.coordinator.group.GroupCoordinator)",
+                 "Stabilized group a generation 2 (kafka.coordinator.group.GroupCoordinator)"),
+                ("mongodb", mongo("Refreshed cached collection"), mongo("WiredTiger message")),
+                ("kubernetes-leader-election", waits, holds),
+                ("kube-vip", waits, holds),
+                ("flink", "org.apache.flink.runtime.resourcemanager.A - Starting resource manager service.",
+                 "Resource manager service is granted leadership with session id 1."),
+                ("hdfs", "namenode.FSNamesystem: fsLock is fair", "namenode.FSNamesystem: Roll Edit Log from h"),
+                ("keepalived", "Starting VRRP child process", "Keepalived_vrrp[9]: (VI_1) Entering BACKUP STATE"),
+                ("akka-cross-dc", "Cluster Node [akka://s@h:1] - Starting up", "Cross DC heartbeat becoming ACTIVE"),
+                ("mqtt", "mosquitto version 2.0.18 running", "New client connected from h:1 as a (p2, c1, k60).")):
+            with self.subTest(role):
+                before = self.month("all is well") + [(1, other)]
+                self.assertIn("No line shows", self.doubts(system, before))
+                self.assertEqual(self.doubts(system, before + [(5, role)]), "")
+
+    def test_a_restart_ends_a_role(self):
+        for system, role, restart in (
+                ("nomad", self.LEADS, "==> Caught signal: terminated"),
+                ("nomad", self.LEADS, "==> Starting Nomad agent..."),
+                ("zookeeper", "LEADING - LEADER ELECTION TOOK - 9 MS", "[main:QuorumPeerConfig@1] - Starting quorum peer"),
+                ("kubernetes", "Registered Node a in Controller",
+                 "attempting to acquire leader lease kube-system/kube-controller-manager...")):
+            with self.subTest(restart):
+                lines = self.month("all is well") + [(1, role), (3 * DAY, restart)]
+                self.assertRegex(self.doubts(system, lines), "^For 9[01] % of its time")
+
+    def test_a_role_ends_with_its_log(self):
+        self.write("s1.log", log_of([(1, self.LEADS), (3 * DAY, "[INFO]  nomad: serf: EventMemberJoin")]))
+        self.write("s2.log", log_of(self.month(self.FOLLOWS)))
+        self.assertRegex(self.ask("inspect", "s1.log", "s2.log")["doubts"][0], "^For 9[01] % of its time")
+
+    def test_a_usual_line_of_a_role_speaks_for_the_time_before(self):
+        lines = self.month("[QuorumController id=2] Replayed a record")
+        self.assertEqual(self.doubts("kafka-broker", lines + [(9 * DAY, "CreateTopics result(s): a")]), "")
+        self.assertIn("For 3", self.doubts("kafka-broker", lines + [(9 * DAY, "Becoming the active controller")]))
+
+    def test_a_start_or_a_symptom_proves_nothing(self):
+        for system, line in (("redis-sentinel", "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo"),
+                             ("kubernetes-probes", '"Probe failed" output="context deadline exceeded"')):
+            self.assertIn("No line shows", self.doubts(system, self.month("all is well") + [(5, line)]))
+
+    def test_every_node_of_elasticsearch_logs_an_alarm(self):
+        applier = "[INFO ][o.e.c.s.ClusterApplierService] [data-1] "
+        self.assertEqual(self.doubts("elasticsearch", self.month(applier + "all is well")), "")
+        lines = [(at, applier + verb + " {{data-2}{a}{b}{h}}, term: 1") for at, verb in ((0, "removed"), (9, "added"))]
+        self.assertEqual(self.inspect(lines)["false_alarms"], 1)
 
     @slow
     def test_check_cannot_tell_from_such_a_log(self):

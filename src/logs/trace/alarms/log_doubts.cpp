@@ -79,24 +79,30 @@ void doubt_sight(const Signs& signs, const std::string& advice, AlarmLog& log) {
   std::ranges::copy_if(signs.all, std::back_inserter(all), [](const NodeSign& sign) {
     return is_of_sight(sign.sign) || is_verdict(sign.sign);
   });
+  const auto sees = [](const NodeSign& sign) { return sign.sign != Sign::blind; };
+  const bool is_never = std::ranges::none_of(all, sees);
+  // A role is known only until the writer's log ends.
+  for (std::uint32_t i = 0; signs.capabilities.may_go_blind && i < signs.observers.size(); ++i) {
+    NodeSign& end = all.emplace_back();
+    end.at_ns = signs.observers[i].last_ns;
+    end.observer = i;
+    end.sign = Sign::blind;
+  }
   std::ranges::stable_sort(all, {}, &NodeSign::at_ns);
   std::set<std::uint32_t> known, seeing;
   std::int64_t seen_ns = 0, since_ns = log.from_ns;
   for (const NodeSign& sign : all) {
-    const bool sees = sign.sign != Sign::blind;
-    // A writer's first such line also speaks for the time before, unless it tells of a change.
-    const bool is_change = signs.capabilities.may_go_blind && !is_verdict(sign.sign);
-    if (known.insert(sign.observer).second && !is_change) {
+    // A writer's first such line also speaks for the time before.
+    if (known.insert(sign.observer).second && sees(sign)) {
       seen_ns = sign.at_ns - log.from_ns;
     } else if (!seeing.empty()) {
       seen_ns += sign.at_ns - since_ns;
     }
     since_ns = sign.at_ns;
-    if (sees) seeing.insert(sign.observer);
-    if (!sees) seeing.erase(sign.observer);
+    if (sees(sign)) seeing.insert(sign.observer);
+    if (!sees(sign)) seeing.erase(sign.observer);
   }
   if (!seeing.empty()) seen_ns += std::max<std::int64_t>(0, log.from_ns + log.span_ns - since_ns);
-  const bool is_never = seen_ns == 0 && seeing.empty();
   if (!is_never && log.span_ns - seen_ns <= std::max(log.span_ns / 10, minutes(1).ns)) return;
   const std::string share = is_never
                                 ? "No line shows that this log would tell of an alarm. "
