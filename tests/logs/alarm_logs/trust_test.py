@@ -163,7 +163,7 @@ class QuietLogs(TrustTest):
         for system, role, restart in (
                 ("nomad", self.LEADS, "==> Caught signal: terminated"),
                 ("nomad", self.LEADS, "==> Starting Nomad agent..."),
-                ("zookeeper", "LEADING - LEADER ELECTION TOOK - 9 MS", "[main:QuorumPeerConfig@1] - Starting quorum peer"),
+                ("zookeeper", "LEADING - LEADER ELECTION TOOK - 9 MS", "QuorumPeerConfig - Starting quorum peer"),
                 ("kubernetes", "Registered Node a in Controller",
                  "attempting to acquire leader lease kube-system/kube-controller-manager...")):
             with self.subTest(restart):
