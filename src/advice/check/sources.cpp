@@ -46,9 +46,8 @@ std::string beginning_of(const fs::path& path, std::size_t bytes) {
   return text;
 }
 
-bool begins_as_scenario(const std::string& front) {
-  return front.find("\"nodes\"") != std::string::npos &&
-         front.find("\"watch\"") != std::string::npos;
+bool has_keys_of_scenario(const std::string& text) {
+  return text.find("\"nodes\"") != std::string::npos && text.find("\"watch\"") != std::string::npos;
 }
 
 // Documents, data, backups and flatline's own files name settings without setting them.
@@ -68,7 +67,7 @@ bool is_passed_over(const fs::path& path) {
   const auto has = [&](const char* key) { return front.find(key) != std::string::npos; };
   const bool is_utf16 = front.starts_with("\xff\xfe") || front.starts_with("\xfe\xff");
   const bool is_own =
-      name.extension() == ".json" && (has("\"verdict\"") || begins_as_scenario(front));
+      name.extension() == ".json" && (has("\"verdict\"") || has_keys_of_scenario(front));
   return is_own || (!is_utf16 && front.find('\0') != std::string::npos);
 }
 
@@ -227,7 +226,7 @@ WalkedFiles walk(const std::vector<ConfigFile>& files, const Exclusion& exclusio
   for (const ConfigFile& file : files) {
     if (is_folder(file) || walker.excludes_named(file.name)) continue;
     named.texts.push_back(read_config(file));
-    if (file.name.ends_with(".json") && begins_as_scenario(named.texts.back().content()) &&
+    if (file.name.ends_with(".json") && has_keys_of_scenario(named.texts.back().content()) &&
         !named.texts.back().find("^.watch").empty())
       fail(kInvalid,
            fmt::format("{0}: this is a scenario, not a product's configuration. To judge it:  "

@@ -69,8 +69,8 @@ SettingNames::SettingNames(const systems::System& product, const std::vector<con
   const std::vector<config::Wanted> wanted = product.wanted();
   for (const config::Way& way : ways) {
     unlike_.insert(unlike_.end(), way.unlike.begin(), way.unlike.end());
-    // Nothing but its own block shows such a product.
     is_probe_ = is_probe_ || way.guessed == config::Guessed::last;
+    // Nothing but its own block shows such a product.
     if (way.guessed == config::Guessed::last && !way.under.empty())
       products_.push_back(lower_case(way.under.front()));
     config::Pairs names = way.names;

@@ -250,9 +250,13 @@ void HiddenSettings::add_not_simulated(const Text& text, std::vector<Given>& out
     }
     for (const std::size_t word : words_of_key(text, key)) {
       std::optional<Given> given = value_behind(text, word, choice).given;
-      const bool is_other = !given && (pair.second.empty() || text.words()[word].begins);
-      if (is_other) given = value_behind(text, word, {choice.name}).given;
-      if (given && (is_other || pair.second.empty())) given->is_variable = true;
+      if (given && pair.second.empty()) given->is_variable = true;
+      if (!given && (pair.second.empty() || text.words()[word].begins)) {
+        // A key without a value, such as "wsrep_on", switches on.
+        const KeyValue other = value_behind(text, word, {choice.name});
+        if (pair.second.empty() || !other.is_vague) given = other.given;
+        if (given) given->is_variable = true;
+      }
       if (given && given->is_variable)
         out.push_back(unknown_block(text, given->line,
                                     choice.name + " " + given->value + " is not simulated"));

@@ -230,6 +230,8 @@ class OddFiles(TreeTest):
                            "values.yaml": "sentinel:\n  enable: false\n  downAfterMilliseconds: 600000\n"}.items():
             self.write(name, text)
             self.judged(CANNOT_TELL, name, *SOON)
+        self.write("my.cnf", '[mysqld]\nwsrep_on\nwsrep_provider_options="evs.suspect_timeout=PT9S"\n')
+        self.judged(HELD, "my.cnf", *SOON)
 
     def test_a_scenario_is_no_configuration(self):
         self.write("a.json", '{"nodes": {"a": 2}, "watch": {"push": {"interval": "1s"}}}')

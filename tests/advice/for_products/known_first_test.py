@@ -101,8 +101,8 @@ class Shipped(KnownTest):
     def test_a_miss_has_nothing_to_paste_and_names_both_ends(self):
         question = ["kubernetes", "--within", "30s", "--at-most", "1/year"]
         told = flowing(self.read(*question, code=10))
-        self.assertRegex(told, rf"^No setting meets all your targets\. The nearest is {GRACE} .* Only {GRACE} \d+ s is "
-                               r"quiet enough")
+        self.assertRegex(told, rf"^No setting meets all your targets\. The nearest is {GRACE} .* "
+                               rf"The slower {GRACE} \d+ s is quiet enough")
         self.assertNotIn("Paste", told)
         self.assertIsNone(self.tuned(*question, code=10)["snippet"])
 
