@@ -74,7 +74,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
   // If the sentences so far have also spoken of today's setting, "it" could be either.
   const bool follows_base = base_ != nullptr && base_ != &one &&
-                            ((base_->is_broken() && !advice_.reasons.empty()) ||
+                            ((base_->is_broken() && !one.is_broken() && !advice_.judges_alarms()) ||
                              (advice_.standing == Standing::met && is_unshipped(advice_, *base_)));
   std::string facts =
       fmt::format("{} {}.", follows_base ? "With " + name_of(one, base_) + ", it" : "It",
