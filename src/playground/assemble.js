@@ -56,8 +56,9 @@ async function productOptions() {
 }
 
 function silenceOptions() {
-  const { stops, cuts } = JSON.parse(read(here, "../../scenarios/troubles/silences.json").replace(/^\s*\/\/.*/gm, ""));
-  return Object.entries({ ...stops, ...cuts }).map(([name, { length, what }]) =>
+  const text = read(here, "../../scenarios/troubles/silences.json").replace(/^\s*\/\/.*/gm, "");
+  const { stops, cuts, of_clients: ofClients } = JSON.parse(text);
+  return Object.entries(Object.assign(stops, cuts, ...Object.values(ofClients))).map(([name, { length, what }]) =>
     `<option value="${escaped(name)}">${escaped(`${length}: ${what}`)}</option>`).join("\n");
 }
 
