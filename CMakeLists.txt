@@ -66,7 +66,7 @@ set_source_files_properties(src/core/random/exact_quantile.cpp PROPERTIES
 if(FLATLINE_QUICK)
   # These lie in cold rooms, but write or read every number of a table.
   set_source_files_properties(src/core/results/csv_reader.cpp src/core/results/sha256_blocks.cpp src/core/results/table.cpp
-    src/core/report/rows.cpp src/core/sweep/tables.cpp PROPERTIES COMPILE_OPTIONS -O3 SKIP_PRECOMPILE_HEADERS ON)
+    src/core/report/input/rows.cpp src/core/sweep/tables.cpp PROPERTIES COMPILE_OPTIONS -O3 SKIP_PRECOMPILE_HEADERS ON)
 endif()
 
 # The rooms by group, and beside each the rooms that it may include (docs/development/ARCHITECTURE.md).

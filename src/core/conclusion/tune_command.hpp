@@ -6,7 +6,7 @@
 
 #include "flatline/scenario/scenario.hpp"
 #include "flatline/scenario/target.hpp"
-#include "report/grid_gap.hpp"
+#include "report/choice/grid_gap.hpp"
 
 namespace flatline::study {
 

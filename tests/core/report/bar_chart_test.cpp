@@ -1,4 +1,4 @@
-#include "report/bar_chart.hpp"
+#include "report/drawing/bar_chart.hpp"
 
 #include "found.hpp"
 #include "support/catch.hpp"

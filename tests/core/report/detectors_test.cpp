@@ -1,6 +1,6 @@
 #include "found.hpp"
-#include "report/line_chart.hpp"
-#include "report/page.hpp"
+#include "report/drawing/line_chart.hpp"
+#include "report/html/page.hpp"
 #include "sample.hpp"
 #include "support/catch.hpp"
 

@@ -1,8 +1,8 @@
 #include "flatline/report/grid.hpp"
 
 #include "flatline/report/rates.hpp"
-#include "report/curves.hpp"
-#include "report/label_placer.hpp"
+#include "report/charts/curves.hpp"
+#include "report/drawing/label_placer.hpp"
 #include "sample.hpp"
 #include "support/catch.hpp"
 

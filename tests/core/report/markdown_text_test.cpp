@@ -1,4 +1,4 @@
-#include "report/markdown_text.hpp"
+#include "report/text/markdown_text.hpp"
 
 #include <string>
 

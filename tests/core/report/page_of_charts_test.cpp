@@ -9,9 +9,9 @@
 
 #include "flatline/base/check.hpp"
 #include "found.hpp"
-#include "report/axis.hpp"
-#include "report/line_chart.hpp"
-#include "report/thinning.hpp"
+#include "report/drawing/axis.hpp"
+#include "report/drawing/line_chart.hpp"
+#include "report/drawing/thinning.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline::report;

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "flatline/results/table.hpp"
-#include "report/page.hpp"
+#include "report/html/page.hpp"
 
 namespace flatline::report::sample {
 

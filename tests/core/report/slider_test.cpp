@@ -1,4 +1,4 @@
-#include "report/slider.hpp"
+#include "report/html/slider.hpp"
 
 #include "found.hpp"
 #include "support/catch.hpp"

@@ -1,8 +1,8 @@
-#include "report/svg.hpp"
+#include "report/drawing/svg.hpp"
 
 
 #include "found.hpp"
-#include "report/page.hpp"
+#include "report/html/page.hpp"
 #include "sample.hpp"
 #include "support/catch.hpp"
 

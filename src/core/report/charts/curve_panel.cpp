@@ -1,0 +1,466 @@
+// Lays out one panel of the curves.
+
+#include <algorithm>
+#include <cmath>
+#include <tuple>
+#include <utility>
+
+#include "flatline/base/evenly.hpp"
+#include "flatline/report/rates.hpp"
+#include "report/charts/curve_axes.hpp"
+#include "report/charts/curves.hpp"
+#include "report/drawing/chart_layout.hpp"
+#include "report/drawing/label_placer.hpp"
+#include "report/drawing/point_labels.hpp"
+#include "report/drawing/thinning.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/text/grid_words.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr double kTextLine = 16, kTitleLine = 19, kStripRow = 19, kAboveStrip = 7;
+constexpr double kMarkRadius = 4.5, kSpeckRadius = 2;
+constexpr double kDenseBelow = 20, kLabelEvery = 64;  // pixels between the points of a line
+constexpr double kNarrowPanel = 400;
+
+double distance_between(Pixel a, Pixel b) {
+  return std::hypot(a.x - b.x, a.y - b.y);
+}
+
+// Thins out long lines, whose points could not be told apart. Keeps the choice.
+ShownPanel with_fewer_points(ShownPanel panel) {
+  constexpr std::size_t kMostPointsOfLine = 120;
+  for (ShownLine& line : panel.lines) {
+    const std::vector<std::size_t> kept = evenly(line.points.size(), kMostPointsOfLine);
+    const std::vector<const GridPoint*> all = std::exchange(line.points, {});
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (all[i] == panel.choice || std::binary_search(kept.begin(), kept.end(), i))
+        line.points.push_back(all[i]);
+    }
+  }
+  return panel;
+}
+
+class PanelPainter {
+ public:
+  PanelPainter(const Curves& curves, const ShownPanel& panel, double width)
+      : curves_(curves), grid_(*curves.grid), panel_(panel), width_(width) {}
+
+  /// With `has_legend`, a legend names the lines or points. Without it, each point gets its name
+  /// beside it, and the result is empty if a name finds no room.
+  std::optional<Scene> paint(bool has_legend) {
+    scene_.width = width_;
+    add_heading();
+    if (panel_.detector) add_legend();
+    lay_out(scene_.height + 8);
+    add_axes();
+    for (const ShownLine& line : panel_.lines) add_points(line);
+    if (curves_.has_bands) add_intervals();
+    for (const ShownLine& line : panel_.lines) add_curve(line);
+    add_marks();
+    label_choice();
+    if (!has_legend && !name_points()) return std::nullopt;
+    label_values();
+    label_wanted();
+    if (has_legend && !panel_.detector) add_legend();
+    return std::move(scene_);
+  }
+
+ private:
+  struct Placed {
+    const GridPoint* point;
+    const ShownLine* line;
+    Pixel at;
+    bool is_marked;  // otherwise a small dot without a label
+  };
+
+  [[nodiscard]] bool is_narrow() const { return width_ < kNarrowPanel && !curves_.is_for_print; }
+  [[nodiscard]] Scale across() const {
+    return {true, curves_.time_lo, curves_.time_hi, plot_.left, plot_.right};
+  }
+  [[nodiscard]] Scale upright() const {
+    return {true, curves_.rate_lo, curves_.rate_hi, plot_.bottom, plot_.top};
+  }
+
+  // REQUIRES: the panel has a detector.
+  [[nodiscard]] const Parameter& dial() const {
+    return grid_.table.parameters[dial_of(grid_, panel_)];
+  }
+
+  [[nodiscard]] bool is_in_strip(const ShownLine& line) const {
+    return std::any_of(line.points.begin(), line.points.end(), [&](const GridPoint* p) {
+      return curves_.is_drawn(*p) && curves_.is_below(*p);
+    });
+  }
+
+  void add_heading() {
+    double y = 0;
+    for (const std::string& line : label_lines(panel_.title, width_ - 2, LabelRole::title))
+      scene_.labels.push_back({LabelRole::title, {1, (y += kTitleLine) - 3}, line});
+    std::string name = situation_of(grid_).worded("False alarms of ") + rate_unit(grid_);
+    if (grid_.is_estimated) name += only_counted(grid_) > 0 ? " (some estimated)" : " (estimated)";
+    if (panel_.detector) name += ", by " + dial().name;
+    for (const std::string& line : label_lines(name, width_ - 2))
+      scene_.labels.push_back({LabelRole::tick, {1, (y += kTextLine) - 1}, line});
+    scene_.height = y + 4;
+  }
+
+  // States the bound that holds for the strip's settings. Without this note, their place below the
+  // axis would suggest that they are the best.
+  [[nodiscard]] std::vector<std::string> strip_note() const {
+    const std::string bound = times_said(Estimate{kAbsent, kAbsent, curves_.strip_bound});
+    const bool is_weak =
+        curves_.is_strip_in_doubt() || (!grid_.is_estimated && !(curves_.most > 0));
+    return label_lines((is_weak ? "proves only: " : "") + bound +
+                           (curves_.is_strip_in_doubt() ? ", not the target" : ""),
+                       plot_.right - plot_.left - 10);
+  }
+
+  void lay_out(double top) {
+    const double left = is_narrow() ? 62 : 104;
+    plot_ = {left, top, width_ - 2, top + std::clamp(0.76 * width_, 280.0, 390.0)};
+    // The strips of all panels have the same height, so that their axes line up.
+    std::ptrdiff_t rows = 0;
+    for (const ShownPanel& panel : curves_.panels)
+      rows =
+          std::max(rows, std::count_if(panel.lines.begin(), panel.lines.end(),
+                                       [&](const ShownLine& line) { return is_in_strip(line); }));
+    strip_ = {left, plot_.bottom, plot_.right, plot_.bottom};
+    if (rows > 0) {
+      strip_.top += kAboveStrip;
+      first_row_ = strip_.top + kTextLine * static_cast<double>(strip_note().size()) + 4;
+      strip_.bottom = first_row_ + kStripRow * static_cast<double>(rows) + 4;
+    }
+    placer_ = LabelPlacer({plot_.left + 1, plot_.top - 4, plot_.right, strip_.bottom});
+    if (rows > 0) placer_.add_box({plot_.left, plot_.bottom + 2, plot_.right, first_row_ - 3});
+  }
+
+  void add_rate_label(const std::string& text, double y) {
+    // On a phone "once a" stands above "month".
+    std::vector<std::string> lines = label_lines(text, plot_.left - 7);
+    double base = y + 4 - 7.5 * static_cast<double>(lines.size() - 1);
+    for (const std::string& line : lines) {
+      scene_.labels.push_back({LabelRole::tick, {plot_.left - 6, base}, line, Anchor::end});
+      base += 15;
+    }
+  }
+
+  void add_wanted() {
+    if (curves_.wanted.empty()) return;
+    wanted_ = {plot_.left, curves_.most > 0 ? upright().at(curves_.most) : plot_.top,
+               curves_.within > 0 ? across().at(curves_.within) : plot_.right, plot_.bottom};
+    scene_.shapes.push_back({ShapeRole::wanted, corners_of(wanted_)});
+    // The shading extends into the strip only if the strip's bound meets the limit on the rate.
+    if (strip_.bottom > strip_.top && !curves_.is_strip_in_doubt())
+      scene_.shapes.push_back({ShapeRole::wanted, corners_of({wanted_.left, strip_.top,
+                                                              wanted_.right, strip_.bottom})});
+  }
+
+  void add_axes() {
+    const bool has_strip = strip_.bottom > strip_.top;
+    if (has_strip) {
+      scene_.shapes.push_back(
+          {curves_.is_strip_in_doubt() ? ShapeRole::doubt : ShapeRole::strip, corners_of(strip_)});
+      const bool is_used = std::any_of(panel_.lines.begin(), panel_.lines.end(),
+                                       [&](const ShownLine& line) { return is_in_strip(line); });
+      double y = strip_.top - 2;
+      for (const std::string& line : is_used ? strip_note() : std::vector<std::string>())
+        scene_.labels.push_back({LabelRole::tick, {strip_.left + 5, y += kTextLine}, line});
+    }
+    add_wanted();
+    const double strip_middle = (strip_.top + strip_.bottom) / 2;
+    constexpr double kTwoLines = 31;
+    for (const Tick& tick : rate_ticks(upright(), is_narrow() ? kTwoLines : 20)) {
+      const double y = upright().at(tick.value);
+      scene_.shapes.push_back({ShapeRole::grid, {{plot_.left, y}, {plot_.right, y}}});
+      // A label of two lines must not reach the heading, the strip's label or the times.
+      const double half = 7.5 * static_cast<double>(label_lines(tick.label, plot_.left - 7).size());
+      const double lowest = has_strip ? strip_middle - (is_narrow() ? 16 : 9) : plot_.bottom + 3;
+      if (y - half > plot_.top - 8 && y + half < lowest) add_rate_label(tick.label, y);
+    }
+    if (has_strip) add_rate_label(grid_.is_estimated ? "rarer" : "none seen", strip_middle);
+    for (const Tick& tick : time_ticks(across())) {
+      const double x = across().at(tick.value);
+      scene_.shapes.push_back({ShapeRole::grid, {{x, plot_.top}, {x, strip_.bottom}}});
+      const SceneLabel label{
+          LabelRole::tick, {x, strip_.bottom + kTextLine}, tick.label, Anchor::middle};
+      if (box_of(label).right <= width_) scene_.labels.push_back(label);
+    }
+    scene_.shapes.push_back(
+        {ShapeRole::axis,
+         {{plot_.left, plot_.top}, {plot_.left, plot_.bottom}, {plot_.right, plot_.bottom}}});
+    scene_.height = strip_.bottom + 2 * kTextLine + 3;
+    scene_.labels.push_back({LabelRole::tick,
+                             {(plot_.left + plot_.right) / 2, scene_.height},
+                             "notices " + time_words(grid_),
+                             Anchor::middle});
+    scene_.height += 6;
+  }
+
+  // On a dense line, only points that are some way apart get a mark and a label.
+  void add_points(const ShownLine& line) {
+    const double strip_y = first_row_ + kStripRow * (strip_rows_ + 0.5);
+    if (is_in_strip(line)) ++strip_rows_;
+    std::vector<Placed> own;
+    double length = 0;
+    for (const GridPoint* point : line.points) {
+      if (!curves_.is_drawn(*point)) continue;
+      const Pixel at{across().at(point->time.mean),
+                     curves_.is_below(*point) ? strip_y : upright().at(point->rate.mean)};
+      if (!own.empty()) length += std::fabs(at.x - own.back().at.x);
+      own.push_back({point, &line, at, true});
+    }
+    constexpr std::size_t kManyPoints = 14;
+    const bool is_dense =
+        own.size() > kManyPoints && length < kDenseBelow * static_cast<double>(own.size());
+    const auto chosen = std::find_if(own.begin(), own.end(),
+                                     [&](const Placed& p) { return p.point == panel_.choice; });
+    std::optional<Pixel> last_marked, last_drawn;
+    bool has_strip_mark = false;
+    for (Placed& one : own) {
+      const bool is_choice = one.point == panel_.choice;
+      const auto is_near = [&](Pixel other) {
+        return distance_between(one.at, other) < kLabelEvery;
+      };
+      if (is_dense && !is_choice)
+        one.is_marked = !(last_marked && is_near(*last_marked)) &&
+                        !(chosen != own.end() && is_near(chosen->at));
+      // The fastest setting in the strip always gets a mark, because readers look for it.
+      if (curves_.is_below(*one.point) && !std::exchange(has_strip_mark, true))
+        one.is_marked = true;
+      if (one.is_marked) last_marked = one.at;
+      if (!one.is_marked && last_drawn && distance_between(one.at, *last_drawn) < 2 * kSpeckRadius)
+        continue;
+      last_drawn = one.at;
+      points_.push_back(one);
+    }
+  }
+
+  // Splits a line into runs of consecutive points that have a measured rate.
+  [[nodiscard]] std::vector<std::vector<const GridPoint*>> runs_of(const ShownLine& line) const {
+    std::vector<std::vector<const GridPoint*>> runs(1);
+    for (const GridPoint* point : line.points) {
+      if (curves_.is_drawn(*point) && point->rate.has_mean()) {
+        runs.back().push_back(point);
+      } else if (!runs.back().empty()) {
+        runs.emplace_back();
+      }
+    }
+    if (runs.back().empty()) runs.pop_back();
+    return runs;
+  }
+
+  // The path through the rates of a run. Where the rates fall below the axis, the path follows the
+  // axis if `follows_axis` is set, and is interrupted otherwise.
+  template <typename RateOf>
+  std::vector<std::vector<Pixel>> paths_of(const std::vector<const GridPoint*>& run,
+                                           bool follows_axis, RateOf rate_of) const {
+    const double per_log = (plot_.top - plot_.bottom) / std::log(curves_.rate_hi / curves_.rate_lo);
+    std::vector<std::vector<Pixel>> paths(1);
+    std::optional<Pixel> before;
+    for (const GridPoint* point : run) {
+      constexpr double kFarBelow = 1e-3;
+      const double share = std::max(kFarBelow, rate_of(*point) / curves_.rate_lo);
+      const Pixel at{across().at(point->time.mean),
+                     std::max(plot_.top, plot_.bottom + per_log * std::log(share))};
+      const bool is_below = at.y > plot_.bottom;
+      if (before && is_below != (before->y > plot_.bottom)) {
+        const double part = (plot_.bottom - before->y) / (at.y - before->y);
+        if (!is_below && !follows_axis) paths.emplace_back();
+        paths.back().push_back({before->x + part * (at.x - before->x), plot_.bottom});
+      }
+      if (!is_below || follows_axis) paths.back().push_back({at.x, std::min(at.y, plot_.bottom)});
+      before = at;
+    }
+    return paths;
+  }
+
+  // Where a confidence interval has no end, the band reaches the edge of the plot.
+  [[nodiscard]] std::vector<Pixel> band_of(const std::vector<const GridPoint*>& run) const {
+    std::vector<Pixel> band = paths_of(run, true, [&](const GridPoint& p) {
+                                return p.rate.has_hi() ? p.rate.hi : curves_.rate_hi;
+                              }).front();
+    const std::vector<Pixel> lower = paths_of(run, true, [](const GridPoint& p) {
+                                       return p.rate.has_lo() ? p.rate.lo : 0;
+                                     }).front();
+    band.insert(band.end(), lower.rbegin(), lower.rend());
+    return band;
+  }
+
+  [[nodiscard]] bool has_wide_band(const ShownLine& line) const {
+    constexpr double kWideBand = 40;
+    constexpr std::ptrdiff_t kSeveral = 3;
+    return std::count_if(points_.begin(), points_.end(), [&](const Placed& one) {
+             if (one.line != &line || curves_.is_below(*one.point)) return false;
+             const std::vector<Pixel> ends = band_of({one.point});
+             return ends.back().y - ends.front().y > kWideBand;
+           }) >= kSeveral;
+  }
+
+  // Wide bands of several lines would merge into one colour, so such lines get whiskers.
+  void add_intervals() {
+    const auto is_wide = [&](const ShownLine& line) { return has_wide_band(line); };
+    const bool would_merge = std::count_if(panel_.lines.begin(), panel_.lines.end(), is_wide) > 1;
+    for (const ShownLine& line : panel_.lines) {
+      if (would_merge && is_wide(line)) {
+        for (const Placed& one : points_) {
+          if (one.line == &line && one.is_marked && !curves_.is_below(*one.point))
+            scene_.shapes.push_back({ShapeRole::whisker, band_of({one.point}), line.series});
+        }
+        continue;
+      }
+      for (const auto& run : runs_of(line))
+        scene_.shapes.push_back(
+            {run.size() == 1 ? ShapeRole::whisker : ShapeRole::band, band_of(run), line.series});
+    }
+  }
+
+  void add_curve(const ShownLine& line) {
+    for (const auto& run : runs_of(line)) {
+      for (const std::vector<Pixel>& path :
+           paths_of(run, false, [](const GridPoint& p) { return p.rate.mean; })) {
+        if (path.size() < 2) continue;
+        const std::vector<Pixel> thin = without_straights(path);
+        scene_.shapes.push_back({ShapeRole::curve, thin, line.series});
+        placer_.add_line(thin);
+      }
+    }
+  }
+
+  [[nodiscard]] std::string tip_of(const GridPoint& point) const {
+    const bool is_seen = point.rate.has_mean() || point.is_estimated;
+    return setting_name(grid_, point) + "\nnotices " + time_words(grid_) + " " + time_cell(point) +
+           "\nerrs " + times_said(point.rate) + (is_seen ? "" : " (none seen)") +
+           (is_seen && point.counted_because != 0 ? ", only counted" : "");
+  }
+
+  void add_marks() {
+    // The choice lies on top.
+    std::stable_partition(points_.begin(), points_.end(),
+                          [&](const Placed& one) { return one.point != panel_.choice; });
+    for (const bool is_marked : {false, true}) {
+      for (const Placed& one : points_) {
+        if (one.is_marked != is_marked) continue;
+        const ShapeRole role = !is_marked                     ? ShapeRole::speck
+                               : curves_.is_below(*one.point) ? ShapeRole::hollow
+                                                              : ShapeRole::mark;
+        // Specks in the strip would leave no room for labels.
+        if (!is_marked && curves_.is_below(*one.point)) continue;
+        scene_.shapes.push_back({role, {one.at}, one.line->series, tip_of(*one.point)});
+        const double radius = one.point == panel_.choice ? kRingRadius + 1
+                              : is_marked                ? kMarkRadius
+                                                         : kSpeckRadius;
+        placer_.add_mark(one.at, radius, is_marked);
+      }
+    }
+  }
+
+  [[nodiscard]] std::string value_at(const GridPoint& point) const {
+    const bool is_phi =
+        dial().name == "threshold" && grid_.detectors[point.detector].kind.starts_with("phi_");
+    return (is_phi ? "\u03c6 " : "") + grid_.value_of(point, dial_of(grid_, panel_)).said;
+  }
+
+  [[nodiscard]] PointLabel label_of(const Placed& one, LabelRole role, std::string text) const {
+    return {one.at,
+            one.point == panel_.choice ? kRingRadius + 1 : kMarkRadius,
+            curves_.is_below(*one.point),
+            {role, {}, std::move(text), {}, one.line->series}};
+  }
+
+  void label_choice() {
+    for (const Placed& one : points_) {
+      if (one.point != panel_.choice) continue;
+      scene_.shapes.push_back({ShapeRole::ring, {one.at}});
+      if (!panel_.detector) continue;
+      const std::string value = value_at(*one.point);
+      const std::string whole = one.line->name.empty() ? value : value + ", " + one.line->name;
+      if (!add_tag(scene_, placer_, label_of(one, LabelRole::choice, whole)))
+        add_tag(scene_, placer_, label_of(one, LabelRole::choice, value));
+    }
+  }
+
+  // Settings without a dial have their names at their points.
+  bool name_points() {
+    std::vector<PointLabel> labels;
+    labels.reserve(points_.size());
+    for (const Placed& one : points_)
+      labels.push_back(label_of(one, LabelRole::line_name, one.line->name));
+    return add_point_labels(scene_, placer_, labels);
+  }
+
+  // Readers choose among settings with rare false alarms, so the lowest points get their labels
+  // first. At equal height, the fastest come first.
+  void label_values() {
+    if (!panel_.detector) return;
+    std::vector<PointLabel> labels;
+    for (const Placed& one : points_) {
+      if (one.is_marked && one.point != panel_.choice)
+        labels.push_back(label_of(one, LabelRole::value, value_at(*one.point)));
+    }
+    std::stable_sort(labels.begin(), labels.end(), [](const PointLabel& a, const PointLabel& b) {
+      return std::tuple(-a.at.y, a.at.x) < std::tuple(-b.at.y, b.at.x);
+    });
+    add_point_labels(scene_, placer_, labels);
+  }
+
+  void label_wanted() {
+    if (curves_.wanted.empty()) return;
+    for (double y = wanted_.bottom - 5; y - 12 >= wanted_.top; y -= kTextLine) {
+      const SceneLabel label{LabelRole::wanted, {wanted_.left + 5, y}, curves_.wanted};
+      const Frame box = box_of(label);
+      if (box.right > wanted_.right + 12 || !placer_.is_free(box) || placer_.lines_through(box) > 0)
+        continue;
+      scene_.labels.push_back(label);
+      return;
+    }
+  }
+
+  void add_legend() {
+    constexpr double kSample = 16, kBetweenNames = 14;
+    constexpr double kLegendRow = kTextLine + 1;
+    LegendFlow flow({2, scene_.height + kLegendRow}, width_, kBetweenNames, kLegendRow);
+    for (const ShownLine& line : panel_.lines) {
+      const auto lines = label_lines(line.name, width_ - kSample - 4, LabelRole::line_name);
+      for (std::size_t l = 0; l < lines.size(); ++l) {
+        const Pixel at = flow.place(kSample + label_width(lines[l], LabelRole::line_name));
+        if (lines.size() > 1) flow.end_row();
+        if (l == 0) scene_.shapes.push_back({ShapeRole::mark, {{at.x + 5, at.y - 8}}, line.series});
+        scene_.labels.push_back({LabelRole::line_name,
+                                 {at.x + kSample, at.y - 4},
+                                 lines[l],
+                                 Anchor::start,
+                                 line.series});
+        scene_.height = at.y;
+      }
+    }
+  }
+
+  const Curves& curves_;
+  const Grid& grid_;
+  const ShownPanel& panel_;
+  double width_;
+  Frame plot_{}, strip_{}, wanted_{};
+  double first_row_ = 0;  // of the strip: its top
+  int strip_rows_ = 0;
+  std::vector<Placed> points_;
+  LabelPlacer placer_{Frame{}};
+  Scene scene_;
+};
+
+}  // namespace
+
+std::vector<Scene> panel_scenes(const Curves& curves, double width) {
+  std::vector<Scene> out;
+  for (const ShownPanel& whole : curves.panels) {
+    const ShownPanel panel = with_fewer_points(whole);
+    std::optional<Scene> scene =
+        PanelPainter(curves, panel, width).paint(panel.detector.has_value());
+    if (!scene) scene = PanelPainter(curves, panel, width).paint(true);
+    out.push_back(scene.value_or(Scene{}));
+  }
+  return out;
+}
+
+}  // namespace flatline::report

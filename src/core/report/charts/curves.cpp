@@ -1,0 +1,268 @@
+#include "report/charts/curves.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <map>
+
+#include "flatline/base/evenly.hpp"
+#include "flatline/report/rates.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/grid/grid_roles.hpp"
+#include "report/text/grid_words.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr double kInsideEdge = 1.1;  // A mark at the very end of the axis would be cut.
+constexpr std::size_t kMostLines = 5;
+
+// Picks at most `most` evenly spaced indices below `count`. `wanted` replaces the nearest one.
+std::vector<std::size_t> evenly_with(std::size_t count, std::size_t most,
+                                     std::optional<std::size_t> wanted) {
+  std::vector<std::size_t> out = evenly(count, most);
+  if (!wanted || out.empty()) return out;
+  const auto distance = [&](std::size_t i) { return i > *wanted ? i - *wanted : *wanted - i; };
+  *std::min_element(out.begin(), out.end(), [&](std::size_t a, std::size_t b) {
+    return distance(a) < distance(b);
+  }) = *wanted;
+  return out;
+}
+
+// The setting to mark under one condition.
+const GridPoint* choice_in(const Conclusion& c, std::size_t condition) {
+  const bool holds_for_all =
+      c.choice.best && (c.choice.ground == Ground::met || c.meeting == c.grid.unasked_meeting);
+  if (holds_for_all) return &*c.choice.best;
+  for (const ConditionChoice& one : c.by_condition) {
+    if (one.condition == condition && one.choice.best) return &*one.choice.best;
+  }
+  return nullptr;
+}
+
+ShownPanel shown_panel(const Grid& grid, GridPanel panel, std::size_t condition,
+                       const GridPoint* chosen) {
+  ShownPanel out{panel.title, condition, panel.detector, {}, 0, nullptr};
+  if (grid.conditions.size() > 1 && has_panels_by_condition(grid))
+    out.title += (out.title.empty() ? "With " : ", with ") + grid.conditions[condition];
+  std::optional<std::size_t> chosen_line;
+  for (std::size_t l = 0; l < panel.lines.size() && chosen != nullptr; ++l) {
+    const GridPoint& first = *panel.lines[l].points.front();
+    for (const GridPoint* point : panel.lines[l].points) {
+      if (point->condition == chosen->condition || has_panels_by_condition(grid)) {
+        if (is_same_setting(grid, *point, *chosen)) out.choice = point;
+      }
+    }
+    // The panels of other detectors also keep the line with the choice's heartbeat interval.
+    const auto parameter = grid.detectors[first.detector].line;
+    if (parameter && grid.id_of(first, *parameter) == grid.id_of(*chosen, *parameter))
+      chosen_line = l;
+  }
+  const std::size_t most =
+      panel.detector && panel.lines.size() > kMostLines + 1 ? kMostLines : panel.lines.size();
+  for (const std::size_t l : evenly_with(panel.lines.size(), most, chosen_line))
+    out.lines.push_back({std::move(panel.lines[l]), static_cast<int>(out.lines.size())});
+  out.hidden_lines = panel.lines.size() - out.lines.size();
+  return out;
+}
+
+// Lines of the same name get the same colour, as long as there are enough colours.
+void colour_lines(std::vector<ShownPanel>& panels) {
+  std::map<std::string, int> colours;
+  for (const ShownPanel& panel : panels) {
+    for (const ShownLine& line : panel.lines) {
+      if (panel.detector && !line.name.empty())
+        colours.try_emplace(line.name, static_cast<int>(colours.size()));
+    }
+  }
+  if (colours.size() > static_cast<std::size_t>(kSeriesCount)) return;
+  for (ShownPanel& panel : panels) {
+    for (ShownLine& line : panel.lines) {
+      if (panel.detector && !line.name.empty()) line.series = colours[line.name];
+    }
+  }
+}
+
+void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std::size_t most,
+                const Conclusion& conclusion) {
+  const Grid& grid = *curves.grid;
+  const std::size_t each = std::max<std::size_t>(1, most / conditions.size());
+  for (const std::size_t condition : conditions) {
+    std::vector<ShownPanel> all;
+    for (GridPanel& panel : panels_of(grid, condition))
+      all.push_back(
+          shown_panel(grid, std::move(panel), condition, choice_in(conclusion, condition)));
+    std::stable_partition(all.begin(), all.end(),
+                          [](const ShownPanel& panel) { return panel.choice != nullptr; });
+    const std::vector<std::size_t> kept =
+        evenly(all.size(), has_panels_by_condition(grid) ? each : most);
+    for (const std::size_t i : kept) curves.panels.push_back(std::move(all[i]));
+    curves.hidden_panels += all.size() - kept.size();
+  }
+  // With two conditions, the matching panels stand side by side.
+  if (conditions.size() == 2 && curves.panels.size() % 2 == 0 && has_panels_by_condition(grid)) {
+    std::vector<ShownPanel> paired;
+    const std::size_t half = curves.panels.size() / 2;
+    for (std::size_t i = 0; i < 2 * half; ++i)
+      paired.push_back(std::move(curves.panels[i / 2 + i % 2 * half]));
+    curves.panels = std::move(paired);
+  }
+  colour_lines(curves.panels);
+}
+
+std::vector<const GridPoint*> shown_points(const Curves& curves) {
+  std::vector<const GridPoint*> out;
+  for (const ShownPanel& panel : curves.panels) {
+    for (const ShownLine& line : panel.lines)
+      out.insert(out.end(), line.points.begin(), line.points.end());
+  }
+  return out;
+}
+
+// The longest time that the axis must show. A line ends at its first point in the strip, because
+// slower points would only stretch the axis.
+double slowest_of_interest(const Curves& curves) {
+  double slowest = curves.within;
+  for (const ShownPanel& panel : curves.panels) {
+    if (panel.choice != nullptr && curves.is_drawn(*panel.choice))
+      slowest = std::fmax(slowest, panel.choice->time.mean);
+    for (const ShownLine& line : panel.lines) {
+      double first_below = kAbsent;
+      for (const GridPoint* point : line.points) {
+        if (!curves.is_drawn(*point)) continue;
+        if (curves.is_below(*point)) {
+          first_below = std::fmin(first_below, point->time.mean);
+        } else {
+          slowest = std::fmax(slowest, point->time.mean);
+        }
+      }
+      slowest = std::fmax(slowest, first_below);
+    }
+  }
+  return slowest;
+}
+
+void set_ranges(Curves& curves) {
+  const std::vector<const GridPoint*> points = shown_points(curves);
+  curves.draws_always_suspecting = std::all_of(
+      points.begin(), points.end(), [](const GridPoint* p) { return p->always_suspects; });
+  double time_lo = curves.within, rate_lo = curves.most, rate_hi = curves.most, bound = kAbsent;
+  for (const GridPoint* point : points) {
+    if (!curves.is_drawn(*point)) {
+      ++(point->always_suspects && !curves.draws_always_suspecting ? curves.always_suspecting
+                                                                   : curves.untimed);
+      continue;
+    }
+    ++curves.drawn;
+    time_lo = std::fmin(time_lo, point->time.mean);
+    rate_lo = std::fmin(rate_lo, point->rate.mean);
+    rate_hi = std::fmax(rate_hi, point->rate.mean);
+    if (!point->rate.has_mean()) bound = std::fmax(bound, point->rate.hi);
+  }
+  if (curves.drawn == 0) return;
+  constexpr double kTimeRoom = 1.3, kRoomBelow = 2.5, kRoomAbove = 8, kNarrowestRates = 60;
+  if (std::isnan(rate_lo)) rate_lo = rate_hi = bound;
+  const double floor = std::fmin(curves.grid->down_to, curves.most);
+  if (curves.grid->down_to > 0 && (rate_lo < floor || bound > 0)) rate_lo = floor;
+  // The wanted corner needs some height to be seen.
+  curves.rate_lo =
+      std::fmin(rate_lo / kRoomBelow, curves.is_asked ? curves.most / (2 * kRoomBelow) : kAbsent);
+  curves.rate_hi = std::max(rate_hi * kRoomAbove, curves.rate_lo * kNarrowestRates);
+  curves.time_lo = time_lo / kTimeRoom;
+  curves.time_hi = slowest_of_interest(curves) * kTimeRoom;
+  for (const GridPoint* point : points) {
+    if (point->time.mean * kInsideEdge > curves.time_hi && std::isfinite(point->time.mean) &&
+        curves.is_below(*point))
+      ++curves.slow;
+    if (curves.is_drawn(*point) && curves.is_below(*point))
+      curves.strip_bound =
+          std::fmax(std::fmax(curves.strip_bound, point->rate.hi), curves.grid->down_to);
+  }
+}
+
+}  // namespace
+
+bool Curves::is_drawn(const GridPoint& point) const {
+  return point.time.mean > 0 && std::isfinite(point.time.mean) &&
+         (point.rate.has_mean() || point.rate.hi > 0) &&
+         (draws_always_suspecting || !point.always_suspects) &&
+         !(point.time.mean * kInsideEdge > time_hi);
+}
+
+Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t most_conditions,
+                 std::size_t most_panels) {
+  Curves out;
+  out.grid = &grid;
+  const Ground ground = conclusion.choice.ground;
+  if (&grid == &conclusion.grid && !conclusion.asked.limits.empty()) {
+    out.within = time_limit(grid, conclusion.asked);
+    out.most = rate_limit(grid, conclusion.asked);
+    out.wanted = "what you asked for";
+    out.is_asked = true;
+  } else if (&grid == &conclusion.grid && grid.points.size() > 1 &&
+             !conclusion.input.source.replayed && ground == Ground::surely_quiet) {
+    out.most = kOnceAMonth;
+    out.wanted = "quiet enough";
+  }
+  add_panels(out, evenly(grid.conditions.size(), most_conditions), most_panels, conclusion);
+  set_ranges(out);
+  return out;
+}
+
+std::size_t dial_of(const Grid& grid, const ShownPanel& panel) {
+  return grid.detectors[panel.detector.value_or(0)].dial.value_or(0);
+}
+
+std::string curves_caption(const Curves& curves) {
+  const Grid& grid = *curves.grid;
+  std::string out = "Each point is a setting. Lower and further left is better.";
+  if (grid.is_estimated) {
+    const std::size_t counted = only_counted(grid);
+    out += " Rates are estimated with --down-to, " +
+           (counted == 0 ? "not counted."
+                         : "but only counted for " + plural(counted, "setting") + ".");
+  }
+  if (curves.has_bands) out += " Bands and upright bars are 95 % intervals.";
+  if (std::any_of(curves.panels.begin(), curves.panels.end(),
+                  [](const ShownPanel& p) { return p.choice != nullptr; }))
+    out += " The ring marks the choice.";
+  if (curves.is_asked) out += " The shaded corner holds the targets.";
+  if (curves.strip_bound > 0) {
+    out += grid.is_estimated ? " Settings in the strip below the axis err "
+                             : " Settings in the strip below the axis made no false alarm, which "
+                               "shows only that they err ";
+    out += times_said(Estimate{kAbsent, kAbsent, curves.strip_bound}) + ".";
+  }
+  if (grid.state != "suspected" && !state_in_words(grid.state).empty())
+    out += " A node counts as called dead when " +
+           (grid.state == "majority" ? "more than half of its monitors give it up"
+            : grid.state == "all"    ? "all of its monitors give it up"
+                                     : state_in_words(grid.state)) +
+           ".";
+  if (has_two_states(grid))
+    out += " The times are those of the state " + grid.time_state + ", and the rates those of " +
+           grid.state + ".";
+  std::size_t hidden_lines = 0;
+  std::vector<bool> has_condition(grid.conditions.size(), !has_panels_by_condition(grid));
+  for (const ShownPanel& panel : curves.panels) {
+    hidden_lines += panel.hidden_lines;
+    has_condition[panel.condition] = true;
+  }
+  std::string left_out;
+  const auto add = [&](std::size_t count, const char* thing, const char* which) {
+    if (count > 0)
+      left_out += (left_out.empty() ? " Not drawn: " : "; ") + plural(count, thing) + which;
+  };
+  add(static_cast<std::size_t>(std::count(has_condition.begin(), has_condition.end(), false)),
+      "further condition", "");
+  add(curves.hidden_panels, "further panel", "");
+  add(hidden_lines, "further line", "");
+  add(curves.slow, "slower setting", " of the strip");
+  add(curves.always_suspecting, "setting",
+      " with a false alarm at more than one heartbeat in ten, or most of the time");
+  add(curves.untimed, "setting", " without a detection time or a rate");
+  return situation_of(grid).worded(out + left_out + (left_out.empty() ? "" : "."));
+}
+
+}  // namespace flatline::report

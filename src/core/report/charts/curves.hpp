@@ -1,0 +1,74 @@
+#pragma once
+// What the curves of a grid show: which panels, lines and points, on which axes.
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/report/conclusion.hpp"
+#include "report/drawing/scene.hpp"
+
+namespace flatline::report {
+
+struct ShownLine : GridLine {
+  int series = 0;  ///< Its colour. One heartbeat interval has the same colour in all panels.
+};
+
+struct ShownPanel {
+  std::string title;
+  std::size_t condition = 0;
+  std::optional<std::size_t> detector;  ///< As in GridPanel.
+  std::vector<ShownLine> lines;
+  std::size_t hidden_lines = 0;
+  const GridPoint* choice = nullptr;
+};
+
+/// REQUIRES: the grid outlives this.
+struct Curves {
+  const Grid* grid = nullptr;
+  std::vector<ShownPanel> panels;
+  std::size_t hidden_panels = 0;
+  /// The limits of the shaded corner, in seconds and in false alarms per second. NaN: no limit.
+  double within = kAbsent, most = kAbsent;
+  std::string wanted;     ///< The label of the corner.
+  bool is_asked = false;  ///< The corner shows the user's targets.
+  bool has_bands = true;
+  bool is_for_print = false;  ///< Labels of rates are not folded, even in a narrow panel.
+
+  // All panels have the same axes.
+  double time_lo = 0, time_hi = kAbsent, rate_lo = 0, rate_hi = 0;
+  bool draws_always_suspecting =
+      /// Set if all settings suspect healthy nodes all the time. Only then are such settings drawn.
+      false;
+  std::size_t drawn = 0, always_suspecting = 0, untimed = 0,
+              /// The numbers of points in `panels` that are drawn, and that are left out for each
+              /// reason.
+      slow = 0;
+  double strip_bound = kAbsent;  ///< The rates in the strip are below this. NaN: there is no strip.
+
+  /// Whether the settings in the strip may exceed the limit on the rate.
+  [[nodiscard]] bool is_strip_in_doubt() const { return strip_bound > most * (1 + 1e-4); }
+  [[nodiscard]] bool is_drawn(const GridPoint& point) const;
+  /// Whether the point lies in the strip: the band below the axis for rates too low to plot.
+  [[nodiscard]] bool is_below(const GridPoint& point) const {
+    return !(point.rate.mean >= rate_lo);
+  }
+};
+
+/// The curves of `grid`, with the choice and the targets of `conclusion`. `grid` is the
+/// conclusion's own grid, or the grid of another state of the same table.
+Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t most_conditions = 12,
+                 std::size_t most_panels = 18);
+
+/// The parameter that varies along each line. REQUIRES: the panel has a detector.
+std::size_t dial_of(const Grid& grid, const ShownPanel& panel);
+
+/// Explains how to read the curves, and what they leave out.
+std::string curves_caption(const Curves& curves);
+
+/// One scene for each panel, `width` pixels wide. REQUIRES: curves.drawn > 0.
+std::vector<Scene> panel_scenes(const Curves& curves, double width);
+
+}  // namespace flatline::report

@@ -1,0 +1,220 @@
+#include "report/charts/grid_tables.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <map>
+
+#include "flatline/base/evenly.hpp"
+#include "flatline/report/rates.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/text/grid_words.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr std::size_t kMostDialRows = 14;
+constexpr const char* kTrippedSign = "\u2020";
+
+// Each heading has the name of a line and its messages per second. `content` heads a line without a
+// name.
+GridTable table_with_heading(const ShownPanel& panel, const std::string& corner,
+                             const std::string& content) {
+  GridTable table{panel.title, panel.condition, {{{corner, ""}}}};
+  for (const ShownLine& line : panel.lines) {
+    const auto [least, most] = std::minmax_element(
+        line.points.begin(), line.points.end(),
+        [](const GridPoint* a, const GridPoint* b) { return a->messages < b->messages; });
+    constexpr double kAlike = 1.1;
+    std::string cost;
+    if ((*least)->messages > 0) {
+      cost =
+          messages_cell(**least) +
+          ((*most)->messages > kAlike * (*least)->messages ? " to " + messages_cell(**most) : "") +
+          " msg/s";
+    }
+    table.rows.front().push_back({line.name.empty() ? content : line.name, cost});
+  }
+  return table;
+}
+
+std::string heat_of(const GridPoint& point) {
+  int heat = 0;
+  for (const double step : {kOnceAMonth, kOnceAWeek, kOnceADay, kOnceAnHour})
+    heat += point.rate.mean > step ? 1 : 0;
+  return "heat" + std::to_string(heat);
+}
+
+GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, bool marks_trips,
+                      bool& is_thinned) {
+  const Grid& grid = conclusion.grid;
+  const bool has_targets = !conclusion.asked.limits.empty();
+  const std::size_t dial = dial_of(grid, panel);
+  GridTable table = table_with_heading(panel, grid.table.parameters[dial].name,
+                                       situation_of(grid).worded("false alarms"));
+  std::map<double, std::vector<const GridPoint*>> by_value;
+  for (std::size_t l = 0; l < panel.lines.size(); ++l) {
+    for (const GridPoint* point : panel.lines[l].points)
+      by_value.try_emplace(grid.value_of(*point, dial).number, panel.lines.size(), nullptr)
+          .first->second[l] = point;
+  }
+  // Of many dial values, only a few beyond the last false alarm are worth a row.
+  constexpr std::size_t kQuietRows = 3;
+  std::size_t telling = kMostDialRows, place = 0;
+  for (const auto& [value, points] : by_value) {
+    ++place;
+    if (std::any_of(points.begin(), points.end(),
+                    [](const GridPoint* p) { return p != nullptr && p->rate.has_mean(); }))
+      telling = std::max(telling, place + kQuietRows);
+  }
+  const std::vector<std::size_t> kept = evenly(std::min(telling, by_value.size()), kMostDialRows);
+  is_thinned = is_thinned || kept.size() < by_value.size();
+  std::size_t number = 0;
+  for (const auto& [value, points] : by_value) {
+    const bool has_choice =
+        panel.choice != nullptr && std::count(points.begin(), points.end(), panel.choice) > 0;
+    if (!std::binary_search(kept.begin(), kept.end(), number++) && !has_choice) continue;
+    std::vector<GridCell>& row = table.rows.emplace_back(1 + points.size());
+    for (std::size_t l = 0; l < points.size(); ++l) {
+      const GridPoint* point = points[l];
+      if (point == nullptr) continue;
+      row.front().text = grid.value_of(*point, dial).said;
+      const bool is_met =
+          has_targets && point->counted.standing == Standing::met && !point->always_suspects;
+      row[l + 1] = {rate_cell(*point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
+                    time_cell(conclusion, *point), is_met ? "met" : heat_of(*point),
+                    point == panel.choice, "errs " + times_said(point->rate)};
+    }
+  }
+  return table;
+}
+
+// Whether the printed time also covers the upper end of its confidence interval.
+bool is_time_bound(const GridPoint& point) {
+  return std::isfinite(point.time.hi) && time_rounded_up(point.time.hi) == time_cell(point);
+}
+
+// For each line, the fastest setting that meets the limit; null if the line has none.
+Candidates keeping(const ShownPanel& panel, double most, bool surely) {
+  Candidates out;
+  for (const ShownLine& line : panel.lines) {
+    const GridPoint* best = nullptr;
+    for (const GridPoint* point : line.points) {
+      const bool keeps = surely ? surely_keeps(*point, most) : seems_to_keep(*point, most);
+      if (keeps && !point->always_suspects && std::isfinite(point->time.mean) &&
+          (best == nullptr || point->time.mean < best->time.mean))
+        best = point;
+    }
+    out.push_back(best);
+  }
+  return out;
+}
+
+// The panel's fastest setting that surely meets the limit; null if there is none.
+const GridPoint* fastest_keeping(const ShownPanel& panel, double most) {
+  Candidates all = keeping(panel, most, true);
+  std::erase(all, nullptr);
+  return all.empty() || !panel.detector ? nullptr : fastest_of(all);
+}
+
+// The usual limits, down to the first that no setting surely meets, and the user's own limit.
+std::vector<double> limits_to_show(const Curves& curves) {
+  std::vector<double> limits{kOnceAnHour, kOnceADay, kOnceAWeek, kOnceAMonth, kOnceAYear};
+  const auto is_asked = [&](double most) {
+    return curves.is_asked && std::fabs(most / curves.most - 1) < 1e-3;
+  };
+  if (curves.is_asked && curves.most > 0 && std::none_of(limits.begin(), limits.end(), is_asked))
+    limits.push_back(curves.most);
+  std::sort(limits.rbegin(), limits.rend());
+  const auto is_kept = [&](double most) {
+    return std::any_of(curves.panels.begin(), curves.panels.end(), [&](const ShownPanel& panel) {
+      return fastest_keeping(panel, most) != nullptr;
+    });
+  };
+  if (is_kept(kOnceAWeek) && !is_asked(kOnceAnHour)) std::erase(limits, kOnceAnHour);
+  const auto open = std::find_if_not(limits.begin(), limits.end(), is_kept);
+  if (open != limits.end())
+    limits.erase(std::remove_if(open + 1, limits.end(), std::not_fn(is_asked)), limits.end());
+  return limits;
+}
+
+}  // namespace
+
+GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
+  const Grid& grid = *curves.grid;
+  const auto is_tripped = [](const GridPoint& point) { return point.tripped != 0; };
+  const bool marks_trips = std::any_of(grid.points.begin(), grid.points.end(), is_tripped) &&
+                           !std::all_of(grid.points.begin(), grid.points.end(), is_tripped);
+  const bool has_targets = !conclusion.asked.limits.empty();
+  GridTables out;
+  bool is_thinned = false;
+  for (const ShownPanel& panel : curves.panels) {
+    if (panel.detector)
+      out.tables.push_back(settings_of(conclusion, panel, marks_trips, is_thinned));
+    is_thinned = is_thinned || panel.hidden_lines > 0;
+  }
+  out.caption = "Each cell has the false alarms of " + rate_unit(grid) +
+                ", and below them the time to notice " + std::string(crashes_words(grid)) +
+                ". Darker cells err more often.";
+  if (has_targets) out.caption += " Green cells surely meet the targets.";
+  if (conclusion.choice.best) out.caption += " The frame marks the choice.";
+  if (!conclusion.input.source.replayed)
+    out.caption += " msg/s: the messages that all nodes together send in a second.";
+  if (marks_trips)
+    out.caption += std::string(" ") + kTrippedSign + " also tripped by what the rates leave out.";
+  if (is_thinned) out.caption += " Some values are not shown; cells.csv has all.";
+  out.caption = situation_of(grid).worded(out.caption);
+  return out;
+}
+
+GridTables limit_tables(const Curves& curves) {
+  const Grid& grid = *curves.grid;
+  const std::vector<double> limits = limits_to_show(curves);
+  GridTables out;
+  bool has_doubt = false, has_none = false, has_any = false, has_best = false;
+  for (const ShownPanel& panel : curves.panels) {
+    if (!panel.detector) continue;
+    const std::size_t dial = dial_of(grid, panel);
+    GridTable& table = out.tables.emplace_back(
+        table_with_heading(panel, "at most", grid.table.parameters[dial].name));
+    table.title += ": which " + grid.table.parameters[dial].name;
+    for (const double most : limits) {
+      const GridPoint* fastest = fastest_keeping(panel, most);
+      has_best = has_best || fastest != nullptr;
+      const Candidates sure = keeping(panel, most, true), likely = keeping(panel, most, false);
+      std::vector<GridCell>& row = table.rows.emplace_back(1, GridCell{limit_said(most), ""});
+      for (std::size_t l = 0; l < sure.size(); ++l) {
+        const GridPoint* point = sure[l] != nullptr ? sure[l] : likely[l];
+        has_none = has_none || point == nullptr;
+        has_any = has_any || point != nullptr;
+        has_doubt = has_doubt || point != sure[l];
+        if (point == nullptr) {
+          row.push_back({"none", "", "empty"});
+          continue;
+        }
+        row.push_back({grid.value_of(*point, dial).said + (point == sure[l] ? "" : "?"),
+                       (is_time_bound(*point) ? "\u2264 " : "\u2248 ") + time_cell(*point),
+                       point == fastest   ? "best"
+                       : point == sure[l] ? "heat0"
+                                          : "unsure",
+                       false, "errs " + times_said(point->rate)});
+      }
+    }
+  }
+  if (!has_any) return {};
+  out.caption =
+      "Pick the row of the false alarms that you accept for " + rate_unit(grid) +
+      ". Each cell has the fastest setting that surely keeps that limit, and how soon it notices " +
+      std::string(crashes_words(grid)) + " (\u2264: surely; \u2248: as measured).";
+  if (has_best) out.caption += " Blue is the fastest of its row.";
+  if (has_doubt) out.caption += " ?: it kept the limit here, but its interval does not prove that.";
+  if (has_none) out.caption += " none: no value that was tried kept the limit.";
+  if (std::any_of(curves.panels.begin(), curves.panels.end(),
+                  [](const ShownPanel& p) { return p.hidden_lines > 0; }))
+    out.caption += " Only the lines of the curves are compared here.";
+  out.caption = situation_of(grid).worded(out.caption);
+  return out;
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,254 @@
+#include "report/choice/choosing.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <limits>
+#include <tuple>
+
+#include "flatline/report/rates.hpp"
+#include "report/text/grid_words.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr double kSameTime = 1.03, kNearlyAsFast = 1.1, kSameMessages = 1.1, kSameRate = 1.5;
+constexpr double kClearlyFewer = 0.75;  // as a share of the best setting's messages
+constexpr double kRoundingOfLimit = 1 + 1e-4;
+constexpr std::size_t kNeighbours = 3;  // on each side of the best setting
+
+double time_or_never(const GridPoint& point) {
+  return point.time.has_mean() ? point.time.mean : std::numeric_limits<double>::infinity();
+}
+
+template <typename Wanted>
+Candidates those_of(const Candidates& all, Wanted wanted) {
+  Candidates out;
+  std::copy_if(all.begin(), all.end(), std::back_inserter(out),
+               [&](const GridPoint* point) { return wanted(*point); });
+  return out;
+}
+
+// The candidates whose cost is at most `factor` times the least cost.
+template <typename Cost>
+Candidates near_least(const Candidates& all, double factor, Cost cost) {
+  double least = std::numeric_limits<double>::infinity();
+  for (const GridPoint* point : all) least = std::fmin(least, cost(*point));
+  return those_of(all, [&](const GridPoint& point) { return !(cost(point) > factor * least); });
+}
+
+// All rates below the limit of --down-to count as equal.
+Candidates quietest_among(const Grid& grid, const Candidates& all) {
+  return near_least(all, kSameRate, [&](const GridPoint& point) {
+    return std::fmax(measured_rate(point), grid.down_to / kSameRate);
+  });
+}
+
+// The settings that remain for the choice, and the reason why they qualify.
+struct Shortlist {
+  Ground ground = Ground::nothing;
+  Candidates settings;
+};
+
+Shortlist shortlist_without_targets(const Grid& grid, const Candidates& all) {
+  Candidates quiet = those_of(all, [](const GridPoint& p) { return surely_keeps(p, kOnceAMonth); });
+  if (!quiet.empty()) return {Ground::surely_quiet, quiet};
+  quiet = those_of(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceAMonth); });
+  if (!quiet.empty()) return {Ground::seems_quiet, quiet};
+  quiet = those_of(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceADay); });
+  if (!quiet.empty()) return {Ground::quietest, quietest_among(grid, quiet)};
+  return {Ground::too_noisy, quietest_among(grid, all)};
+}
+
+Shortlist shortlist_with_targets(const Grid& grid, const Asked& asked, const Candidates& all) {
+  Standing apart = Standing::missed;
+  for (const GridPoint* point : all) apart = std::min(apart, point->apart.standing);
+  const Candidates best =
+      those_of(all, [&](const GridPoint& p) { return p.apart.standing == apart; });
+  if (apart == Standing::met) return {Ground::met, best};
+  const Ground ground = apart == Standing::undecided         ? Ground::open
+                        : apart == Standing::beyond_evidence ? Ground::unproven
+                                                             : Ground::nearest;
+  const double most = rate_limit(grid, asked), within = time_limit(grid, asked);
+  const Candidates likely = those_of(best, [&](const GridPoint& p) {
+    return apart != Standing::missed && (std::isnan(most) || seems_to_keep(p, most)) &&
+           !(p.time.mean > within);
+  });
+  if (!likely.empty()) return {ground, likely};
+  return {ground, near_least(best, kSameTime, [](const GridPoint& p) { return p.apart.excess; })};
+}
+
+// The best setting and its neighbours on the trade-off curve, fastest first. Each neighbour is
+// clearly quieter or clearly faster than the setting before it.
+std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best,
+                                         const Candidates& all) {
+  std::vector<GridPoint> out{best};
+  for (std::size_t n = 0; n < kNeighbours && best.time.has_mean(); ++n) {
+    const GridPoint& last = out.back();
+    const Candidates quieter = those_of(all, [&](const GridPoint& p) {
+      return measured_rate(p) * kSameRate < measured_rate(last) && p.time.mean > last.time.mean &&
+             !(measured_rate(last) < grid.down_to);
+    });
+    if (quieter.empty()) break;
+    out.push_back(*fastest_of(quieter));
+  }
+  constexpr double kClearlyFaster = 1.2;
+  for (std::size_t n = 0; n < kNeighbours; ++n) {
+    const double time = time_or_never(out.front());
+    const Candidates faster =
+        those_of(all, [&](const GridPoint& p) { return p.time.mean * kClearlyFaster < time; });
+    if (faster.empty()) break;
+    out.insert(out.begin(), *fastest_of(near_least(faster, 1, measured_rate)));
+  }
+  return out;
+}
+
+bool gains_on(const GridPoint& a, const GridPoint& b) {
+  return is_faster(a, b) || is_quieter(a, b) || is_cheaper(a, b);
+}
+
+// The fastest candidate, if its time differs visibly from the best setting's.
+std::optional<GridPoint> faster_than(const GridPoint& best, const Candidates& all) {
+  constexpr double kNoticeable = 1.003;
+  const GridPoint& fastest =
+      **std::min_element(all.begin(), all.end(),
+                         [](const GridPoint* a, const GridPoint* b) { return is_sooner(*a, *b); });
+  const bool differs =
+      time_cell(fastest) != time_cell(best) || kNoticeable * fastest.time.mean < best.time.mean;
+  return is_sooner(fastest, best) && differs ? std::optional(fastest) : std::nullopt;
+}
+
+std::optional<GridPoint> runner_up_of(const Grid& grid, const Asked& asked, const Candidates& all,
+                                      const GridPoint& best) {
+  const Candidates others = those_of(all, [&](const GridPoint& p) { return gains_on(p, best); });
+  if (others.empty()) return std::nullopt;
+  return *fastest_of((asked.limits.empty() ? shortlist_without_targets(grid, others)
+                                           : shortlist_with_targets(grid, asked, others))
+                         .settings);
+}
+
+void add_both_ends(const Grid& grid, const Asked& asked, const Candidates& all, Choice& choice) {
+  const double most = rate_limit(grid, asked), within = time_limit(grid, asked);
+  if (std::isnan(most) || std::isnan(within)) return;
+  const Candidates fast =
+      those_of(all, [&](const GridPoint& p) { return p.time.mean <= within * kRoundingOfLimit; });
+  if (!fast.empty()) choice.in_time = *fastest_of(quietest_among(grid, fast));
+  Candidates quiet = those_of(all, [&](const GridPoint& p) { return surely_keeps(p, most); });
+  if (quiet.empty())
+    quiet = those_of(all, [&](const GridPoint& p) { return seems_to_keep(p, most); });
+  if (!quiet.empty()) choice.quiet_enough = *fastest_of(quiet);
+}
+
+}  // namespace
+
+const GridPoint* fastest_of(const Candidates& candidates) {
+  const Candidates cheap =
+      near_least(near_least(candidates, kSameTime, time_or_never), kSameMessages,
+                 [](const GridPoint& point) { return point.messages; });
+  return *std::min_element(cheap.begin(), cheap.end(), [](const GridPoint* a, const GridPoint* b) {
+    return std::tuple(a->detector, measured_rate(*a), time_or_never(*a)) <
+           std::tuple(b->detector, measured_rate(*b), time_or_never(*b));
+  });
+}
+
+bool is_sooner(const GridPoint& a, const GridPoint& b) {
+  return time_or_never(a) < time_or_never(b);
+}
+
+double measured_rate(const GridPoint& point) {
+  if (point.rate.has_mean()) return point.rate.mean;
+  return point.rate.has_hi() ? 0 : std::numeric_limits<double>::infinity();
+}
+
+bool is_faster(const GridPoint& a, const GridPoint& b) {
+  return kSameTime * time_or_never(a) < time_or_never(b);
+}
+
+bool is_quieter(const GridPoint& a, const GridPoint& b) {
+  return kSameRate * measured_rate(a) < measured_rate(b);
+}
+
+bool is_cheaper(const GridPoint& a, const GridPoint& b) {
+  return kSameMessages * a.messages < b.messages;
+}
+
+bool surely_keeps(const GridPoint& point, double most) {
+  return point.rate.hi <= most * kRoundingOfLimit;
+}
+
+bool seems_to_keep(const GridPoint& point, double most) {
+  return measured_rate(point) <= most * kRoundingOfLimit;
+}
+
+double time_limit(const Grid& grid, const Asked& asked) {
+  for (const Limit& limit : asked.limits) {
+    if (limit.measure == grid.time_measure) return limit.most;
+  }
+  return kAbsent;
+}
+
+double rate_limit(const Grid& grid, const Asked& asked) {
+  for (const Limit& limit : asked.limits) {
+    if (limit.measure ==
+        (grid.is_of_cluster ? Measure::alarms_of_cluster : Measure::alarms_of_node))
+      return limit.most * (grid.is_of_cluster ? kOnceAWeek : kOnceAMonth);
+  }
+  return kAbsent;
+}
+
+Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
+  Choice out;
+  out.settings = all.size();
+  const bool has_targets = !asked.limits.empty();
+  for (const GridPoint* point : all)
+    out.meeting += has_targets && point->apart.standing == Standing::met ? 1U : 0U;
+  Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
+  if (usable.empty()) return out;
+  const auto is_blind = [](const GridPoint* point) { return std::isinf(point->time.mean); };
+  if (out.meeting == 0 && !std::all_of(usable.begin(), usable.end(), is_blind))
+    std::erase_if(usable, is_blind);
+  const Shortlist shortlist = has_targets ? shortlist_with_targets(grid, asked, usable)
+                                          : shortlist_without_targets(grid, usable);
+  if (out.meeting > 0 && shortlist.ground != Ground::met) return out;
+  // If the targets do not limit the grid's rate, the fewest false alarms win.
+  const bool wants_quiet = has_targets && std::isnan(rate_limit(grid, asked));
+  const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {
+    const Candidates some = those_of(shortlist.settings, wanted);
+    if (some.empty()) return std::nullopt;
+    return *fastest_of(wants_quiet ? quietest_among(grid, some) : some);
+  };
+  out.ground = shortlist.ground;
+  const Candidates finalists =
+      wants_quiet ? quietest_among(grid, shortlist.settings) : shortlist.settings;
+  GridPoint best = *fastest_of(finalists);
+  // A fixed timeout wins if it is nearly as fast, because the grid's step size alone can cause so
+  // small a difference.
+  const auto is_simple = [&](const GridPoint& p) {
+    return grid.detectors[p.detector].kind == "fixed_timeout";
+  };
+  const auto simple = best_of(is_simple);
+  out.is_simpler = (shortlist.ground == Ground::met || shortlist.ground == Ground::surely_quiet) &&
+                   simple && !is_simple(best) &&
+                   simple->time.mean <= kNearlyAsFast * best.time.mean &&
+                   !(simple->messages > kSameMessages * best.messages) &&
+                   !(wants_quiet && measured_rate(*simple) > kSameRate * measured_rate(best));
+  if (simple && out.is_simpler) best = *simple;
+  out.best = best;
+  out.faster = faster_than(best, finalists);
+  out.cheaper =
+      best_of([&](const GridPoint& p) { return p.messages < kClearlyFewer * best.messages; });
+  out.second = best_of([&](const GridPoint& p) { return gains_on(p, best); });
+  if (!out.second) out.runner_up = runner_up_of(grid, asked, usable, best);
+  if (!out.second && !out.runner_up)
+    out.second = best_of([&](const GridPoint& p) { return p.index != best.index; });
+  for (std::size_t d = 0; d < grid.detectors.size(); ++d) {
+    const auto rival =
+        best_of([&](const GridPoint& p) { return p.detector == d && d != best.detector; });
+    if (rival) out.rivals.push_back(*rival);
+  }
+  if (shortlist.ground == Ground::nearest) add_both_ends(grid, asked, usable, out);
+  out.trade_offs = trade_offs_around(grid, best, usable);
+  return out;
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,112 @@
+#include "report/choice/grid_gap.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/report/rates.hpp"
+#include "report/choice/choosing.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr double kWorthSearching = 1.1;  // times as fast, or as slow
+constexpr double kFarApart = 1.5;        // in detection time
+
+// The settings that differ from the choice only in the dial, and are nearest to it.
+struct Neighbours {
+  const GridPoint* below = nullptr;
+  const GridPoint* above = nullptr;
+};
+
+Neighbours neighbours_of(const Grid& grid, const GridPoint& best, std::size_t dial) {
+  const auto value = [&](const GridPoint& point) { return grid.value_of(point, dial).number; };
+  const std::vector<std::size_t>& named = grid.detectors[best.detector].named;
+  Neighbours out;
+  for (const GridPoint& point : grid.points) {
+    const auto is_same = [&](std::size_t p) {
+      return p == dial || grid.id_of(point, p) == grid.id_of(best, p);
+    };
+    if (point.detector != best.detector || point.condition != best.condition ||
+        !std::all_of(named.begin(), named.end(), is_same))
+      continue;
+    if (value(point) < value(best) && (out.below == nullptr || value(point) > value(*out.below)))
+      out.below = &point;
+    if (value(point) > value(best) && (out.above == nullptr || value(point) < value(*out.above)))
+      out.above = &point;
+  }
+  return out;
+}
+
+// Counts of failures or misses have no value between 2 and 3, and none below 1.
+bool is_next_count(const Parameter& parameter, double a, double b) {
+  const bool is_count = !parameter.is_time && parameter.name.find("threshold") == std::string::npos;
+  return is_count && a == std::floor(a) && std::fabs(a - b) == 1;
+}
+
+// The limit that makes the fastest quiet setting win; NaN if the quietest wins.
+double quiet_limit(const Conclusion& c) {
+  return c.asked.limits.empty() ? kOnceAMonth : rate_limit(c.grid, c.asked);
+}
+
+// Whether a value between the choice and a faster neighbour would probably do. Between two
+// settings, a rate falls roughly like a power of the time.
+bool has_room_towards(const GridPoint& faster, const GridPoint& best, double most) {
+  if (surely_keeps(faster, most)) return false;
+  const double apart = best.time.mean / faster.time.mean;
+  if (apart >= kFarApart) return true;
+  const double share = std::log(most / best.rate.hi) / std::log(faster.rate.hi / best.rate.hi);
+  return std::pow(apart, share) >= kWorthSearching;
+}
+
+}  // namespace
+
+std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
+  const Grid& grid = c.grid;
+  const Ground ground = c.choice.ground;
+  if (!c.choice.best || !c.choice.best->time.has_mean()) return std::nullopt;
+  const GridPoint& best = *c.choice.best;
+  const std::optional<std::size_t> dial = grid.detectors[best.detector].dial;
+  if (!dial) return std::nullopt;
+  const auto [below, above] = neighbours_of(grid, best, *dial);
+  // A larger value of most dials makes a detector slower.
+  const bool rises = below != nullptr   ? below->time.mean <= best.time.mean
+                     : above != nullptr ? above->time.mean >= best.time.mean
+                                        : true;
+  const double most = quiet_limit(c), within = time_limit(grid, c.asked);
+  const bool is_proved = ground == Ground::met || ground == Ground::surely_quiet;
+  const bool wants_faster = is_proved && !std::isnan(most);
+  const GridPoint* const next = wants_faster == rises ? below : above;
+  if (wants_faster) {
+    if (next != nullptr && !has_room_towards(*next, best, most)) return std::nullopt;
+  } else {
+    // Only a limit on the time, or a rate that is still too high.
+    const bool is_too_noisy = next == nullptr && best.rate.lo > most;
+    const bool may_be_quieter =
+        is_proved && best.rate.has_mean() && (next == nullptr || next->time.mean > within);
+    if (!(is_too_noisy || may_be_quieter) || kWorthSearching * best.time.mean > within)
+      return std::nullopt;
+  }
+  GridGap gap{*dial, std::nullopt, grid.value_of(best, *dial), wants_faster == rises};
+  if (next != nullptr) gap.neighbour = grid.value_of(*next, *dial);
+  const bool has_end = gap.neighbour || gap.is_below;
+  const double end = gap.neighbour ? gap.neighbour->number : 0;
+  if (has_end && (gap.chosen.number == end ||
+                  is_next_count(grid.table.parameters[*dial], gap.chosen.number, end)))
+    return std::nullopt;
+  return gap;
+}
+
+bool has_shortest_interval(const Conclusion& c) {
+  const Grid& grid = c.grid;
+  const Ground ground = c.choice.ground;
+  if (!grid.interval || !c.choice.best || std::isnan(quiet_limit(c)) ||
+      (ground != Ground::met && ground != Ground::surely_quiet) ||
+      grid.detectors[c.choice.best->detector].dial == grid.interval)
+    return false;
+  const double chosen = grid.value_of(*c.choice.best, *grid.interval).number;
+  const std::vector<GridValue>& all = grid.values[*grid.interval];
+  return std::any_of(all.begin(), all.end(), [&](const auto& v) { return v.number > chosen; }) &&
+         std::none_of(all.begin(), all.end(), [&](const auto& v) { return v.number < chosen; });
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,136 @@
+// The panels and lines of a grid, and the names of its settings.
+
+#include "flatline/report/grid.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "report/grid/grid_counter.hpp"
+#include "report/grid/grid_roles.hpp"
+
+namespace flatline::report {
+namespace {
+
+// without a dial in one panel, because there are 8 colours
+constexpr std::size_t kMostLoosePoints = 8;
+
+void add_part(std::string& list, const std::string& part) {
+  if (!part.empty()) list.append(list.empty() ? "" : ", ").append(part);
+}
+
+bool is_phi(const GridDetector& detector) {
+  return detector.name == detector.kind && detector.kind.starts_with("phi_");
+}
+
+// Sorts numbers in ascending order. Words keep the order of the table.
+bool comes_before(const Grid& grid, std::size_t parameter, const GridPoint& a, const GridPoint& b) {
+  const auto key = [&](const GridPoint& point) {
+    const double number = grid.value_of(point, parameter).number;
+    return number == number ? std::pair(0U, number)
+                            : std::pair(1 + grid.id_of(point, parameter), 0.0);
+  };
+  return key(a) < key(b);
+}
+
+GridPanel panel_with(const Grid& grid, std::vector<const GridPoint*> points) {
+  const GridPoint& first = *points.front();
+  const GridDetector& detector = grid.detectors[first.detector];
+  GridPanel panel{detector_title(detector), first.detector, {}};
+  // A name other than the label was given by the user.
+  if (const Pulling* pull = pulling_of(grid, first); pull != nullptr && detector.name == "pull")
+    panel.title = pull->is_ping ? "Ping and wait" : "Health check";
+  for (const std::size_t p : detector.panels)
+    add_part(panel.title, knob_name(grid, p, grid.value_of(first, p)));
+  for (const auto& parameter : {detector.dial, detector.line}) {
+    if (!parameter) continue;
+    std::stable_sort(points.begin(), points.end(), [&](const GridPoint* a, const GridPoint* b) {
+      return comes_before(grid, *parameter, *a, *b);
+    });
+  }
+  const GridPoint* before = nullptr;
+  for (const GridPoint* point : points) {
+    const auto line = detector.line;
+    if (before == nullptr || (line && grid.id_of(*before, *line) != grid.id_of(*point, *line)))
+      panel.lines.push_back({line ? knob_name(grid, *line, grid.value_of(*point, *line)) : "", {}});
+    panel.lines.back().points.push_back(point);
+    before = point;
+  }
+  return panel;
+}
+
+}  // namespace
+
+bool has_lines(const Grid& grid) {
+  return std::any_of(grid.detectors.begin(), grid.detectors.end(),
+                     [](const GridDetector& detector) { return detector.dial.has_value(); });
+}
+
+std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
+  const bool is_by_condition = has_panels_by_condition(grid);
+  std::map<std::vector<std::uint32_t>, std::vector<const GridPoint*>> groups;
+  std::vector<const GridPoint*> loose;
+  for (const GridPoint& point : grid.points) {
+    if ((is_by_condition ? point.condition : 0) != condition) continue;
+    const GridDetector& detector = grid.detectors[point.detector];
+    std::vector<std::uint32_t> key{point.detector};
+    for (const std::size_t p : detector.panels) key.push_back(grid.id_of(point, p));
+    (detector.dial ? groups[key] : loose).push_back(&point);
+  }
+  std::vector<GridPanel> out;
+  out.reserve(groups.size());
+  for (auto& [key, points] : groups) out.push_back(panel_with(grid, std::move(points)));
+  const std::size_t panels = (loose.size() + kMostLoosePoints - 1) / kMostLoosePoints;
+  const std::size_t each = panels == 0 ? 1 : (loose.size() + panels - 1) / panels;
+  for (std::size_t i = 0; i < loose.size(); ++i) {
+    if (i % each == 0) out.push_back({has_lines(grid) ? "Other settings" : "", {}, {}});
+    std::string name = grid.conditions.size() == grid.points.size() && loose.size() > 1
+                           ? ""
+                           : setting_name(grid, *loose[i]);
+    if (!is_by_condition) add_part(name, grid.conditions[loose[i]->condition]);
+    out.back().lines.push_back({name, {loose[i]}});
+  }
+  return out;
+}
+
+bool is_same_setting(const Grid& grid, const GridPoint& a, const GridPoint& b) {
+  const std::vector<std::size_t>& named = grid.detectors[a.detector].named;
+  return a.detector == b.detector && std::all_of(named.begin(), named.end(), [&](std::size_t p) {
+           return grid.id_of(a, p) == grid.id_of(b, p);
+         });
+}
+
+std::string detector_said(const GridDetector& detector) {
+  const std::string way = ", " + detector.label;
+  if (!detector.name.ends_with(way)) return detector.name;
+  return detector.name.substr(0, detector.name.size() - way.size()) + " (" + detector.label + ")";
+}
+
+std::string detector_title(const GridDetector& detector) {
+  if (is_phi(detector)) return "Phi (" + detector.kind.substr(detector.kind.find('_') + 1) + ")";
+  return detector.name == "fixed_timeout" ? "Fixed timeout" : detector_said(detector);
+}
+
+std::string setting_name(const Grid& grid, const GridPoint& point) {
+  const GridDetector& detector = grid.detectors[point.detector];
+  if (pulling_of(grid, point) != nullptr)
+    return (grid.detectors.size() == 1 ? "" : detector.name + ": ") + counter_name(grid, point);
+  const bool is_only_phi =
+      is_phi(detector) && std::count_if(grid.detectors.begin(), grid.detectors.end(), is_phi) == 1;
+  std::string out;
+  bool has_detector = false;
+  for (const std::size_t p : detector.named) {
+    const GridValue& value = grid.value_of(point, p);
+    const std::string& name = grid.table.parameters[p].name;
+    if (is_phi(detector) && name == "threshold") {
+      add_part(out, (is_only_phi ? "phi" : detector.name) + " " + value.said);
+      has_detector = true;
+    } else {
+      add_part(out, knob_name(grid, p, value));
+      has_detector = has_detector || (detector.name == "fixed_timeout" && name == "timeout");
+    }
+  }
+  if (out.empty()) return detector_said(detector);
+  return has_detector || grid.detectors.size() == 1 ? out : detector_said(detector) + ": " + out;
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,299 @@
+// Reads cells.csv into a grid, one batch at a time.
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/report/grid.hpp"
+#include "flatline/report/rates.hpp"
+#include "flatline/results/judged_state.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/grid/grid_roles.hpp"
+#include "report/input/one_offs.hpp"
+
+namespace flatline::report {
+namespace {
+
+// The rate in "down to 1/year" or "down to 3/90d"; NaN if it has another form.
+double rate_down_to(const std::string& text) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string::npos) return kAbsent;
+  const std::size_t start = text.rfind(' ', slash) + 1;
+  const auto count = parse_number(std::string_view(text).substr(start, slash - start));
+  const std::string period = text.substr(slash + 1, text.find(' ', slash) - slash - 1);
+  auto time = parse_duration(period);
+  if (!time.ok()) time = parse_duration("1 " + period);
+  return count.ok() && time.ok() && time.value().ns > 0 ? count.value() / time.value().seconds()
+                                                        : kAbsent;
+}
+
+// "loss 0.1 %, pause length 200 ms"
+std::string condition_said(const Rows& rows, const Row& row) {
+  std::vector<std::string> parts;
+  for (std::size_t p = 0; p < rows.parameters.size(); ++p) {
+    const Parameter& parameter = rows.parameters[p];
+    if (!parameter.varies || !parameter.is_condition || row.parameters[p].empty()) continue;
+    std::string name = parameter.name;
+    const std::string last = name.substr(name.find_last_of("./") + 1);
+    if (last == name) std::replace(name.begin(), name.end(), '_', ' ');
+    const auto number = parse_number(row.parameters[p]);
+    const bool is_share =
+        last == "loss" || last == "loss_good" || last == "loss_bad" || last == "duplicate";
+    parts.push_back(name + " " +
+                    (is_share && number.ok()
+                         ? plain_number(100 * number.value()) + " %"
+                         : short_parameter_value(parameter, row.parameters[p])));
+  }
+  return joined(parts, ", ");
+}
+
+// The strictest limit on false alarms, or null.
+const Limit* strictest_rate(const Asked& asked, double nodes) {
+  const auto of_node = [&](const Limit& limit) {
+    return limit.measure == Measure::alarms_of_cluster
+               ? limit.most * kOnceAWeek / std::fmax(nodes, 1)
+               : limit.most * kOnceAMonth;
+  };
+  const Limit* out = nullptr;
+  for (const Limit& limit : asked.limits) {
+    if (limit.is_rate() &&
+        (out == nullptr || (limit.measure != out->measure && of_node(limit) < of_node(*out))))
+      out = &limit;
+  }
+  return out;
+}
+
+// Numbers the keys in the order of their first appearance.
+template <typename Key>
+std::uint32_t number_in(std::map<Key, std::uint32_t>& numbers, const Key& key) {
+  return numbers.try_emplace(key, static_cast<std::uint32_t>(numbers.size())).first->second;
+}
+
+class GridReader {
+ public:
+  GridReader(const Source& source, const Asked& asked, const OneOffAlarms& one_offs,
+             const std::string& state)
+      : source_(source), asked_(asked), one_offs_(one_offs) {
+    // If there are several limits on time, the axis shows the measure of the first.
+    for (auto limit = asked.limits.rbegin(); limit != asked.limits.rend(); ++limit) {
+      if (limit->is_rate()) continue;
+      time_state_ = limit->state;
+      grid_.time_measure = limit->measure;
+    }
+    if (const Limit* limit = strictest_rate(asked, source.nodes)) {
+      rate_state_ = limit->state;
+      grid_.is_of_cluster = limit->measure == Measure::alarms_of_cluster;
+    }
+    const auto on_rate = std::count_if(asked.limits.begin(), asked.limits.end(),
+                                       [](const Limit& limit) { return limit.is_rate(); });
+    if (on_rate == 0) rate_state_ = time_state_;
+    if (on_rate == std::ssize(asked.limits)) time_state_ = rate_state_;
+    if (!state.empty()) time_state_ = rate_state_ = state;
+    number_in(trips_, {});
+    number_in(reasons_, {});
+  }
+
+  Result<std::monostate> add(const results::Table& batch) {
+    Result<Rows> read = read_rows(batch);
+    if (!read) {
+      Problems problems = read.problems();
+      for (Problem& problem : problems)
+        problem.line += problem.line > 1 ? static_cast<int>(grid_.rows) : 0;
+      return problems;
+    }
+    std::vector<Row>& rows = read.value().rows;
+    samples_.columns = batch.columns;
+    causes_ = read.value().causes;
+    if (value_numbers_.empty()) value_numbers_.resize(read.value().parameters.size(), {{"", 0}});
+    for (std::size_t r = 0; r < rows.size(); ++r) {
+      if (sampled_.emplace(rows[r].label, rows[r].state).second)
+        samples_.rows.push_back(batch.rows[r]);
+    }
+    for (std::size_t first = 0, last = 0; first < rows.size(); first = last) {
+      while (last < rows.size() && rows[last].cell == rows[first].cell) ++last;
+      add_setting(std::span(rows).subspan(first, last - first));
+      grid_.rows += last - first;
+    }
+    return std::monostate{};
+  }
+
+  Result<Grid> take() {
+    Result<Rows> table = read_rows(samples_, source_.conditions);
+    if (!table) return table.problems();
+    grid_.table = std::move(table).value();
+    grid_.table.rows.clear();
+    for (std::size_t p = 0; p < value_numbers_.size(); ++p) {
+      std::vector<GridValue>& values = grid_.values.emplace_back(value_numbers_[p].size());
+      for (const auto& [text, id] : value_numbers_[p]) values[id].text = text;
+      grid_.table.parameters[p].varies = values.size() > 2;
+    }
+    grid_.trips.resize(trips_.size());
+    for (const auto& [names, id] : trips_) grid_.trips[id] = names;
+    const std::vector<std::string>& states = grid_.table.states;
+    const std::string usual =
+        states.empty() ? "" : states[results::judged_state(states).value_or(0)];
+    grid_.state = rate_state_.empty() ? usual : rate_state_;
+    grid_.time_state = time_state_.empty() ? usual : time_state_;
+    grid_.reasons_to_count.resize(reasons_.size());
+    for (const auto& [reason, id] : reasons_) grid_.reasons_to_count[id] = reason;
+    take_situation();
+    name_points();
+    assign_roles(grid_, asked_);
+    return std::move(grid_);
+  }
+
+ private:
+  void take_situation() {
+    std::vector<Parameter>& parameters = grid_.table.parameters;
+    grid_.situation = std::make_shared<const Situation>(
+        situation_in(source_.replayed ? "" : source_.scenario, parameters));
+    const Situation& situation = *grid_.situation;
+    if (situation.pull && situation.pull->wait.axis)
+      parameters[*situation.pull->wait.axis].name = "wait";
+    for (const auto& [detector, id] : labels_) {
+      if (!may_be_counter(detector.second, detector.first) || situation.names_pull) continue;
+      for (Parameter& parameter : parameters)
+        parameter.varies = parameter.varies && parameter.label != detector.first;
+      drop_meaningless(grid_, id);
+    }
+    if (asked_.limits.empty()) grid_.unasked_meeting = 0;
+  }
+
+  void add_setting(std::span<Row> rows) {
+    std::vector<std::string> states;
+    for (const Row& row : rows) states.push_back(row.state);
+    GridPoint point;
+    if (!asked_.limits.empty()) point.counted = asked_.judge(rows);
+    const auto rate_at = results::judged_state(states, rate_state_);
+    const auto time_at = results::judged_state(states, time_state_);
+    Tripped tripped;
+    bool is_changed = false;
+    for (std::size_t r = 0; r < rows.size(); ++r) {
+      if (r == rate_at.value_or(0)) point.always_suspects = rows[r].always_suspects();
+      Tripped own = one_offs_.take_out(rows[r], causes_);
+      is_changed = is_changed || own.is_changed;
+      if (r == rate_at) tripped = std::move(own);
+    }
+    const bool may_differ = is_changed && !asked_.limits.empty() && !point.always_suspects;
+    point.apart = may_differ ? asked_.judge(rows) : point.counted;
+    const Row& row = rows[rate_at.value_or(0)];
+    point.cell = row.cell;
+    point.index = static_cast<std::uint32_t>(grid_.points.size());
+    point.row = static_cast<std::uint32_t>(rate_at.value_or(0));
+    point.detector = number_in(labels_, {row.label, row.kind});
+    point.tripped = number_in(trips_, tripped.by);
+    point.messages = row.of(Measure::messages).mean;
+    point.bytes = row.of(Measure::bytes).mean;
+    if (time_at) point.time = rows[*time_at].of(grid_.time_measure);
+    if (rate_at) add_rate(row, point);
+    point.has_two_states = time_at && rate_at && *time_at != *rate_at;
+    if (point.has_two_states) point.time_in_rate_state = row.of(grid_.time_measure).mean;
+    point.is_of_pair = (row.state == "suspected" || row.state == "dead") &&
+                       std::count(states.begin(), states.end(), "first") > 0;
+    grid_.mixed += tripped.is_mixed ? 1U : 0U;
+    for (std::size_t p = 0; p < row.parameters.size(); ++p)
+      grid_.value_ids.push_back(number_in(value_numbers_[p], row.parameters[p]));
+    grid_.points.push_back(point);
+  }
+
+  void add_rate(const Row& row, GridPoint& point) {
+    const Estimate& hourly = row.of(Measure::mistake_rate);
+    const Estimate& weekly = row.of(Measure::alarms_of_cluster);
+    const auto per_second = [](const Estimate& rate, double unit) {
+      return Estimate{rate.mean > 0 ? rate.mean * unit : kAbsent, rate.lo * unit, rate.hi * unit};
+    };
+    point.cluster_rate = per_second(weekly, kOnceAWeek);
+    point.rate = grid_.is_of_cluster ? point.cluster_rate : per_second(hourly, kOnceAnHour);
+    point.watched = (hourly.has_hi() ? weekly.hi / hourly.hi : weekly.mean / hourly.mean) *
+                    kOnceAWeek / kOnceAnHour;
+    point.is_assumed = row.assumed;
+    point.misses_crashes = row.of(Measure::missed).mean > 0;
+    const std::vector<double> shares = row.cause_shares();
+    if (const auto most = std::max_element(shares.begin(), shares.end()); most != shares.end()) {
+      point.cause = static_cast<std::uint16_t>(most - shares.begin());
+      point.cause_share = static_cast<float>(*most);
+    }
+    for (std::size_t c = 0; c < std::min(shares.size(), point.cause_percents.size()); ++c)
+      point.cause_percents[c] = static_cast<std::uint8_t>(std::lround(100 * shares[c]));
+    const double found = row.of(Measure::gray_detected).mean;
+    grid_.gray_found = std::fmax(grid_.gray_found, found);
+    grid_.gray_failures = std::fmax(grid_.gray_failures, found + row.of(Measure::gray_missed).mean);
+    point.is_estimated = row.is_estimated();
+    point.counted_because = static_cast<std::uint16_t>(number_in(reasons_, row.counted_because));
+    if (point.is_estimated && !grid_.is_estimated) {
+      grid_.is_estimated = true;
+      grid_.down_to = rate_down_to(row.estimated);
+    }
+  }
+
+  // Runs after the whole table is read, because a name mentions only the parameters that vary.
+  void name_points() {
+    std::vector<std::pair<std::string, std::string>> labels(labels_.size());
+    for (const auto& [label, id] : labels_) labels[id] = label;
+    std::map<std::string, std::uint32_t> names;
+    std::map<std::vector<std::uint32_t>, std::uint32_t> conditions;
+    Row row;
+    row.parameters.resize(grid_.values.size());
+    for (GridPoint& point : grid_.points) {
+      std::tie(row.label, row.kind) = labels[point.detector];
+      std::vector<std::uint32_t> condition;
+      for (std::size_t p = 0; p < row.parameters.size(); ++p) {
+        row.parameters[p] = grid_.value_of(point, p).text;
+        if (grid_.table.parameters[p].is_condition) condition.push_back(grid_.id_of(point, p));
+      }
+      const std::string name = name_of(grid_.table, row);
+      point.detector = number_in(names, name);
+      if (point.detector == grid_.detectors.size())
+        grid_.detectors.push_back({name, row.label, row.kind, {}, {}, {}, {}});
+      point.condition = number_in(conditions, condition);
+      if (point.condition < grid_.conditions.size()) continue;
+      grid_.conditions.push_back(condition_said(grid_.table, row));
+      grid_.condition_keys.push_back(condition_text(grid_.table, row));
+    }
+    if (grid_.conditions.empty()) grid_.conditions.emplace_back();
+    grid_.table.names.clear();
+    for (const GridDetector& detector : grid_.detectors) grid_.table.names.push_back(detector.name);
+  }
+
+  const Source& source_;
+  const Asked& asked_;
+  const OneOffAlarms& one_offs_;
+  std::string time_state_, rate_state_;
+  Grid grid_;
+  results::Table samples_;  // one row for each label and state
+  std::set<std::pair<std::string, std::string>> sampled_;
+  std::vector<std::string> causes_;
+  std::vector<std::map<std::string, std::uint32_t>> value_numbers_;
+  std::map<std::pair<std::string, std::string>, std::uint32_t> labels_;  // with their kinds
+  std::map<std::vector<std::string>, std::uint32_t> trips_;
+  std::map<std::string, std::uint32_t> reasons_;
+};
+
+}  // namespace
+
+Result<GridInput> grid_input(const std::string& folder) {
+  Result<Source> source = read_source(folder);
+  if (!source) return source.problems();
+  GridInput out{file_lots(folder + "/cells.csv"), {}, std::move(source).value()};
+  std::error_code error;
+  if (std::filesystem::exists(folder + "/mistakes.csv", error))
+    out.mistakes = file_lots(folder + "/mistakes.csv");
+  return out;
+}
+
+Result<Grid> read_grid(const GridInput& input, const Asked& asked, const std::string& state) {
+  const Result<OneOffAlarms> one_offs = OneOffAlarms::read(input, asked);
+  if (!one_offs) return one_offs.problems();
+  GridReader reader(input.source, asked, one_offs.value(), state);
+  const auto done =
+      whole_settings(input.cells)([&](const results::Table& batch) { return reader.add(batch); });
+  if (!done) return done.problems();
+  return reader.take();
+}
+
+}  // namespace flatline::report

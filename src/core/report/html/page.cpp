@@ -1,0 +1,260 @@
+#include "report/html/page.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "report/charts/grid_tables.hpp"
+#include "report/drawing/line_chart.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/html/page_parts.hpp"
+#include "report/text/conclusion_words.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr double kPanelWidth = 518, kLonePanelWidth = 720, kBetweenPanels = 36;
+constexpr std::size_t kOpenPanels = 6;  // further ones wait behind a click
+constexpr std::size_t kListedSettings = 24;
+constexpr const char* kCurvesHeading = "False alarms against the time to notice a crash";
+
+double width_of_panels(const Curves& curves) {
+  return curves.panels.size() == 1 && curves.drawn > 1 ? kLonePanelWidth : kPanelWidth;
+}
+
+std::string paragraphs(const std::vector<Remark>& remarks, const std::string& css,
+                       bool are_page_only) {
+  std::string out;
+  for (const Remark& remark : remarks) {
+    if ((remark.priority == Priority::page_only) == are_page_only)
+      out += (out.empty() ? "" : " ") + remark.text;
+  }
+  return out.empty() ? ""
+                     : "<p class=\"" + css + "\">" +
+                           element("p", out).substr(std::string_view("<p>").size());
+}
+
+std::string report_header(const Source& source, const ConclusionWords& words,
+                          const std::string& title) {
+  std::string facts;
+  for (const std::string& fact : words.facts) facts += " &middot; " + prose_html(fact);
+  std::string faults;
+  for (const std::string& fault : source.faults)
+    faults += (faults.empty() ? " &middot; " : ", ") + prose_html(fault);
+  std::string out = "<header class=\"report\"><p class=\"facts\"><span class=\"kind\">" +
+                    escaped(title) + "</span>" + facts + faults + "</p>\n" +
+                    element("h1", words.headline);
+  if (!words.answer.empty()) {
+    out += paragraphs({words.answer.front()}, "lead", false) +
+           paragraphs({words.answer.begin() + 1, words.answer.end()}, "next", false);
+  }
+  out += paragraphs(words.grounds, "grounds", false);
+  for (const Remark& doubt : words.doubts) {
+    out += "<p class=\"grounds closing\">" + prose_html(doubt.text) +
+           (doubt.command.empty() ? "" : " " + element("code", doubt.command)) + "</p>\n";
+  }
+  std::string warning;
+  if (!source.complete)
+    warning = "These results are incomplete: the run has not finished, and rows are missing. ";
+  if (source.earlier)
+    warning += "These are the numbers of an earlier flatline; a newer one gives others.";
+  if (!warning.empty()) out += "<p class=\"warning\" role=\"note\">" + escaped(warning) + "</p>\n";
+  return out + "</header>\n";
+}
+
+// A piece of HTML that belongs to one condition.
+struct Tile {
+  std::size_t condition = 0;
+  std::string html;
+};
+
+// The first tiles side by side. The others wait behind a click, condition by condition.
+std::string tiles_html(const Grid& grid, std::vector<Tile> tiles) {
+  const std::size_t open = std::min(tiles.size(), kOpenPanels);
+  std::stable_sort(tiles.begin() + static_cast<std::ptrdiff_t>(open), tiles.end(),
+                   [](const Tile& a, const Tile& b) { return a.condition < b.condition; });
+  std::string out = tiles.size() == 1 ? "<div class=\"tiles lone\">\n" : "<div class=\"tiles\">\n";
+  for (std::size_t i = 0; i < tiles.size(); ++i) {
+    if (i == open || (i > open && tiles[i].condition != tiles[i - 1].condition)) {
+      const std::string& condition = grid.conditions[tiles[i].condition];
+      out += std::string(i == open ? "</div>" : "</div></details>") + "\n<details><summary>" +
+             escaped(condition.empty() ? "More" : "More with " + condition) +
+             "</summary><div class=\"tiles\">\n";
+    }
+    out += "<div>" + tiles[i].html + "</div>\n";
+  }
+  return out + (tiles.size() > open ? "</div></details>\n" : "</div>\n");
+}
+
+std::string curves_html(const Curves& curves, const Chart& chart) {
+  if (!chart.svg) return "";
+  std::vector<Tile> tiles;
+  const std::vector<Scene> desk = panel_scenes(curves, width_of_panels(curves));
+  const std::vector<Scene> phone = panel_scenes(curves, kPhoneWidth);
+  for (std::size_t i = 0; i < desk.size(); ++i) {
+    const ShownPanel& panel = curves.panels[i];
+    const std::string& title = panel.title.empty() ? chart.heading : panel.title;
+    const std::string description = "The tables below have the same figures.";
+    tiles.push_back({panel.condition, desk_and_phone(svg_of(desk[i], title, description),
+                                                     svg_of(phone[i], title, description))});
+  }
+  const std::string id = id_of(chart.file);
+  return section_opening(id, chart.heading, "first") + "<figure id=\"" + id + "\">\n" +
+         tiles_html(*curves.grid, std::move(tiles)) + element("figcaption", chart.caption) +
+         "</figure></section>\n";
+}
+
+std::string tables_html(const Grid& grid, const GridTables& tables, const std::string& id,
+                        const std::string& heading) {
+  if (tables.tables.empty()) return "";
+  std::vector<Tile> tiles;
+  for (const GridTable& table : tables.tables)
+    tiles.push_back({table.condition, grid_table_html(table)});
+  return section_opening(id, heading) + "<figure id=\"" + id + "\">\n" +
+         element("figcaption", tables.caption) + tiles_html(grid, std::move(tiles)) +
+         "</figure></section>\n";
+}
+
+std::string short_table_html(PageTable table, bool has_conditions) {
+  if (table.rows.empty()) return "";
+  table.heading = has_conditions ? "Under each condition" : "The settings side by side";
+  for (std::string& column : table.columns) std::replace(column.begin(), column.end(), '\n', ' ');
+  return table_html(table, "short");
+}
+
+std::string source_html(const Source& source) {
+  PageTable facts;
+  facts.lead = {std::string("The same flatline version, ") +
+                (source.replayed
+                     ? "trace and settings give the same rows; "
+                     : "scenario and seed give the same rows, whatever the number of threads; ") +
+                "the digest tells."};
+  facts.columns = {"", ""};
+  for (const auto& [name, value] : source.facts) facts.rows.push_back({name, value});
+  std::string out = table_html(facts, "facts");
+  if (!source.command.empty()) out += code_html({"", "", source.command + "\n", false}, "command");
+  std::string sums;
+  if (!source.scenario_sha256.empty()) sums += source.scenario_sha256 + "  scenario.json\n";
+  if (!source.digest.empty()) sums += source.digest + "  cells.csv\n";
+  if (!sums.empty())
+    out += code_html(
+        {"", "Checksums of the files beside this one, as sha256sum --check reads them:", sums,
+         false},
+        "sums");
+  return out;
+}
+
+std::string question_html(const Source& source) {
+  if (source.why.empty() && source.expect.empty()) return "";
+  return section_opening("asked", "What the scenario asks") +
+         (source.why.empty() ? "" : element("p", source.why)) +
+         (source.expect.empty() ? "" : element("p", "Expected: " + source.expect)) + "</section>\n";
+}
+
+std::string folded(const std::string& name, const std::string& html) {
+  return html.empty()
+             ? ""
+             : "<details class=\"more\">" + element("summary", name) + html + "</details>\n";
+}
+
+// How many rows have one.
+std::size_t distributions_in(const Rows& rows) {
+  return static_cast<std::size_t>(
+      std::count_if(rows.rows.begin(), rows.rows.end(),
+                    [](const Row& row) { return row.of(Measure::detection_mean).has_mean(); }));
+}
+
+std::vector<Chart> further_charts(const Report& report) {
+  const Grid& grid = report.conclusion.grid;
+  std::vector<Chart> charts = report.later_states;
+  charts.push_back(distribution_chart(report.distributions,
+                                      std::max(distributions_in(report.rows), grid.points.size())));
+  if (!report.conclusion.input.source.has_detection) {
+    charts.back().caption =
+        "The chart of detection times needs detection.csv, which --no-detection-csv left out. To "
+        "get it, run the scenario again without that option and without --shard.";
+  }
+  for (LineChart chart :
+       detector_charts(report.rows, trade_off(report.rows, grid.state, Measure::detection_mean))) {
+    if (report.rows.rows.size() < grid.rows)
+      chart.caption += " Of this large table an even sample is used.";
+    charts.push_back(draw_line_chart(chart));
+  }
+  return charts;
+}
+
+}  // namespace
+
+Chart curves_chart(const Curves& curves, const std::string& file, const std::string& heading) {
+  if (curves.drawn == 0)
+    return {
+        file, heading, "There are no curves: no setting has both a detection time and a rate.", {}};
+  Chart chart{file, heading, curves_caption(curves), {}};
+  const auto drawn = [&](double width, std::size_t across, double margin) {
+    Scene all;
+    all.add(tiled(panel_scenes(curves, width), across, kBetweenPanels), {margin, 0});
+    all.width += margin;
+    all.height += margin / 2;
+    return svg_of(all, heading, chart.caption);
+  };
+  constexpr double kMargin = 15;
+  chart.svg = drawn(curves.panels.size() == 1 ? kLonePanelWidth : kPanelWidth, 2, kMargin);
+  chart.phone = drawn(kPhoneWidth, 1, 0);
+  return chart;
+}
+
+ReportPage page_of(const Report& report) {
+  const Conclusion& conclusion = report.conclusion;
+  const Grid& grid = conclusion.grid;
+  const Source& source = conclusion.input.source;
+  const ConclusionWords words = words_of(conclusion);
+  const Curves curves = curves_of(grid, conclusion);
+  const GridTables settings = setting_tables(curves, conclusion);
+  ChartPage frame;
+  frame.kind = "flatline report";
+  frame.title = source.name.empty() ? "Unnamed scenario" : source.name;
+  frame.version = source.version;
+
+  ReportPage page;
+  const auto shown = [&](const std::vector<Chart>& charts) {
+    page.charts.insert(page.charts.end(), charts.begin(), charts.end());
+    return figures_html(charts);
+  };
+  const Situation& situation = situation_of(grid);
+  page.charts.push_back(
+      curves_chart(curves, "latency_mistakes.svg", situation.worded(kCurvesHeading)));
+  std::string body =
+      report_header(source, words, frame.title) + curves_html(curves, page.charts.back());
+  if (!conclusion.doubts.margins.empty()) body += shown({margins_chart(conclusion)});
+  if (settings.tables.empty() || !conclusion.by_condition.empty())
+    body += short_table_html(short_table(conclusion, kListedSettings),
+                             !conclusion.by_condition.empty());
+  body += tables_html(grid, limit_tables(curves), "limits", "Which setting for your target");
+  const std::string heading = "Every setting, and what its messages cost";
+  body += tables_html(grid, settings, "heat_map", heading);
+  if (!settings.tables.empty())
+    page.charts.push_back({"heat_map.svg", heading, "", grid_tables_svg(settings, heading)});
+  body += shown({causes_chart(grid, report.causes)});
+  std::vector<Chart> episodes;
+  for (const Episode& episode : report.episodes)
+    episodes.push_back(episode_chart(episode, situation));
+  body += shown(episodes);
+  std::string beats = shown({timeline_chart(report.timeline, grid.table.labels, situation)});
+  if (episodes.empty()) body += std::exchange(beats, "");
+  if (report.reaction) body += shown({draw_line_chart(*report.reaction)});
+  const std::string further = shown(further_charts(report)) + beats;
+
+  for (const Remark& remark : words.grounds) {
+    if (remark.priority == Priority::page_only) frame.notes.push_back(remark.text);
+  }
+  body += question_html(source) + notes_html(frame, page.charts) +
+          section_opening("details", "Details") + folded("More charts", further) +
+          folded("All rows", table_html(table_of(report), "rows")) +
+          folded("How to reproduce this", source_html(source)) +
+          folded(source.replayed ? "The settings, as a scenario" : "The scenario, as run",
+                 "<pre tabindex=\"0\"><code>" + escaped(source.scenario) + "</code></pre>\n") +
+          "</section>\n";
+  page.html = whole_page(frame, body, true);
+  return page;
+}
+
+}  // namespace flatline::report

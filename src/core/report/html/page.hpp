@@ -1,0 +1,64 @@
+#pragma once
+// A folder of results as one page.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/report/page_of_charts.hpp"
+#include "flatline/report/report.hpp"
+#include "report/charts/charts.hpp"
+#include "report/charts/curves.hpp"
+#include "report/charts/trade_off.hpp"
+
+namespace flatline::report {
+
+/// A setting, and the share of each of Rows::causes in its false alarms.
+struct CausesOf {
+  GridPoint point;
+  std::vector<double> shares;
+};
+
+/// Everything that a report shows.
+struct Report {
+  const Conclusion& conclusion;
+  const std::vector<Episode>& episodes;
+  std::vector<GridPoint> featured;  ///< The few settings that are shown in detail.
+  Rows rows = {};                   ///< All rows of a small table, and a sample of a large one.
+  std::vector<CausesOf> causes = {};
+  std::vector<Curve> distributions = {};
+  Timeline timeline = {};
+  std::optional<LineChart> reaction = {};
+  std::vector<Chart> later_states = {};
+};
+
+struct ReportPage {
+  std::string html;
+  std::vector<Chart> charts;  ///< Those that also get a file.
+};
+ReportPage page_of(const Report& report);
+
+/// All panels in one chart. The page shows them one by one.
+Chart curves_chart(const Curves& curves, const std::string& file, const std::string& heading);
+
+/// What makes the false alarms of some settings, as bars.
+Chart causes_chart(const Grid& grid, const std::vector<CausesOf>& settings);
+
+/// REQUIRES: the conclusion has margins.
+Chart margins_chart(const Conclusion& conclusion);
+
+Chart episode_chart(const Episode& episode, const Situation& situation);
+
+/// What was done about nodes that were held dead, of the events in timeline.csv: how many there
+/// were at a time. Nothing if nobody acted.
+std::optional<LineChart> reaction_chart(const results::Table& events);
+
+/// The two figures in which papers compare detectors: mistake rate and query accuracy against
+/// detection time, a line for each, for the first conditions. None unless two detectors have
+/// several settings each.
+std::vector<LineChart> detector_charts(const Rows& rows, const std::vector<TradeGroup>& groups);
+
+/// The rows as a table, with the choice marked. It says what it left out.
+PageTable table_of(const Report& report);
+
+}  // namespace flatline::report

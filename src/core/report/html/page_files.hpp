@@ -1,0 +1,21 @@
+#pragma once
+// A page and its charts as the files of a folder.
+
+#include <string>
+#include <vector>
+
+#include "flatline/report/page_of_charts.hpp"
+#include "flatline/results/own_files.hpp"
+#include "report/charts/charts.hpp"
+
+namespace flatline::report {
+
+/// One SVG file for each chart that was drawn, and then report.html.
+std::vector<results::OwnFile> files_of_page(const std::string& html,
+                                            const std::vector<Chart>& charts);
+
+/// Writes the files. The folder must exist.
+Result<WrittenPage> write_page_files(const std::string& folder,
+                                     const std::vector<results::OwnFile>& files);
+
+}  // namespace flatline::report

@@ -1,0 +1,154 @@
+// Reads what a page shows beyond its conclusion.
+
+#include "flatline/report/report.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "flatline/base/evenly.hpp"
+#include "flatline/results/store.hpp"
+#include "report/html/page.hpp"
+#include "report/html/page_files.hpp"
+#include "report/input/one_offs.hpp"
+#include "report/text/conclusion_json.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr std::size_t kMostLanes = 3;
+constexpr std::size_t kMostWholeRows = 5000;  // in memory
+
+Result<results::Table> read_table(const std::string& path) {
+  Result<std::string> text = results::read_file(path);
+  if (!text) return text.problems();
+  Result<results::Table> table = results::read_csv(text.value());
+  if (table) return table;
+  Problems problems = table.problems();
+  for (Problem& problem : problems) {
+    if (problem.file.empty()) problem.file = path;
+  }
+  return problems;
+}
+
+// All cells of a small table. Of a large one the featured cells, and others evenly.
+std::set<std::int64_t> cells_to_keep(const Report& report) {
+  const Grid& grid = report.conclusion.grid;
+  std::set<std::int64_t> cells;
+  for (const GridPoint& point : report.featured) cells.insert(point.cell);
+  const std::size_t most =
+      kMostWholeRows * grid.points.size() / std::max<std::size_t>(1, grid.rows);
+  for (const std::size_t i : evenly(grid.points.size(), most)) cells.insert(grid.points[i].cell);
+  return cells;
+}
+
+Result<std::monostate> read_whole_rows(Report& report) {
+  const Conclusion& conclusion = report.conclusion;
+  const std::set<std::int64_t> cells = cells_to_keep(report);
+  RowsReader reader(conclusion.input.source.conditions);
+  const auto done = conclusion.input.cells([&](const results::Table& lot) {
+    results::Table kept{lot.columns, {}};
+    for (const std::vector<results::Cell>& row : lot.rows) {
+      const auto* cell = std::get_if<std::int64_t>(&row.front());
+      if (cell != nullptr && cells.contains(*cell)) kept.rows.push_back(row);
+    }
+    return reader.add(kept);
+  });
+  if (!done) return done;
+  report.rows = reader.take();
+  report.rows.parameters = conclusion.grid.table.parameters;
+  const Result<OneOffAlarms> one_offs = OneOffAlarms::read(conclusion.input, conclusion.asked);
+  if (!one_offs) return one_offs.problems();
+  for (const GridPoint& point : report.featured) {
+    const auto at = row_of(report.rows, point);
+    if (!at) continue;
+    Row row = report.rows.rows[*at];
+    one_offs.value().take_out(row, report.rows.causes);
+    report.causes.push_back({point, row.cause_shares()});
+  }
+  return std::monostate{};
+}
+
+// Who waits for most of the monitors notices later and errs more rarely. So does who acts then.
+Result<std::monostate> read_later_states(Report& report) {
+  const Conclusion& conclusion = report.conclusion;
+  const std::vector<std::string>& states = conclusion.grid.table.states;
+  if (std::count(states.begin(), states.end(), "first") == 0) return std::monostate{};
+  Asked unjudged;
+  unjudged.dial_of = conclusion.asked.dial_of;
+  for (const std::string state : {"majority", "acted"}) {
+    if (std::count(states.begin(), states.end(), state) == 0) continue;
+    const Result<Grid> grid = read_grid(conclusion.input, unjudged, state);
+    if (!grid) return grid.problems();
+    report.later_states.push_back(curves_chart(
+        curves_of(grid.value(), conclusion), "latency_mistakes_" + state + ".svg",
+        state == "acted" ? "When the system has reacted" : "When most monitors agree"));
+  }
+  return std::monostate{};
+}
+
+Result<std::monostate> read_details(const std::string& folder, Report& report) {
+  const Source& source = report.conclusion.input.source;
+  CurveReader curves(report.rows, rows_with_curves(report.rows, report.featured));
+  if (source.has_detection) {
+    // Row by row, so that the reader counts all lines in their order.
+    const auto done = results::read_csv_lots(
+        folder + "/detection.csv", 1, [&](const results::Table& lot) { return curves.add(lot); },
+        [&](std::string_view line) { return curves.skips(line); });
+    if (!done) return done;
+  }
+  const Result<results::Table> events = read_table(folder + "/timeline.csv");
+  if (!events) return events.problems();
+  Result<Timeline> timeline =
+      read_timeline(events.value(), kMostLanes, report.conclusion.grid.table.labels);
+  if (!timeline) return timeline.problems();
+  report.distributions = curves.take();
+  report.timeline = std::move(timeline).value();
+  report.timeline.recorded = source.replayed;
+  report.reaction = reaction_chart(events.value());
+  return std::monostate{};
+}
+
+// The trade-offs around the choice, or the choice under each condition, or else any few.
+std::vector<GridPoint> featured_in(const Conclusion& conclusion) {
+  constexpr std::size_t kMostFeatured = 8;
+  const Grid& grid = conclusion.grid;
+  if (grid.points.size() <= kMostFeatured) return {grid.points.begin(), grid.points.end()};
+  std::vector<GridPoint> out;
+  if (conclusion.by_condition.empty()) out = conclusion.choice.trade_offs;
+  for (const std::size_t i : evenly(conclusion.by_condition.size(), kMostFeatured / 2)) {
+    const Choice& choice = conclusion.by_condition[i].choice;
+    if (!choice.best) continue;
+    const auto best =
+        std::find_if(choice.trade_offs.begin(), choice.trade_offs.end(),
+                     [&](const GridPoint& point) { return point.index == choice.best->index; });
+    out.insert(out.end(), best == choice.trade_offs.begin() ? best : best - 1, best + 1);
+  }
+  if (!out.empty()) return out;
+  for (const std::size_t i : evenly(grid.points.size(), kMostFeatured))
+    out.push_back(grid.points[i]);
+  return out;
+}
+
+}  // namespace
+
+Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
+                                 const std::vector<Episode>& episodes) {
+  Report report{conclusion, episodes, featured_in(conclusion)};
+  if (const auto done = read_whole_rows(report); !done) return done.problems();
+  if (const auto done = read_details(folder, report); !done) return done.problems();
+  if (const auto done = read_later_states(report); !done) return done.problems();
+  const ReportPage page = page_of(report);
+  std::vector<results::OwnFile> files = files_of_page(page.html, page.charts);
+  files.insert(files.begin(), {kConclusionFile, conclusion_json(conclusion), true});
+  return write_page_files(folder, files);
+}
+
+Result<WrittenPage> write_report(const std::string& folder) {
+  Result<GridInput> input = grid_input(folder);
+  if (!input) return input.problems();
+  const Result<Conclusion> conclusion = conclude(std::move(input).value(), {});
+  if (!conclusion) return conclusion.problems();
+  return write_report(folder, conclusion.value(), {});
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,154 @@
+#include "report/input/one_offs.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "flatline/base/text.hpp"
+#include "flatline/report/rates.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr std::array kRateMeasures{Measure::mistake_rate, Measure::alarms_of_node,
+                                   Measure::alarms_of_cluster, Measure::mistakes_per_heartbeat};
+
+// "stall at 1h with partition at 2h" as "the stall at 1 h with the partition at 2 h".
+std::string trip_said(const std::string& entry) {
+  std::string out = "the", before;
+  for (std::size_t at = 0; at < entry.size();) {
+    const std::size_t end = std::min(entry.find(' ', at), entry.size());
+    const std::string word = entry.substr(at, end - at);
+    const auto time = parse_duration(word);
+    out += before == "with" ? " the " : " ";
+    out += before == "at" && time.ok() ? span_said(time.value().seconds()) : word;
+    before = word;
+    at = end + 1;
+  }
+  return out;
+}
+
+// "partition at 1h; restart" as "the partition at 1 h" and "restarts".
+std::vector<std::string> trips_in(const std::string& text) {
+  std::vector<std::string> out;
+  for (std::size_t at = 0; at < text.size();) {
+    const std::size_t end = std::min(text.find("; ", at), text.size());
+    const std::string entry = text.substr(at, end - at);
+    out.push_back(entry == "restart" ? "restarts" : trip_said(entry));
+    at = end + 2;
+  }
+  return out;
+}
+
+void lower_rates(Row& row, double left_out) {
+  const double all = row.mistakes();
+  for (const Measure measure : kRateMeasures) {
+    Estimate& rate = row.measures[static_cast<std::size_t>(measure)];
+    const double less = rate.mean * left_out / all;
+    rate = left_out < all
+               ? Estimate{rate.mean - less, std::max(rate.lo - less, 0.0), rate.hi - less}
+               : Estimate{kAbsent, kAbsent, rate.hi - less};
+  }
+  row.measures[static_cast<std::size_t>(Measure::mistakes)].mean = all - left_out;
+}
+
+// Lowers the row's upper bounds to `hourly`. Returns false, and changes nothing, unless `hourly` is
+// lower.
+bool lower_bounds(Row& row, double hourly) {
+  const double share = hourly / row.of(Measure::mistake_rate).hi;
+  if (!(share > 0 && share < 1)) return false;
+  for (const Measure measure : kRateMeasures)
+    row.measures[static_cast<std::size_t>(measure)].hi *= share;
+  return true;
+}
+
+bool is_during(const OneOffs& faults, double start, double slack) {
+  return std::any_of(faults.spans.begin(), faults.spans.end(), [&](const auto& span) {
+    return start >= span.first && start <= span.second + slack;
+  });
+}
+
+}  // namespace
+
+Result<OneOffAlarms> OneOffAlarms::read(const GridInput& input, const Asked& asked) {
+  OneOffAlarms out(input.source, asked);
+  if (input.source.one_offs.empty() || !input.mistakes) return out;
+  const auto done = input.mistakes([&](const results::Table& batch) -> Result<std::monostate> {
+    const auto cell = batch.index_of("cell"), state = batch.index_of("state");
+    const auto start = batch.index_of("start"), cause = batch.index_of("cause");
+    if (!cell || !state || !start || !cause)
+      return Problem{
+          "mistakes.csv", 1, {}, "a column is missing", "cell, state, start and cause", {}};
+    for (const std::vector<results::Cell>& row : batch.rows) {
+      const std::int64_t number = std::llround(results::cell_number(row[*cell]).value_or(-1));
+      out.listed_[{number, results::cell_text(row[*state])}].push_back(
+          {results::cell_number(row[*start]).value_or(kAbsent), results::cell_text(row[*cause])});
+    }
+    return std::monostate{};
+  });
+  if (!done) return done.problems();
+  return out;
+}
+
+double OneOffAlarms::bound_without(const Row& row) const {
+  // For a row with false alarms, the bound depends on the scenario's faults. Conditions may change
+  // these, so the bound is then unknown.
+  const bool is_known =
+      asked_->bound_without_one_offs && (!(row.mistakes() > 0) || source_->conditions.empty());
+  return is_known ? asked_->bound_without_one_offs(row) : kAbsent;
+}
+
+Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes) const {
+  if (row.is_estimated()) return {trips_in(row.tripped_by)};
+  Tripped out;
+  if (source_->one_offs.empty()) return out;
+  if (!(row.mistakes() > 0)) {
+    out.is_changed = lower_bounds(row, bound_without(row));
+    return out;
+  }
+  const auto found = listed_.find({row.cell, row.state});
+  const std::vector<Listed> none;
+  const std::vector<Listed>& listed = found == listed_.end() ? none : found->second;
+  // A false alarm can begin after its fault has ended, until the next heartbeat comes.
+  const double slack = std::fmax(2 * row.of(Measure::detection_mean).mean, 1);
+  const auto runs = static_cast<double>(source_->replications);
+  const auto is_listed = [&](const OneOffs& faults) {
+    const auto is_before_end = [&](const auto& span) {
+      return span.second + slack < listed.back().start;
+    };
+    return !faults.spans.empty() && !listed.empty() &&
+           (static_cast<double>(listed.size()) >= row.mistakes() ||
+            (runs <= 1 && std::all_of(faults.spans.begin(), faults.spans.end(), is_before_end)));
+  };
+  constexpr double kNotable = 10;  // times the most false alarms that one fault can cause
+  double left_out = 0;
+  for (const OneOffs& faults : source_->one_offs) {
+    double of_these = 0;
+    for (std::size_t c = 0; c < causes.size(); ++c) {
+      const bool is_own = std::count(faults.causes.begin(), faults.causes.end(), causes[c]) > 0;
+      if (!(row.causes[c] > 0) || (!is_own && causes[c] != "combination")) continue;
+      double taken = row.causes[c];
+      if (!is_own || !faults.is_only_source) {
+        const auto during = std::count_if(listed.begin(), listed.end(), [&](const Listed& one) {
+          return one.cause == causes[c] && is_during(faults, one.start, slack);
+        });
+        taken = std::min(taken, static_cast<double>(during));
+        if (is_own && taken < row.causes[c] && !is_listed(faults) &&
+            row.mistakes() < kNotable * source_->nodes * runs)
+          out.is_mixed = true;
+      }
+      row.causes[c] -= taken;
+      of_these += taken;
+    }
+    if (of_these > 0) out.by.push_back(faults.name);
+    left_out += of_these;
+  }
+  out.is_changed = left_out > 0;
+  if (!out.is_changed) return out;
+  const double bound = left_out < row.mistakes() ? kAbsent : bound_without(row);
+  lower_rates(row, left_out);
+  lower_bounds(row, bound);
+  return out;
+}
+
+}  // namespace flatline::report

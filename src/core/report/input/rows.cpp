@@ -1,0 +1,398 @@
+#include "flatline/report/rows.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+
+#include "flatline/base/check.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/results/judged_state.hpp"
+#include "report/input/situation.hpp"
+#include "results/counted_mark.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr std::array<std::string_view, 4> kLeading{{"cell", "kind", "label", "state"}};
+constexpr std::string_view kCausePrefix = "mistakes_by_";
+
+Problem bad_cells(int line, std::string column, std::string message, std::string expected) {
+  Problem problem;
+  problem.file = "cells.csv";
+  problem.line = line;
+  problem.pointer = std::move(column);
+  problem.message = std::move(message);
+  problem.expected = std::move(expected);
+  return problem;
+}
+
+// "/zones/jitter/exponential/mean" is read as "jitter exponential mean".
+std::string spoken(const std::string& pointer) {
+  std::string out;
+  std::size_t named = 0;
+  for (std::size_t at = 0; at != std::string::npos;) {
+    const std::size_t next = pointer.find('/', at + 1);
+    const std::string part = pointer.substr(at + 1, next - at - 1);
+    at = next;
+    const bool is_index = part.find_first_not_of("0123456789") == std::string::npos;
+    // The first part only says in which section of the scenario the rest stands.
+    if (is_index || (named++ == 0 && next != std::string::npos)) continue;
+    out += (out.empty() ? "" : " ") + part;
+  }
+  return out;
+}
+
+// Axes that are named by their place in the scenario get a name that reads well, unless two would
+// have the same.
+void name_pointers(std::vector<Parameter>& parameters) {
+  std::vector<std::string> names;
+  for (const Parameter& p : parameters) names.push_back(p.name[0] == '/' ? spoken(p.name) : p.name);
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    if (std::count(names.begin(), names.end(), names[i]) == 1) parameters[i].name = names[i];
+  }
+}
+
+Parameter parameter_of(const std::string& column, const std::set<std::string>& labels,
+                       const std::vector<std::string>& conditions) {
+  Parameter p;
+  p.column = column;
+  p.name = column;
+  for (const std::string& label : labels) {
+    if (label.size() > p.label.size() && column.size() > label.size() + 1 &&
+        column.compare(0, label.size(), label) == 0 && column[label.size()] == '.') {
+      p.label = label;
+    }
+  }
+  if (!p.label.empty()) p.name = column.substr(p.label.size() + 1);
+  if (p.name.size() > 2 && p.name.ends_with("_s")) {
+    p.is_time = true;
+    p.name.resize(p.name.size() - 2);
+  }
+  p.is_condition = std::find(conditions.begin(), conditions.end(), column) != conditions.end();
+  return p;
+}
+
+// Where each measure and its bounds stand in the file; -1 where they do not.
+struct MeasurePlace {
+  int mean = -1;
+  int lo = -1;
+  int hi = -1;
+};
+
+// The same for the columns after the measures.
+struct FurtherPlaces {
+  int targets = -1, evidence = -1, estimated = -1, tripped_by = -1;
+  std::vector<int> causes, shares;
+};
+
+int index_of(const std::vector<std::string>& columns, const std::string& name) {
+  const auto at = std::find(columns.begin(), columns.end(), name);
+  return at == columns.end() ? -1 : static_cast<int>(at - columns.begin());
+}
+
+Problems check_header(const std::vector<std::string>& columns) {
+  Problems problems;
+  for (std::size_t i = 0; i < kLeading.size(); ++i) {
+    if (columns.size() <= i || columns[i] != kLeading[i]) {
+      problems.push_back(bad_cells(1, std::string(kLeading[i]),
+                                   "the column is missing or misplaced",
+                                   "the columns cell,kind,label,state first"));
+      return problems;
+    }
+  }
+  if (index_of(columns, std::string(kMeasureColumns[0])) < 0) {
+    problems.push_back(bad_cells(1, std::string(kMeasureColumns[0]), "the column is missing",
+                                 "the measures that follow the parameters"));
+  }
+  return problems;
+}
+
+double read_measure(const std::vector<results::Cell>& fields, int column, int line,
+                    const std::vector<std::string>& columns, Problems& problems) {
+  if (column < 0) return kAbsent;
+  const results::Cell& cell = fields[static_cast<std::size_t>(column)];
+  if (const auto* number = std::get_if<double>(&cell)) return *number;
+  if (const auto* whole = std::get_if<std::int64_t>(&cell)) return static_cast<double>(*whole);
+  if (std::holds_alternative<std::monostate>(cell)) return kAbsent;
+  const std::optional<double> value = results::cell_number(cell);
+  if (value) return *value;
+  problems.push_back(bad_cells(line, columns[static_cast<std::size_t>(column)],
+                               "\"" + results::cell_text(cell) + "\" is not a number", "a number"));
+  return kAbsent;
+}
+
+void add_once(std::vector<std::string>& list, const std::string& value) {
+  if (std::find(list.begin(), list.end(), value) == list.end()) list.push_back(value);
+}
+
+void mark_varying(Rows& rows) {
+  for (std::size_t i = 0; i < rows.parameters.size(); ++i) {
+    const std::string* first = nullptr;
+    for (const Row& row : rows.rows) {
+      const std::string& value = row.parameters[i];
+      if (value.empty()) continue;
+      if (first == nullptr) first = &value;
+      if (value != *first) {
+        rows.parameters[i].varies = true;
+        break;
+      }
+    }
+  }
+}
+
+// The counter of `pull` has one setting in each world, so its columns only repeat the world's axes.
+// A detector that merely has this label may have several.
+void unmark_counter(Rows& rows) {
+  std::map<std::vector<std::string>, std::int64_t> cell_of_world;
+  std::string label;
+  for (const Row& row : rows.rows) {
+    if (!may_be_counter(row.kind, row.label)) continue;
+    label = row.label;
+    std::vector<std::string> world;
+    for (std::size_t i = 0; i < rows.parameters.size(); ++i) {
+      if (rows.parameters[i].label.empty()) world.push_back(row.parameters[i]);
+    }
+    if (cell_of_world.try_emplace(std::move(world), row.cell).first->second != row.cell) return;
+  }
+  for (Parameter& parameter : rows.parameters) {
+    if (!label.empty() && parameter.label == label) parameter.varies = false;
+  }
+}
+
+// The axis that replaces the whole way of watching: "push interval=1s".
+constexpr std::string_view kWatch = "watch";
+
+// "push" of that, if it varies and the row has it.
+std::string way_of(const Rows& rows, const Row& row) {
+  for (std::size_t i = 0; i < rows.parameters.size(); ++i) {
+    if (rows.parameters[i].column != kWatch || !rows.parameters[i].varies) continue;
+    return row.parameters[i].substr(0, row.parameters[i].find(' '));
+  }
+  return "";
+}
+
+using WriteValue = std::string (*)(const Parameter&, const std::string&);
+
+template <typename Wanted>
+std::string join_parameters(const Rows& rows, const Row& row, WriteValue write, Wanted wanted) {
+  std::string out;
+  for (std::size_t i = 0; i < rows.parameters.size(); ++i) {
+    const Parameter& p = rows.parameters[i];
+    if (row.parameters[i].empty() || !wanted(p)) continue;
+    if (!out.empty()) out += ", ";
+    if (p.column != kWatch || !p.varies) {
+      out += p.name + " " + write(p, row.parameters[i]);
+      continue;
+    }
+    // The way itself is in the row's name.
+    const std::size_t settings = row.parameters[i].find(' ');
+    out += settings == std::string::npos ? "defaults" : row.parameters[i].substr(settings + 1);
+  }
+  return out;
+}
+
+Result<Row> read_row(const results::Table& table, std::size_t at, int line,
+                     std::size_t first_measure,
+                     const std::array<MeasurePlace, kMeasureColumns.size()>& places,
+                     const FurtherPlaces& more) {
+  const std::vector<results::Cell>& fields = table.rows[at];
+  if (fields.size() != table.columns.size()) {
+    return bad_cells(line, "", "the row has " + std::to_string(fields.size()) + " fields",
+                     std::to_string(table.columns.size()) + " fields");
+  }
+  Problems problems;
+  Row row;
+  const auto* const cell = std::get_if<std::int64_t>(&fields[0]);
+  if (cell != nullptr) {
+    row.cell = *cell;
+  } else {
+    problems.push_back(bad_cells(
+        line, "cell", "\"" + results::cell_text(fields[0]) + "\" is not a cell", "a whole number"));
+  }
+  row.kind = results::cell_text(fields[1]);
+  row.label = results::cell_text(fields[2]);
+  row.state = results::cell_text(fields[3]);
+  row.parameters.reserve(first_measure - kLeading.size());
+  row.causes.reserve(more.causes.size());
+  for (std::size_t i = kLeading.size(); i < first_measure; ++i) {
+    row.parameters.push_back(results::cell_text(fields[i]));
+  }
+  for (std::size_t m = 0; m < places.size(); ++m) {
+    row.measures[m] = {read_measure(fields, places[m].mean, line, table.columns, problems),
+                       read_measure(fields, places[m].lo, line, table.columns, problems),
+                       read_measure(fields, places[m].hi, line, table.columns, problems)};
+  }
+  for (const int column : more.causes)
+    row.causes.push_back(read_measure(fields, column, line, table.columns, problems));
+  for (const int column : more.shares)
+    row.shares.push_back(read_measure(fields, column, line, table.columns, problems));
+  if (!problems.empty()) return problems;
+  const auto text_at = [&](int column) {
+    return column < 0 ? "" : results::cell_text(fields[static_cast<std::size_t>(column)]);
+  };
+  row.targets = text_at(more.targets);
+  row.has_record = !text_at(more.evidence).empty();
+  row.assumed = text_at(more.evidence) == "assumed";
+  row.estimated = text_at(more.estimated);
+  if (const std::size_t mark = row.estimated.find(results::kCountedBecause);
+      mark != std::string::npos) {
+    row.counted_because = row.estimated.substr(mark + results::kCountedBecause.size());
+    row.estimated.resize(mark);
+  }
+  row.tripped_by = text_at(more.tripped_by);
+  return row;
+}
+
+// Marks of each setting the row whose state counts.
+void mark_counting(Rows& rows) {
+  for (std::size_t first = 0, last = 0; first < rows.rows.size(); first = last) {
+    std::vector<std::string> states;
+    for (; last < rows.rows.size() && rows.rows[last].cell == rows.rows[first].cell; ++last)
+      states.push_back(rows.rows[last].state);
+    if (const auto at = results::judged_state(states)) rows.rows[first + *at].counts = true;
+  }
+}
+
+void mark_alone(Rows& rows) {
+  std::set<std::int64_t> watched_by_several;
+  for (const Row& row : rows.rows)
+    if (row.state == "first") watched_by_several.insert(row.cell);
+  if (watched_by_several.empty()) return;
+  for (Row& row : rows.rows) row.is_alone = !watched_by_several.contains(row.cell);
+}
+
+}  // namespace
+
+Measure measure_named(std::string_view column) {
+  const auto* const found = std::find(kMeasureColumns.begin(), kMeasureColumns.end(), column);
+  FLATLINE_CHECK(found != kMeasureColumns.end(), "the column is that of a measure");
+  return static_cast<Measure>(found - kMeasureColumns.begin());
+}
+
+qos::Estimate Row::measured(Measure m) const {
+  const auto known = [](double value) {
+    return std::isnan(value) ? std::nullopt : std::optional(value);
+  };
+  return {known(of(m).mean), known(of(m).lo), known(of(m).hi)};
+}
+
+std::vector<double> Row::cause_shares() const {
+  std::vector<double> out = is_estimated() ? shares : causes;
+  double all = 0;
+  for (double& part : out) {
+    if (!(part > 0)) part = 0;
+    all += part;
+  }
+  for (double& part : out) part = all > 0 ? part / all : 0;
+  return out;
+}
+
+Result<std::monostate> RowsReader::add(const results::Table& lot) {
+  Problems problems = check_header(lot.columns);
+  if (!problems.empty()) return problems;
+  const auto first_measure =
+      static_cast<std::size_t>(index_of(lot.columns, std::string(kMeasureColumns[0])));
+  columns_.assign(lot.columns.begin() + kLeading.size(),
+                  lot.columns.begin() + static_cast<std::ptrdiff_t>(first_measure));
+  std::array<MeasurePlace, kMeasureColumns.size()> places;
+  for (std::size_t m = 0; m < places.size(); ++m) {
+    const std::string name(kMeasureColumns[m]);
+    places[m] = {index_of(lot.columns, name), index_of(lot.columns, name + "_lo"),
+                 index_of(lot.columns, name + "_hi")};
+  }
+  FurtherPlaces more{index_of(lot.columns, "targets"),
+                     index_of(lot.columns, "evidence"),
+                     index_of(lot.columns, "estimated"),
+                     index_of(lot.columns, "tripped_by"),
+                     {},
+                     {}};
+  rows_.causes.clear();
+  for (std::size_t i = first_measure; i < lot.columns.size(); ++i) {
+    if (!lot.columns[i].starts_with(kCausePrefix)) continue;
+    more.causes.push_back(static_cast<int>(i));
+    rows_.causes.push_back(lot.columns[i].substr(kCausePrefix.size()));
+    if (more.estimated >= 0)
+      more.shares.push_back(index_of(lot.columns, "share_by_" + rows_.causes.back()));
+  }
+  if (rows_.rows.empty()) rows_.rows.reserve(lot.rows.size());
+  for (std::size_t i = 0; i < lot.rows.size(); ++i) {
+    Result<Row> row = read_row(lot, i, static_cast<int>(++lines_), first_measure, places, more);
+    if (!row) {
+      problems.insert(problems.end(), row.problems().begin(), row.problems().end());
+      if (problems.size() > 20) return problems;
+      continue;
+    }
+    add_once(rows_.labels, row.value().label);
+    add_once(rows_.states, row.value().state);
+    rows_.rows.push_back(std::move(row).value());
+  }
+  if (!problems.empty()) return problems;
+  return std::monostate{};
+}
+
+Rows RowsReader::take() {
+  const std::set<std::string> labels(rows_.labels.begin(), rows_.labels.end());
+  for (const std::string& column : columns_)
+    rows_.parameters.push_back(parameter_of(column, labels, conditions_));
+  name_pointers(rows_.parameters);
+  mark_varying(rows_);
+  unmark_counter(rows_);
+  mark_counting(rows_);
+  mark_alone(rows_);
+  for (const Row& row : rows_.rows) add_once(rows_.names, name_of(rows_, row));
+  return std::move(rows_);
+}
+
+Result<Rows> read_rows(const results::Table& table, const std::vector<std::string>& conditions) {
+  RowsReader reader(conditions);
+  if (const auto read = reader.add(table); !read) return read.problems();
+  return reader.take();
+}
+
+std::string name_of(const Rows& rows, const Row& row) {
+  const std::string way = way_of(rows, row);
+  return way.empty() || way == row.label ? row.label : way + ", " + row.label;
+}
+
+std::string rate_text(const Row& row, const Estimate& rate) {
+  return (row.is_estimated() ? readable_number(rate) : readable_rate(rate, row.mistakes())) +
+         (row.assumed ? " assumed" : "");
+}
+
+std::string parameter_value(const Parameter& parameter, const std::string& text) {
+  if (!parameter.is_time) return text;
+  const Result<double> seconds = parse_number(text);
+  return seconds ? exact_time(seconds.value()) : text;
+}
+
+std::string short_parameter_value(const Parameter& parameter, const std::string& text) {
+  const Result<double> value = parse_number(text);
+  if (!value) return text;
+  if (parameter.is_time) return exact_time(value.value(), 4);
+  // A whole number is a count: 12345 is not 1.235e+04.
+  return text.find_first_not_of("0123456789") == std::string::npos
+             ? text
+             : format_number(value.value(), 4);
+}
+
+std::string setting_text(const Rows& rows, const Row& row) {
+  return join_parameters(rows, row, short_parameter_value,
+                         [](const Parameter& p) { return p.varies; });
+}
+
+std::string knob_text(const Rows& rows, const Row& row) {
+  return join_parameters(rows, row, short_parameter_value,
+                         [](const Parameter& p) { return p.varies && !p.is_condition; });
+}
+
+std::string full_setting_text(const Rows& rows, const Row& row) {
+  return join_parameters(rows, row, parameter_value, [](const Parameter&) { return true; });
+}
+
+std::string condition_text(const Rows& rows, const Row& row) {
+  return join_parameters(rows, row, short_parameter_value,
+                         [](const Parameter& p) { return p.varies && p.is_condition; });
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,58 @@
+#include "report/text/conclusion_json.hpp"
+
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "report/choice/grid_gap.hpp"
+
+namespace flatline::report {
+namespace {
+
+using OrderedJson = nlohmann::ordered_json;
+
+OrderedJson margin_json(const Margin& margin) {
+  constexpr std::array kAspects{"rate", "length", "level"};
+  constexpr std::array kEnds{"found", "beyond", "unknown"};
+  const bool is_known = margin.end != Margin::End::unknown || margin.factor > 1;
+  return {{"trouble", margin.trouble},
+          {"aspect", kAspects[static_cast<std::size_t>(margin.aspect)]},
+          {"factor", is_known ? OrderedJson(margin.factor) : OrderedJson()},
+          {"end", kEnds[static_cast<std::size_t>(margin.end)]}};
+}
+
+OrderedJson gap_json(const Conclusion& c) {
+  const std::optional<GridGap> gap = gap_beside_choice(c);
+  if (!gap) return nullptr;
+  const OrderedJson chosen = gap->chosen.number;
+  const OrderedJson other = gap->neighbour ? OrderedJson(gap->neighbour->number) : OrderedJson();
+  return {{"column", c.grid.table.parameters[gap->parameter].column},
+          {"from", gap->is_below ? other : chosen},
+          {"to", gap->is_below ? chosen : other}};
+}
+
+OrderedJson choice_json(const Conclusion& c) {
+  if (!c.choice.best) return nullptr;
+  const GridPoint& best = *c.choice.best;
+  return {{"cell", best.cell},
+          {"setting", setting_name(c.grid, best)},
+          {"targets",
+           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.apart.standing))}};
+}
+
+}  // namespace
+
+std::string conclusion_json(const Conclusion& c) {
+  OrderedJson margins = OrderedJson::array();
+  for (const Margin& margin : c.doubts.margins) margins.push_back(margin_json(margin));
+  const OrderedJson all{{"choice", choice_json(c)},
+                        {"example_troubles", c.doubts.examples},
+                        {"margins", margins},
+                        {"untried", gap_json(c)}};
+  // The file is served beside the page, so no name in it may read as markup.
+  std::string out;
+  for (const char letter : all.dump(2, ' ', false, OrderedJson::error_handler_t::replace))
+    out += letter == '<' ? "\\u003c" : std::string(1, letter);
+  return out + "\n";
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,19 @@
+#pragma once
+// The cautions that go with a conclusion, and the facts of its run.
+
+#include "report/text/conclusion_words.hpp"
+
+namespace flatline::report {
+
+/// Notes on the faults that the rates leave out, and on other limits of the figures.
+std::vector<Remark> cautions_of(const Conclusion& conclusion);
+
+/// A note that the rate per node is an average. Empty unless the watched nodes differ.
+std::string average_note(const Conclusion& conclusion);
+
+std::vector<std::string> facts_of(const Conclusion& conclusion);
+
+/// Makes the first letter a capital.
+std::string capitalised(std::string text);
+
+}  // namespace flatline::report

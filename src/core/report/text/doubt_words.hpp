@@ -1,0 +1,16 @@
+#pragma once
+// What a conclusion does not know, in words: its troubles are guesses, and its grid has gaps.
+
+#include <string>
+#include <vector>
+
+#include "report/text/conclusion_words.hpp"
+
+namespace flatline::report {
+
+std::vector<Remark> doubts_said(const Conclusion& conclusion);
+
+/// "1.2 times as long", "twice as frequent"
+std::string times_as(const Margin& margin);
+
+}  // namespace flatline::report

@@ -1,0 +1,84 @@
+#include "report/text/fleet_words.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/report/rates.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/text/conclusion_notes.hpp"
+
+namespace flatline::report {
+namespace {
+
+constexpr int kFleetDigits = 2;
+
+// Events a day. `round` cuts them to two digits.
+template <typename Round>
+std::string daily_count(double per_second, Round round) {
+  const double count = per_second / kOnceADay;
+  if (!(count > 0)) return "0";
+  const double step = std::pow(10, std::floor(std::log10(count)) + 1 - kFleetDigits);
+  return plain_number(round(count / step) * step);
+}
+
+// "520 kB"
+std::string bytes_said(double bytes) {
+  constexpr double kKilo = 1000;
+  double count = in_digits(bytes, kFleetDigits);
+  for (const char* unit : {" bytes", " kB", " MB"}) {
+    if (count < kKilo) return plain_number(count) + unit;
+    count /= kKilo;
+  }
+  return plain_number(count) + " GB";
+}
+
+}  // namespace
+
+bool is_fleet(const Conclusion& c) {
+  constexpr double kLargestCluster = 100;
+  // An axis may add nodes to those of the scenario.
+  const std::optional<GridPoint>& best = c.choice.best;
+  return !c.input.source.replayed &&
+         (c.input.source.nodes > kLargestCluster || !sample_said(c).empty() ||
+          (best && !best->is_of_pair && best->watched > kLargestCluster));
+}
+
+std::string fleet_rate_said(const GridPoint& point) {
+  const Estimate& rate = point.cluster_rate;
+  const std::string most = daily_count(rate.hi, [](double steps) { return std::ceil(steps); });
+  const auto so_many = [](const std::string& count) {
+    return count + (count == "1" ? " false alarm a day" : " false alarms a day");
+  };
+  if (!rate.has_mean()) return "the whole fleet has fewer than " + so_many(most);
+  const std::string least = daily_count(rate.lo, [](double steps) { return std::floor(steps); });
+  return "the whole fleet has about " +
+         so_many(daily_count(rate.mean, [](double steps) { return std::round(steps); })) +
+         (!std::isfinite(rate.hi) ? " (too few to give an interval)"
+          : least == "0"          ? " (at most " + most + ")"
+                                  : " (" + least + " to " + most + ")");
+}
+
+std::string fleet_figures(const Conclusion& c, const GridPoint& point) {
+  std::string out;
+  const Estimate& rate = point.cluster_rate;
+  // With a target for the cluster, the answer has given this rate already.
+  if (!c.grid.is_of_cluster && (rate.has_mean() || (rate.hi > 0 && std::isfinite(rate.hi))))
+    out = " " + capitalised(fleet_rate_said(point)) + ".";
+  if (point.messages > 0)
+    out += " Its traffic is " + messages_cell(point) + " messages" +
+           (point.bytes > 0 ? " and " + bytes_said(point.bytes) : "") + " a second.";
+  return out;
+}
+
+std::string sample_said(const Conclusion& c) {
+  const std::string& most = situation_of(c.grid).sample_nodes;
+  const GridInput& input = c.input;
+  if (input.watched_nodes == 0 && !most.empty())
+    return "Of each group of alike nodes, at most " + most + " were simulated.";
+  if (input.simulated_nodes == input.watched_nodes) return "";
+  return readable_count(static_cast<double>(input.simulated_nodes)) + " of " +
+         plural(input.watched_nodes, "node") + (input.simulated_nodes == 1 ? " was" : " were") +
+         " simulated.";
+}
+
+}  // namespace flatline::report

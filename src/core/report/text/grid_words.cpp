@@ -1,0 +1,110 @@
+#include "report/text/grid_words.hpp"
+
+#include <algorithm>
+
+#include "flatline/report/rates.hpp"
+#include "report/choice/choosing.hpp"
+
+namespace flatline::report {
+namespace {
+
+struct TimePart {
+  std::string_view crashes, column;
+};
+
+TimePart time_part(Measure measure) {
+  switch (measure) {
+    case Measure::detection_mean:
+      return {"a crash on average", "mean"};
+    case Measure::detection_p50:
+      return {"half of crashes", "50 %"};
+    case Measure::detection_p90:
+      return {"90 % of crashes", "90 %"};
+    case Measure::detection_p999:
+      return {"99.9 % of crashes", "99.9 %"};
+    case Measure::detection_max:
+      return {"all simulated crashes", "all"};
+    default:
+      return {"99 % of crashes", "99 %"};
+  }
+}
+
+std::string crashes_within(Measure measure) {
+  return std::string(time_part(measure).crashes) + " within";
+}
+
+}  // namespace
+
+std::string limit_words(const Limit& limit) {
+  const std::string state = limit.state.empty() ? "" : " (state " + limit.state + ")";
+  if (!limit.is_rate()) return crashes_within(limit.measure) + " " + exact_time(limit.most) + state;
+  if (!limit.said.empty()) return "a false alarm at most " + limit.said + state;
+  const bool of_cluster = limit.measure == Measure::alarms_of_cluster;
+  return "a false alarm at most " +
+         limit_said(limit.most * (of_cluster ? kOnceAWeek : kOnceAMonth)) +
+         (of_cluster ? " in the cluster" : "") + state;
+}
+
+std::string time_words(const Grid& grid) {
+  return crashes_within(grid.time_measure);
+}
+
+std::string rate_unit(const Grid& grid) {
+  if (grid.is_of_cluster) return "the cluster";
+  const auto is_of_pair = [](const GridPoint& point) { return point.is_of_pair; };
+  return std::any_of(grid.points.begin(), grid.points.end(), is_of_pair) ? "one pair" : "one node";
+}
+
+std::string time_cell(const GridPoint& point) {
+  return point.time.has_mean() ? time_rounded_up(point.time.mean) : "unknown";
+}
+
+std::size_t only_counted(const Grid& grid) {
+  return static_cast<std::size_t>(
+      std::count_if(grid.points.begin(), grid.points.end(),
+                    [](const GridPoint& point) { return point.counted_because != 0; }));
+}
+
+bool has_two_states(const Grid& grid) {
+  return std::any_of(grid.points.begin(), grid.points.end(),
+                     [](const GridPoint& point) { return point.has_two_states; });
+}
+
+std::string missing_axis(const Parameter& parameter, const std::string& value) {
+  if (parameter.name != "setting" || parameter.varies || value != "0") return "";
+  return "The program " + parameter.label +
+         " ran only with the setting 0. Sweep others with --axis " + parameter.label +
+         ".setting=A,B.";
+}
+
+std::string rate_cell(const GridPoint& point) {
+  if (point.always_suspects) return "all the time";
+  if (!point.rate.has_mean() && point.rate.has_hi() && !point.is_estimated) return "none seen";
+  return count_said(point.rate);
+}
+
+std::string messages_cell(const GridPoint& point) {
+  constexpr int kDigits = 2;
+  return plain_number(in_digits(point.messages, kDigits));
+}
+
+std::string_view crashes_words(const Grid& grid) {
+  return time_part(grid.time_measure).crashes;
+}
+
+std::string_view standing_word(Standing standing) {
+  return standing == Standing::beyond_evidence ? "unproven" : name_of(standing);
+}
+
+std::string time_cell(const Conclusion& conclusion, const GridPoint& point) {
+  const double within = time_limit(conclusion.grid, conclusion.asked);
+  const bool is_just_within =
+      point.time.mean <= within && time_rounded_up(within) == time_cell(point);
+  return is_just_within ? exact_time(within) : time_cell(point);
+}
+
+std::string_view time_heading(const Grid& grid) {
+  return time_part(grid.time_measure).column;
+}
+
+}  // namespace flatline::report

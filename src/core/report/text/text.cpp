@@ -1,0 +1,304 @@
+#include "flatline/report/text.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/time_units.hpp"
+#include "flatline/report/rows.hpp"
+#include "report/input/situation.hpp"
+#include "report/text/columns.hpp"
+#include "report/text/grid_words.hpp"
+
+namespace flatline::report {
+namespace {
+
+// The texts of so many rows take 5 MB. They wait in memory until the widths of the columns are
+// known. A longer table is read once more.
+constexpr std::size_t kMostRowsKept = 12'000;
+
+// What holds for a table as a whole, whichever lot its rows come in.
+struct Shape {
+  std::vector<Parameter> parameters;
+  bool is_judged = false;     // by targets
+  bool has_cluster = false;   // more than one node is watched
+  bool has_assumed = false;   // rates that no record knows
+  bool has_together = false;  // states that several monitors of a node have together
+  bool has_trips = false;     // by faults that the estimated rates leave out
+  std::string estimated;      // "down to 1/year"
+  std::size_t counted = 0;    // rows for which the estimate cannot vouch
+  std::set<std::string> states;
+  std::map<std::string, Row> distrusting;  // by label, a row with a P_A surely below 0.5
+  Situation situation;
+};
+
+// In the order in which it happens.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kMeanings{
+    {{"suspected", "one monitor suspects the node"},
+     {"dead", "one monitor declares it dead"},
+     {"first", "at least one monitor takes the node for dead"},
+     {"majority", "more than half of its monitors do"},
+     {"all", "all of its monitors that are up do"},
+     {"replaced", "another node has taken its place"},
+     {"acted", "the system has reacted to the dead node"}}};
+
+std::string states_text(const std::set<std::string>& states) {
+  std::string out;
+  for (const auto& [state, meaning] : kMeanings) {
+    if (states.contains(std::string(state)))
+      out += (out.empty() ? "" : "; ") + std::string(state) + ": " + std::string(meaning);
+  }
+  return out + ".\n";
+}
+
+// Such rows look perfect: they notice a crash at once, and hardly ever raise a new alarm.
+std::string distrust_text(const Shape& shape) {
+  if (shape.distrusting.empty()) return "";
+  std::string out =
+      "P_A below 0.5: healthy nodes are mostly suspected, so times and rates mislead.\n";
+  for (const auto& [label, row] : shape.distrusting) {
+    for (std::size_t p = 0; p < shape.parameters.size(); ++p) {
+      const std::string hint = missing_axis(shape.parameters[p], row.parameters[p]);
+      if (!hint.empty()) out.append(printable(hint)).append("\n");
+    }
+  }
+  return out;
+}
+
+std::string standing_in_words(const Row& row) {
+  if (row.targets.empty()) return "-";
+  return row.targets == "beyond_evidence" ? "beyond the evidence" : row.targets;
+}
+
+std::string weekly_text(const Row& row) {
+  const Estimate& weekly = row.of(Measure::alarms_of_cluster);
+  return weekly.mean > 0 ? plain_number(weekly.mean) : readable_number(weekly);
+}
+
+std::vector<Column> columns_of(const Rows& rows, const Shape& shape) {
+  std::vector<Column> columns;
+  const auto add = [&](const std::string& heading, bool right, const auto& text) {
+    columns.push_back({heading, right, {}});
+    columns.back().values.reserve(rows.rows.size());
+    for (const Row& row : rows.rows) columns.back().values.push_back(text(row));
+  };
+  const auto add_time = [&](const char* heading, Measure measure) {
+    add(heading, true, [=](const Row& row) { return readable_time(row.of(measure).mean); });
+  };
+  if (shape.is_judged) add("targets", false, standing_in_words);
+  add("detector", false, [&](const Row& row) { return printable(name_of(rows, row)); });
+  if (std::any_of(rows.parameters.begin(), rows.parameters.end(),
+                  [](const Parameter& p) { return p.varies; })) {
+    add("setting", false, [&](const Row& row) { return printable(setting_text(rows, row)); });
+  }
+  add("state", false, [](const Row& row) { return printable(row.state); });
+  add("crash noticed\nafter [95 %]", true,
+      [](const Row& row) { return readable_time(row.of(Measure::detection_mean)); });
+  add_time("99 %\nwithin", Measure::detection_p99);
+  add(shape.situation.worded("false alarms per\nnode per month"), true,
+      [](const Row& row) { return rate_text(row, row.monthly()); });
+  if (shape.has_cluster) add("per week,\ncluster", true, weekly_text);
+  if (!shape.situation.disconnects) add_time("one\nlasts", Measure::mistake_duration);
+  add("seen", true, [](const Row& row) { return readable_count(row.mistakes()); });
+  if (!shape.situation.disconnects) {
+    add("P_A", true,
+        [](const Row& row) { return readable_share(row.of(Measure::query_accuracy).mean); });
+  }
+  add("messages\nper s", true,
+      [](const Row& row) { return plain_number(row.of(Measure::messages).mean); });
+  if (shape.has_trips)
+    add("also tripped by", false, [](const Row& row) { return printable(row.tripped_by); });
+  return columns;
+}
+
+// Keeps as many rows of a table as tell its labels and which of its parameters vary.
+class Sample {
+ public:
+  Result<std::monostate> add(const results::Table& lot) {
+    const Result<Rows> rows = read_rows(lot);
+    if (!rows) {
+      Problems problems = rows.problems();
+      for (Problem& problem : problems) problem.line += problem.line > 0 ? seen_ : 0;
+      return problems;
+    }
+    kept_.columns = lot.columns;
+    values_.resize(rows.value().parameters.size());
+    for (std::size_t r = 0; r < rows.value().rows.size(); ++r) {
+      if (is_news(rows.value().rows[r])) kept_.rows.push_back(lot.rows[r]);
+      look_at(rows.value().rows[r]);
+    }
+    seen_ += static_cast<int>(lot.rows.size());
+    return std::monostate{};
+  }
+
+  [[nodiscard]] Shape shape() const {
+    Shape out = shape_;
+    out.parameters = read_rows(kept_).value().parameters;
+    out.has_cluster = most_watched_[shape_.has_together ? 1 : 0] > 1.5;
+    return out;
+  }
+
+ private:
+  void look_at(const Row& row) {
+    const bool is_together = row.state != "suspected" && row.state != "dead";
+    shape_.has_together = shape_.has_together || is_together;
+    shape_.states.insert(row.state);
+    shape_.has_assumed = shape_.has_assumed || row.assumed;
+    if (row.of(Measure::query_accuracy).hi < 0.5) shape_.distrusting.try_emplace(row.label, row);
+    shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();
+    if (row.is_estimated()) shape_.estimated = row.estimated;
+    shape_.counted += row.counted_because.empty() ? 0U : 1U;
+    shape_.is_judged = shape_.is_judged || !row.targets.empty();
+    // How many nodes, or pairs, are up and watched at once.
+    const double watched = row.of(Measure::alarms_of_cluster).hi /
+                           row.of(Measure::mistake_rate).hi / units::kHoursPerWeek;
+    double& most = most_watched_[is_together ? 1 : 0];
+    if (watched > most) most = watched;
+  }
+
+  bool is_news(const Row& row) {
+    bool news = labels_.insert(row.label).second;
+    for (std::size_t i = 0; i < values_.size(); ++i) {
+      const std::string& value = row.parameters[i];
+      if (value.empty() || values_[i].size() == 2) continue;  // two values: it varies
+      news = values_[i].insert(value).second || news;
+    }
+    return news;
+  }
+
+  results::Table kept_;
+  std::set<std::string> labels_;
+  std::vector<std::set<std::string>> values_;
+  int seen_ = 0;
+  Shape shape_;
+  std::array<double, 2> most_watched_{};  // pairs, nodes
+};
+
+// The columns of some rows of a table of this shape.
+Result<std::vector<Column>> columns_of(const results::Table& lot, const Shape& shape) {
+  Result<Rows> rows = read_rows(lot);
+  if (!rows) return rows.problems();
+  rows.value().parameters = shape.parameters;
+  std::vector<Column> columns = columns_of(rows.value(), shape);
+  if (const auto survives = lot.index_of("survives_s")) {
+    columns.push_back({"survives\npauses of", true, {}});
+    for (const auto& row : lot.rows)
+      columns.back().values.push_back(
+          readable_time(results::cell_number(row[*survives]).value_or(kAbsent)));
+  }
+  return columns;
+}
+
+Result<Shape> shape_of(const TableLots& lots) {
+  Sample sample;
+  const auto done = lots([&](const results::Table& lot) { return sample.add(lot); });
+  if (!done) return done.problems();
+  return sample.shape();
+}
+
+}  // namespace
+
+std::string plural(std::uint64_t count, const std::string& thing) {
+  return readable_count(static_cast<double>(count)) + " " + thing + (count == 1 ? "" : "s");
+}
+
+bool has_pairs_and_nodes(const results::Table& lot) {
+  const auto state = lot.index_of("state");
+  return state && std::any_of(lot.rows.begin(), lot.rows.end(), [&](const auto& row) {
+           return results::cell_text(row[*state]) == "first";
+         });
+}
+
+std::string state_in_words(std::string_view state) {
+  for (const auto& [name, meaning] : kMeanings) {
+    if (name == state) return std::string(meaning);
+  }
+  return "";
+}
+
+Result<std::monostate> print_text_table(const TableLots& lots,
+                                        const std::function<void(std::string_view)>& print,
+                                        TableStyle style) {
+  const Result<Situation> done = print_rows_of("", lots, print, style);
+  if (!done) return done.problems();
+  return std::monostate{};
+}
+
+Result<Situation> print_rows_of(const std::string& scenario, const TableLots& lots,
+                                const std::function<void(std::string_view)>& print,
+                                TableStyle style) {
+  Result<Shape> shape = shape_of(lots);
+  if (!shape) return shape.problems();
+  shape.value().situation = situation_in(scenario, shape.value().parameters);
+  const auto for_each_lot = [&](const auto& use) {
+    return lots([&](const results::Table& lot) -> Result<std::monostate> {
+      auto columns = columns_of(lot, shape.value());
+      if (!columns) return columns.problems();
+      use(std::move(columns).value());
+      return std::monostate{};
+    });
+  };
+  Layout layout(style);
+  std::vector<std::vector<Column>> kept;
+  std::size_t rows = 0;
+  auto done = for_each_lot([&](std::vector<Column> columns) {
+    layout.fit(columns);
+    rows += columns.front().values.size();
+    kept.push_back(std::move(columns));
+    if (rows > kMostRowsKept) kept.clear();
+  });
+  if (!done) return done.problems();
+  bool headed = false;
+  const auto print_lot = [&](const std::vector<Column>& columns) {
+    if (!headed) print(layout.heading(columns));
+    headed = true;
+    for (std::size_t r = 0; r < columns.front().values.size(); ++r) print(layout.row(columns, r));
+  };
+  for (const std::vector<Column>& columns : kept) print_lot(columns);
+  if (rows > kMostRowsKept) done = for_each_lot(print_lot);
+  // A table of disconnects has no column P_A.
+  const std::string distrust =
+      shape.value().situation.disconnects ? "" : distrust_text(shape.value());
+  if (done && style == TableStyle::markdown &&
+      (shape.value().has_together || shape.value().has_assumed ||
+       !shape.value().estimated.empty() || !distrust.empty()))
+    print("\n");
+  if (done && !distrust.empty()) print(distrust);
+  if (done && shape.value().has_together) print(states_text(shape.value().states));
+  if (done && shape.value().has_assumed) {
+    print("assumed: the record behind this scenario is too short to know so rare a rate.\n");
+  }
+  if (done && !shape.value().estimated.empty())
+    print("Rates are estimated " + printable(shape.value().estimated) +
+          (shape.value().counted > 0
+               ? ", but only counted in " + plural(shape.value().counted, "row")
+               : "") +
+          "; \"seen\" counts the ordinary run.\n");
+  if (!done) return done.problems();
+  return shape.value().situation;
+}
+
+Result<std::string> name_of_row(const TableLots& lots, const results::Table& row) {
+  const Result<Shape> shape = shape_of(lots);
+  if (!shape) return shape.problems();
+  Result<Rows> rows = read_rows(row);
+  if (!rows) return rows.problems();
+  rows.value().parameters = shape.value().parameters;
+  const Row& named = rows.value().rows.front();
+  const std::string setting = setting_text(rows.value(), named);
+  return printable(name_of(rows.value(), named) + (setting.empty() ? "" : " with " + setting));
+}
+
+Result<std::string> text_table(const results::Table& table, TableStyle style) {
+  std::string text;
+  const auto done = print_text_table([&](const UseLot& use) { return use(table); },
+                                     [&](std::string_view piece) { text += piece; }, style);
+  if (!done) return done.problems();
+  return text;
+}
+
+}  // namespace flatline::report
