@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "flatline/base/time.hpp"
-#include "sim/dialogue.hpp"
+#include "sim/external/dialogue.hpp"
 
 namespace flatline::cli {
 

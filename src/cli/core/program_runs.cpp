@@ -9,7 +9,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/open_input.hpp"
 #include "flatline/results/begun.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
 #include "sweep/cells_in_memory.hpp"
 
 namespace flatline::cli {

@@ -13,7 +13,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/results/sha256.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
 
 namespace flatline::cli {
 

@@ -7,7 +7,7 @@
 #include "conclusion/tune_command.hpp"
 #include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
 
 namespace flatline::study {
 namespace {

@@ -7,7 +7,7 @@
 #include "flatline/rare/estimate.hpp"
 #include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
 
 namespace flatline::study {
 namespace {

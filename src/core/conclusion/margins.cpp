@@ -10,7 +10,7 @@
 #include "flatline/base/portable.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/report/rates.hpp"
-#include "sim/duration_statistics.hpp"
+#include "sim/uncertainty/duration_statistics.hpp"
 
 namespace flatline::study {
 namespace {

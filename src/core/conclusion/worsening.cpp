@@ -9,7 +9,7 @@
 #include "conclusion/conclusion_world.hpp"
 #include "flatline/random/exponential_times.hpp"
 #include "flatline/world/fault_list.hpp"
-#include "sim/duration_statistics.hpp"
+#include "sim/uncertainty/duration_statistics.hpp"
 
 namespace flatline::study {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <cmath>
 
-#include "sim/troubles.hpp"
+#include "sim/uncertainty/troubles.hpp"
 
 namespace flatline::sim {
 

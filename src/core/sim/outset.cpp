@@ -1,7 +1,7 @@
 #include "flatline/sim/outset.hpp"
 
-#include "sim/event_engine.hpp"
-#include "sim/ledger.hpp"
+#include "sim/event/event_engine.hpp"
+#include "sim/membership/ledger.hpp"
 
 namespace flatline::sim {
 

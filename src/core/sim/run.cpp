@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <memory>
 
-#include "sim/event_engine.hpp"
-#include "sim/programs.hpp"
-#include "sim/sample.hpp"
-#include "sim/silence_tally.hpp"
+#include "sim/accounting/silence_tally.hpp"
+#include "sim/event/event_engine.hpp"
+#include "sim/external/programs.hpp"
 #include "sim/stop_flag.hpp"
-#include "sim/stream_engine.hpp"
-#include "sim/stream_pings.hpp"
+#include "sim/stream/sample.hpp"
+#include "sim/stream/stream_engine.hpp"
+#include "sim/stream/stream_pings.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::sim {

@@ -5,8 +5,8 @@
 #include "detect/ping_counter.hpp"
 #include "flatline/base/draws.hpp"
 #include "flatline/world/steering.hpp"
-#include "sim/ledger.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
+#include "sim/membership/ledger.hpp"
 
 namespace flatline::sim {
 namespace {

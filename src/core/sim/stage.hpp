@@ -12,11 +12,11 @@
 #include "flatline/sim/run.hpp"
 #include "flatline/world/bottleneck.hpp"
 #include "flatline/world/timeline.hpp"
-#include "sim/calm.hpp"
-#include "sim/pair_account.hpp"
-#include "sim/panel.hpp"
-#include "sim/run_buffer.hpp"
-#include "sim/sample.hpp"
+#include "sim/accounting/pair_account.hpp"
+#include "sim/stream/calm.hpp"
+#include "sim/stream/run_buffer.hpp"
+#include "sim/stream/sample.hpp"
+#include "sim/verdicts/panel.hpp"
 #include "world/wire.hpp"
 
 namespace flatline::sim {

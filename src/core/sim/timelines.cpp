@@ -4,7 +4,7 @@
 
 #include "flatline/base/check.hpp"
 #include "flatline/sim/run.hpp"
-#include "sim/event_engine.hpp"
+#include "sim/event/event_engine.hpp"
 #include "sim/timeline_recorder.hpp"
 
 namespace flatline::sim {

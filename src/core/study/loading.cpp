@@ -10,7 +10,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::study {

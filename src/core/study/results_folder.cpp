@@ -10,7 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/version.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
 #include "study/differences.hpp"
 #include "study/older_folder.hpp"

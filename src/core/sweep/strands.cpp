@@ -6,7 +6,7 @@
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/qos/tally_bytes.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
 
 namespace flatline::sweep {
 namespace {

@@ -9,7 +9,7 @@
 #include "flatline/qos/scaled.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "scenario/node_sample.hpp"
-#include "sim/ping_phases.hpp"
+#include "sim/uncertainty/ping_phases.hpp"
 #include "sweep/strata.hpp"
 
 namespace flatline::sweep {

@@ -4,7 +4,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/study/failure.hpp"
 #include "recordings/given_detector.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
 
 namespace flatline::study {
 namespace {

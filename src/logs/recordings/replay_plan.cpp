@@ -11,7 +11,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "recordings/given_detector.hpp"
-#include "sim/programs.hpp"
+#include "sim/external/programs.hpp"
 
 namespace flatline::study {
 namespace {

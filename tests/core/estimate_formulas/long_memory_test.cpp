@@ -10,7 +10,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/scenario/document.hpp"
-#include "sim/duration_statistics.hpp"
+#include "sim/uncertainty/duration_statistics.hpp"
 #include "support/catch.hpp"
 #include "support/worlds.hpp"
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "flatline/scenario/scenario.hpp"
-#include "sim/event_engine.hpp"
-#include "sim/stream_engine.hpp"
+#include "sim/event/event_engine.hpp"
+#include "sim/stream/stream_engine.hpp"
 #include "support/catch.hpp"
 #include "support/random_worlds.hpp"
 #include "support/seeds.hpp"

@@ -1,4 +1,4 @@
-#include "sim/tape.hpp"
+#include "sim/external/tape.hpp"
 
 #include <cstdint>
 #include <vector>

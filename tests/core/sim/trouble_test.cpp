@@ -1,7 +1,7 @@
 // Guards, clocks, gray failures and what a mistake is blamed on, worked out by hand; beats leave at
 // 0, 10, 20 ... ms and take 1 ms.
 
-#include "sim/guard.hpp"
+#include "sim/verdicts/guard.hpp"
 #include "support/catch.hpp"
 #include "support/tiny_pair.hpp"
 

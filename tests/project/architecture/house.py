@@ -74,12 +74,13 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusi
           "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp", "rare/vouched.hpp",
           "recordings/alarm_setting.hpp", "recordings/left_out.hpp", "report/choice/grid_gap.hpp",
           "report/input/situation.hpp", "results/counted_mark.hpp", "results/outside_kind.hpp",
-          "scenario/node_sample.hpp", "scenario/target_period.hpp", "scenario/time_range.hpp", "sim/dialogue.hpp",
-          "sim/duration_statistics.hpp", "sim/ping_phases.hpp", "sim/programs.hpp", "study/add_ons.hpp",
-          "study/loading.hpp", "study/older_folder.hpp", "study/program_records.hpp", "sweep/cells_in_memory.hpp",
-          "sweep/estimated.hpp", "sweep/estimated_plan.hpp", "sweep/world_measurer.hpp",
-          "systems/beyond_simulation.hpp", "tune/advice_json.hpp", "tune/set_values.hpp", "tune/spare_sentences.hpp",
-          "world/connection.hpp", "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp"}
+          "scenario/node_sample.hpp", "scenario/target_period.hpp", "scenario/time_range.hpp",
+          "sim/external/dialogue.hpp", "sim/uncertainty/duration_statistics.hpp", "sim/uncertainty/ping_phases.hpp",
+          "sim/external/programs.hpp", "study/add_ons.hpp", "study/loading.hpp", "study/older_folder.hpp",
+          "study/program_records.hpp", "sweep/cells_in_memory.hpp", "sweep/estimated.hpp", "sweep/estimated_plan.hpp",
+          "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/advice_json.hpp", "tune/set_values.hpp",
+          "tune/spare_sentences.hpp", "world/connection.hpp", "world/link_rules.hpp", "world/own_cuts.hpp",
+          "world/process.hpp", "world/wire.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

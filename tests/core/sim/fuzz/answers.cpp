@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "flatline/base/printable.hpp"
-#include "sim/dialogue.hpp"
+#include "sim/external/dialogue.hpp"
 #include "support/fuzz.hpp"
 
 namespace {

@@ -1,0 +1,455 @@
+#include "sim/membership/ledger.hpp"
+
+#include <algorithm>
+
+namespace flatline::sim {
+
+qos::Tally Ledger::make_tally(const protocol::TeamSettings& team, std::size_t batches,
+                              std::size_t nodes, std::size_t mistakes) {
+  qos::Tally tally(kLevels, batches, nodes, kStatesOfNode);
+  tally.first_mistakes = qos::FirstMistakes(tally.rows.size(), mistakes);
+  switch (team.whom()) {
+    case Watched::each_other:
+      tally.team = qos::Team::probes;
+      break;
+    case Watched::some:
+      tally.team = qos::Team::acts;
+      break;
+    case Watched::leader:
+      tally.team = qos::Team::elects;
+      break;
+    case Watched::holder:
+      tally.team = qos::Team::leases;
+      break;
+  }
+  return tally;
+}
+
+Ledger::Ledger(const protocol::TeamSettings& team, const world::Model& model,
+               const world::Truth& truth, Books& books, Listener* listener)
+    : whom_(team.whom()),
+      rows_(team.members.size()),
+      members_(team.members.size()),
+      number_of_(model.cluster.size(), kNobody),
+      faults_(model, truth),
+      books_(&books),
+      listener_(listener),
+      pace_(team.pace()) {
+  for (std::uint32_t i = 0; i < members_.size(); ++i) {
+    members_[i].id = team.members[i];
+    members_[i].watched = whom_ == Watched::each_other;
+    number_of_[team.members[i].value] = i;
+  }
+  if (whom_ == Watched::some) {
+    for (const NodeId node : team.watched) {
+      member(node).watched = true;
+      member(node).watches = false;
+    }
+  }
+  for (const Member& each : members_) count_up(each, true);
+  const auto loses = [](const world::LinkRule& rule) {
+    return rule.loss && (rule.loss->bursts || rule.loss->probability > 0);
+  };
+  loses_ = loses(model.default_link) || std::any_of(model.links.begin(), model.links.end(), loses);
+}
+
+void Ledger::take(NodeId node, const protocol::Fact& fact, SimInstant now) {
+  Member& by = member(node);
+  const std::uint32_t about = number_of_[fact.about.value];
+  switch (fact.kind) {
+    case protocol::Fact::Kind::believes:
+      return hold(by, about, fact.belief, now);
+    case protocol::Fact::Kind::probe_failed:
+      if (members_[about].up && books_->measured(now))
+        ++books_->tally().of_nodes[books_->batch_of(now)].failed_probes;
+      return;
+    case protocol::Fact::Kind::leads:
+      return lead(by, fact, now);
+    case protocol::Fact::Kind::follows:
+      some_follow_ = true;
+      by.follows = about;
+      return find_replaced(now, by.id);
+    case protocol::Fact::Kind::acted:
+      return act(by, members_[about], fact.holds, now);
+    case protocol::Fact::Kind::copies:
+      if (listener_ != nullptr) listener_->node(fact.holds ? "copy" : "copied", fact.about, now);
+      return;
+    case protocol::Fact::Kind::beats:
+      return;
+  }
+}
+
+void Ledger::hold(Member& by, std::uint32_t about, protocol::Belief belief, SimInstant now) {
+  if (!by.holds.empty() && hold_worse(by, about, belief, now)) return;
+  write_begun();
+  Opinion* opinion = by.opinions.find(about);
+  if (opinion == nullptr) {
+    if (belief == protocol::Belief::alive) return;
+    opinion = &by.opinions.add({about, {}}, rows_);
+  }
+  for (std::size_t level = 0; level < kLevels; ++level)
+    believe(by, about, level, opinion->held[level], level < static_cast<std::size_t>(belief), now,
+            true);
+  if (belief == protocol::Belief::alive) by.opinions.erase(*opinion);
+  if (!by.holds.empty()) {
+    for (std::size_t level = 0; level < kLevels; ++level)
+      by.holds[about * kLevels + level] = level < static_cast<std::size_t>(belief);
+  } else if (by.opinions.size() > kMostBegun + members_.size() / 64) {
+    by.holds.resize(members_.size() * kLevels);
+    by.opinions.for_each([&](const Opinion& each) {
+      for (std::size_t level = 0; level < kLevels; ++level)
+        by.holds[each.about * kLevels + level] = each.held[level].holds;
+    });
+  }
+}
+
+// What only adds to an opinion need not wait until that has come from memory. False: it takes
+// something back, and nothing was done. A partition calls this millions of times, so all but the
+// rare steps are inlined.
+[[gnu::flatten]] bool Ledger::hold_worse(Member& by, std::uint32_t about, protocol::Belief belief,
+                                         SimInstant now) {
+  const auto levels = static_cast<std::uint32_t>(belief);
+  if (levels < kLevels && by.holds[about * kLevels + levels]) return false;
+  if (begun_.size() >= kMostBegun) write_begun();
+  by.opinions.expect(about);
+  for (std::uint32_t level = 0; level < levels; ++level) {
+    auto holds = by.holds[about * kLevels + level];
+    if (holds) continue;
+    holds = true;
+    begun_.push_back({&by, about, level, {}});
+    believe(by, about, level, begun_.back().held, true, now, true);
+  }
+  return true;
+}
+
+// Comes before any opinion is read.
+[[gnu::noinline]] void Ledger::write_begun() {
+  for (const Begun& begun : begun_) {
+    Opinions& opinions = begun.by->opinions;
+    Opinion* opinion = opinions.find(begun.about);
+    if (opinion == nullptr) opinion = &opinions.add({begun.about, {}}, rows_);
+    opinion->held[begun.level] = begun.held;
+  }
+  begun_.clear();
+}
+
+void Ledger::believe(Member& by, std::uint32_t about, std::size_t level, Held& held, bool holds,
+                     SimInstant now, bool changes_mind) {
+  if (held.holds == holds) return;
+  Member& other = members_[about];
+  turn(level, held, other, holds, now, changes_mind, by.id);
+  if (level == 0) holds ? ++other.suspects : --other.suspects;
+  if (listener_ != nullptr) listener_->verdict(other.id, by.id, level, holds, now);
+  if (level + 1 < kLevels || !is_witness(by, other)) return;
+  holds ? ++other.dead_to : --other.dead_to;
+  weigh(other, now, changes_mind, by.id);
+}
+
+// Something is held from now on, or no more. `changes_mind`: a member decided
+// it, which may be a mistake; else only the number of members that are up has changed.
+void Ledger::turn(std::size_t row, Held& held, Member& about, bool holds, SimInstant now,
+                  bool changes_mind, NodeId by) {
+  if (!holds) {
+    close_mistake(row, held, about, now, changes_mind);
+    held.holds = false;
+    return;
+  }
+  held = {true, false, {}, by, now};
+  if (!about.up || !about.watched || !changes_mind || !books_->measured(now)) return;
+  begin_mistake(row, held, about);
+}
+
+void Ledger::begin_mistake(std::size_t row, Held& held, Member& about) {
+  held.mistake = true;
+  held.cause = cause_of(member(held.by), about, held.since);
+  qos::RowTally& tally = books_->row(row);
+  ++tally.batches[books_->batch_of(held.since)].mistakes;
+  ++tally.causes[static_cast<std::size_t>(held.cause)];
+}
+
+// `trusts`: it is taken back; else it is cut off.
+void Ledger::end_mistake(std::size_t row, Held& held, const Member& about, SimInstant now,
+                         bool trusts) {
+  books_->tally().first_mistakes.add(
+      row, {books_->replication(), held.since, now, about.id, held.by, held.cause});
+  if (trusts) {
+    qos::RowBatch& batch = books_->row(row).batches[books_->batch_of(held.since)];
+    ++batch.ended;
+    batch.ended_ns += (now - held.since).ns;
+  }
+  held.mistake = false;
+}
+
+void Ledger::close_mistake(std::size_t row, Held& held, const Member& about, SimInstant now,
+                           bool trusts) {
+  if (!held.holds || !about.up || !about.watched) return;
+  qos::RowTally& tally = books_->row(row);
+  books_->split(
+      std::max({held.since, about.since, about.watched_since}), now,
+      [&](std::size_t batch, std::int64_t ns) { tally.batches[batch].suspected_ns += ns; });
+  if (held.mistake) end_mistake(row, held, about, now, trusts);
+}
+
+// Whether enough of those that are up hold the member dead.
+void Ledger::weigh(Member& about, SimInstant now, bool changes_mind, NodeId by) {
+  const std::uint32_t others = about.up ? watching_ - (about.watches ? 1 : 0) : about.witnesses;
+  const std::uint32_t needed[kStatesOfNodes] = {1, others / 2 + 1,
+                                                std::max<std::uint32_t>(1, others)};
+  for (std::size_t quorum = 0; quorum < kStatesOfNodes; ++quorum) {
+    const bool holds = about.dead_to >= needed[quorum];
+    if (holds == about.held[quorum].holds) continue;
+    turn(kLevels + quorum, about.held[quorum], about, holds, now, changes_mind, by);
+    // An election has no rows of pairs that would tell.
+    if (listener_ != nullptr && has_leaders())
+      listener_->verdict(about.id, by, kLevels + quorum, holds, now);
+  }
+}
+
+void Ledger::weigh_all(SimInstant now) {
+  for (Member& each : members_) {
+    if (each.dead_to > 0 || each.held[0].holds) weigh(each, now, false, each.id);
+  }
+}
+
+void Ledger::count_up(const Member& member, bool is_up) {
+  const auto change = [&](std::uint32_t& counter, bool counts) {
+    if (counts) is_up ? ++counter : --counter;
+  };
+  change(watching_, member.watches);
+  change(watched_, member.watched);
+  change(both_, member.watches && member.watched);
+}
+
+// Pairs of which both are up, and nodes that somebody watches.
+void Ledger::count_time(SimInstant now) {
+  const qos::Wide pairs = qos::Wide{watching_} * watched_ - both_;
+  const std::uint32_t nodes = watching_ > 1 ? watched_ : watching_ * (watched_ - both_);
+  books_->split(counted_until_, now, [&](std::size_t batch, std::int64_t ns) {
+    books_->tally().common[batch].both_up_ns += ns * pairs;
+    books_->tally().of_nodes[batch].both_up_ns += qos::Wide{ns} * nodes;
+  });
+  counted_until_ = now;
+}
+
+void Ledger::begin_batch(SimInstant now) {
+  if (batch_end_.ns > 0) {
+    qos::CommonBatch& batch = books_->tally().common[books_->batch_of(batch_end_ - nanoseconds(1))];
+    batch.heartbeats += sent_;
+    batch.delivered += delivered_;
+  }
+  sent_ = delivered_ = 0;
+  batch_end_ = {now.ns < 0 ? 0 : books_->batches().end_of(now.ns)};
+}
+
+// Whatever anybody holds of the member counts no more.
+void Ledger::close_mistakes(Member& about, SimInstant now, bool trusts) {
+  write_begun();
+  const std::uint32_t number = number_of_[about.id.value];
+  for (Member& each : members_) {
+    Opinion* const opinion = each.opinions.find(number);
+    if (opinion == nullptr) continue;
+    for (std::size_t level = 0; level < kLevels; ++level)
+      close_mistake(level, opinion->held[level], about, now, trusts);
+  }
+  for (std::size_t state = 0; state < kStatesOfNode; ++state)
+    close_mistake(kLevels + state, about.held[state], about, now, trusts);
+}
+
+void Ledger::crash(NodeId node, SimInstant now) {
+  count_time(now);
+  Member& dead = member(node);
+  const std::uint32_t number = number_of_[node.value];
+  close_mistakes(dead, now, false);
+  // It notices nothing any more.
+  for (const std::uint32_t other : down_) settle_pair(members_[other], dead, false);
+  // Who is left alone is watched by nobody: what was done about it counts no longer.
+  if (watching_ == 2 && dead.watches && !has_leaders()) {
+    for (Member& last : members_) {
+      if (&last == &dead || !last.up || !last.watches) continue;
+      turn(static_cast<std::size_t>(State::acted), held(last, State::acted), last, false, now,
+           false, dead.id);
+    }
+  }
+  // Fewer are needed from now on. That comes before its opinions are withdrawn, or `all` would end
+  // for a moment.
+  count_up(dead, false);
+  for (const std::uint32_t other : down_)
+    members_[other].witnesses -= is_witness(dead, members_[other]) ? 1u : 0u;
+  dead.opinions.for_each([&](Opinion& opinion) {
+    for (std::size_t level = 0; level < kLevels; ++level)
+      believe(dead, opinion.about, level, opinion.held[level], false, now, false);
+  });
+  dead.opinions.clear();
+  dead.holds.clear();
+  dead.up = false;
+  dead.since = now;
+  dead.witnesses = watching_;
+  down_.push_back(number);
+  weigh_all(now);
+  if (!has_leaders()) return;
+  dead.leads = false;
+  dead.resigned.reset();
+  dead.follows = kNobody;
+  count_leaders(now);
+  find_replaced(now, dead.id);
+}
+
+void Ledger::recover(NodeId node, SimInstant now) {
+  write_begun();
+  count_time(now);
+  Member& back = member(node);
+  settle_crash(back, true);
+  std::erase(down_, number_of_[node.value]);
+  back.up = true;
+  back.since = back.restarted = now;
+  if (has_leaders()) {
+    back.watched = false;
+    held(back, State::replaced).holds = false;
+  }
+  count_up(back, true);
+  // Those that came later count again.
+  back.dead_to = 0;
+  for (Member& each : members_) {
+    if (const Opinion* const opinion = each.opinions.find(number_of_[node.value]))
+      back.dead_to += opinion->held[kLevels - 1].holds ? 1u : 0u;
+  }
+  weigh_all(now);
+}
+
+void Ledger::stall(NodeId node, SimInstant now, SimInstant end) {
+  Member& stalled = member(node);
+  stalled.stalled_until = std::max(stalled.stalled_until, end);
+  stalled.stalled = true;
+  if (stalled.leads) count_leaders(now);
+}
+
+void Ledger::wake(NodeId node, SimInstant now) {
+  Member& awake = member(node);
+  awake.stalled = false;
+  if (awake.leads) count_leaders(now);
+}
+
+void Ledger::finish(SimInstant end) {
+  write_begun();
+  begin_batch(end);
+  count_time(end);
+  count_leaders(end);
+  for (const std::uint32_t number : down_) settle_crash(members_[number], false);
+  close_opinions(end);
+  for (Member& each : members_) {
+    for (std::size_t state = 0; state < kStatesOfNode; ++state)
+      close_mistake(kLevels + state, each.held[state], each, end, false);
+  }
+}
+
+// After a partition millions may be left, so the batches that they fill whole are booked together.
+void Ledger::close_opinions(SimInstant end) {
+  std::vector<std::array<std::int64_t, kLevels>> begun(books_->batches().per_replication());
+  const auto close = [&](std::size_t level, Held& held, const Member& about) {
+    if (!held.holds || !about.up || !about.watched) return;
+    if (held.mistake && held.since <= books_->tally().first_mistakes.keeps_until(level))
+      end_mistake(level, held, about, end, false);
+    const SimInstant from = std::max({held.since, about.since, about.watched_since, SimInstant{0}});
+    if (from >= end || !books_->measured(from)) return;
+    const std::size_t batch = books_->batch_of(from);
+    books_->row(level).batches[batch].suspected_ns -= (from - books_->batch_begin()).ns;
+    ++begun[batch][level];
+  };
+  for (Member& by : members_) {
+    by.opinions.for_each([&](Opinion& opinion) {
+      for (std::size_t level = 0; level < kLevels; ++level)
+        close(level, opinion.held[level], members_[opinion.about]);
+    });
+  }
+  for (std::size_t level = 0; level < kLevels; ++level) {
+    qos::Wide standing = 0;
+    books_->split(SimInstant{0}, end, [&](std::size_t batch, std::int64_t ns) {
+      standing += begun[batch][level];
+      books_->row(level).batches[batch].suspected_ns += standing * ns;
+    });
+  }
+}
+
+// The node works again, or the run is over: who knew by now, and since when.
+void Ledger::settle_crash(Member& dead, bool recovered) {
+  if (!dead.watched || !books_->measured(dead.since)) return;
+  for (Member& witness : members_) {
+    if (witness.up) settle_pair(dead, witness, recovered);
+  }
+  if (watching_ == 0) return;
+  ++books_->tally().of_nodes[books_->batch_of(dead.since)].span_ns;
+  for (std::size_t state = 0; state < kStatesOfNode; ++state)
+    book_crash(kLevels + state, &dead.held[state], dead.since, recovered);
+}
+
+void Ledger::settle_pair(const Member& dead, Member& witness, bool recovered) {
+  if (!dead.watched || !books_->measured(dead.since) || !is_witness(witness, dead)) return;
+  const std::uint32_t number = number_of_[dead.id.value];
+  const Opinion* const opinion = witness.opinions.find(number);
+  ++books_->tally().common[books_->batch_of(dead.since)].span_ns;
+  for (std::size_t level = 0; level < kLevels; ++level)
+    book_crash(level, opinion != nullptr ? &opinion->held[level] : nullptr, dead.since, recovered);
+}
+
+void Ledger::book_crash(std::size_t row, const Held* held, SimInstant crash, bool recovered) {
+  qos::RowTally& tally = books_->row(row);
+  qos::RowBatch& batch = tally.batches[books_->batch_of(crash)];
+  const bool is_detected = held != nullptr && held->holds;
+  const std::int64_t time = is_detected ? std::max<std::int64_t>(0, (held->since - crash).ns) : 0;
+  qos::kCrashCounts.count(batch, is_detected, time, recovered);
+  if (!is_detected) {
+    ++batch.unseen_ns;
+  } else if (time == 0) {
+    ++batch.already_ns;
+  } else {
+    // A crash counts as one nanosecond of crash instants.
+    batch.detection_twice += 2 * qos::Wide{time} + 1;
+    batch.detection.add_interval(time, time + 1);
+    tally.detection_max_ns = std::max(tally.detection_max_ns, time);
+  }
+}
+
+// What one has found the others mostly have from him, and so is the reason.
+qos::Cause Ledger::cause_of(const Member& by, Member& about, SimInstant now) {
+  // The reason of the first suspicion is that of all that follows from it.
+  const Duration recent = 2 * pace_;
+  if (about.blamed_at != SimInstant::before_all() &&
+      (about.suspects > 0 || now - about.blamed_at <= recent))
+    return about.blamed;
+  return find_cause(by, about, now, recent);
+}
+
+// What struck one of the two since the probe that failed can have begun.
+[[gnu::noinline]] qos::Cause Ledger::find_cause(const Member& by, Member& about, SimInstant now,
+                                                Duration recent) {
+  const SimInstant from = now - 2 * recent;
+  // A leader that has resigned is asked about later, when another one leads.
+  SimInstant earliest = now;
+  if (has_leaders()) {
+    for (const Member& each : members_) earliest = std::min(earliest, each.resigned.value_or(now));
+  }
+  faults_.look_at(from, now, earliest - 2 * recent);
+  qos::Causes causes;
+  const auto cut_off = [&](const Member& from_whom) {
+    return &from_whom != &about &&
+           (faults_.cut(from_whom.id, about.id) || faults_.cut(about.id, from_whom.id));
+  };
+  // Who leads needs the others, and not only the one that takes its place.
+  causes.add(
+      qos::Cause::partition,
+      cut_off(by) || (has_leaders() && std::any_of(members_.begin(), members_.end(), cut_off)));
+  if (about.stalled_until >= from) {
+    causes.add(faults_.host_stalled(about.id) ? qos::Cause::host_stall : qos::Cause::sender_stall);
+  }
+  causes.add(qos::Cause::monitor_stall, by.stalled_until >= from);
+  causes.add(qos::Cause::restart, about.restarted >= from);
+  causes.add(qos::Cause::hold_up, faults_.held_up(about.id, by.id));
+  causes.add(qos::Cause::overload, faults_.overloaded(about.id) || faults_.overloaded(by.id));
+  // What remains was lost, or slow.
+  if (causes.name() == qos::Cause::delay) causes.add(qos::Cause::loss, loses_);
+  about.blamed_at = now;
+  about.blamed = causes.name();
+  return about.blamed;
+}
+
+}  // namespace flatline::sim

@@ -1,0 +1,108 @@
+// Who leads, who follows, and what was done about whom.
+
+#include <algorithm>
+
+#include "sim/membership/ledger.hpp"
+
+namespace flatline::sim {
+
+void Ledger::lead(Member& member, const protocol::Fact& fact, SimInstant now) {
+  if (member.leads == fact.holds && (!fact.holds || member.term == fact.term)) return;
+  count_time(now);
+  count_up(member, false);
+  if (fact.holds) {
+    member.resigned.reset();
+    if (!member.leads) member.watched_since = now;
+    member.term = fact.term;
+    member.watched = true;
+  } else {
+    const bool makes_way = fact.about != member.id;
+    if (!makes_way && !held(member, State::replaced).holds) member.resigned = now;
+    close_mistakes(member, now, true);
+    held(member, State::replaced).holds = false;
+    member.watched = false;
+  }
+  member.leads = fact.holds;
+  count_up(member, true);
+  count_leaders(now);
+  find_replaced(now, member.id);
+}
+
+std::optional<NodeId> Ledger::leader() const {
+  const Member* latest = nullptr;
+  for (const Member& each : members_) {
+    if (each.leads && (latest == nullptr || each.term > latest->term)) latest = &each;
+  }
+  return latest != nullptr ? std::optional(latest->id) : std::nullopt;
+}
+
+void Ledger::act(Member& by, Member& about, bool holds, SimInstant now) {
+  Held& acted = held(about, State::acted);
+  if (acted.holds == holds) return;
+  constexpr auto kRow = static_cast<std::size_t>(State::acted);
+  turn(kRow, acted, about, holds, now, true, by.id);
+  if (listener_ != nullptr) listener_->verdict(about.id, by.id, kRow, holds, now);
+}
+
+// Who leads in a later term, if all who follow somebody follow it. While the former one lives it
+// would have made way for another of its own term.
+const Ledger::Member* Ledger::successor_of(const Member& former) const {
+  const Member* next = nullptr;
+  const std::uint64_t least = former.term + (former.up ? 1 : 0);
+  for (const Member& each : members_) {
+    if (each.leads && &each != &former && each.term >= least &&
+        (next == nullptr || each.term > next->term))
+      next = &each;
+  }
+  if (next == nullptr || !some_follow_) return next;
+  const auto agrees = [&](const Member& each) {
+    return !each.up || !each.watches || &each == &former || &each == next ||
+           each.follows == number_of_[next->id.value];
+  };
+  return std::all_of(members_.begin(), members_.end(), agrees) ? next : nullptr;
+}
+
+// A leader that crashed has a successor once and for all.
+void Ledger::find_replaced(SimInstant now, NodeId by) {
+  if (!has_leaders()) return;
+  constexpr auto kRow = static_cast<std::size_t>(State::replaced);
+  for (Member& each : members_) {
+    if (each.resigned && successor_of(each) != nullptr) replace_living(each, now, by);
+    Held& replaced = held(each, State::replaced);
+    if (!each.watched || (replaced.holds && !each.up)) continue;
+    const Member* const next = successor_of(each);
+    if (replaced.holds == (next != nullptr)) continue;
+    turn(kRow, replaced, each, next != nullptr, now, true, by);
+    if (listener_ != nullptr) listener_->verdict(each.id, by, kRow, next != nullptr, now);
+    if (next == nullptr || each.up || !books_->measured(each.since)) continue;
+    qos::CommonBatch& batch = books_->tally().of_nodes[books_->batch_of(each.since)];
+    ++batch.replaced;
+    batch.replaced_late += next->term > each.term + 1 ? 1 : 0;
+  }
+}
+
+// A mistake that lasts while nobody leads.
+void Ledger::replace_living(Member& former, SimInstant now, NodeId by) {
+  const SimInstant since = *former.resigned;
+  former.resigned.reset();
+  if (!books_->measured(since)) return;
+  constexpr auto kRow = static_cast<std::size_t>(State::replaced);
+  Held replaced{true, false, {}, by, since};
+  begin_mistake(kRow, replaced, former);
+  end_mistake(kRow, replaced, former, now, true);
+}
+
+// Books the time since the last change in which two led.
+void Ledger::count_leaders(SimInstant now) {
+  if (leading_ > 1) {
+    books_->split(led_until_, now, [&](std::size_t batch, std::int64_t ns) {
+      books_->tally().of_nodes[batch].two_lead_ns += ns;
+    });
+  }
+  led_until_ = now;
+  leading_ = static_cast<std::uint32_t>(
+      std::count_if(members_.begin(), members_.end(),
+                    [](const Member& each) { return each.up && each.leads && !each.stalled; }));
+}
+
+}  // namespace flatline::sim

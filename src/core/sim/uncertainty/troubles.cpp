@@ -1,0 +1,272 @@
+#include "sim/uncertainty/troubles.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <utility>
+
+#include "flatline/random/exponential_times.hpp"
+#include "sim/uncertainty/affected_pairs.hpp"
+#include "sim/uncertainty/duration_statistics.hpp"
+
+namespace flatline::sim {
+namespace {
+
+using random::Distribution;
+using What = AffectedPairs::What;
+
+// How often a trouble comes.
+struct Recurrence {
+  Duration mean_time_between{};
+  const world::Variation& variation;
+};
+
+// The number of places that a trouble strikes independently, and the pairs and nodes that it
+// affects there.
+struct AffectedCounts {
+  double places = 0;
+  double pairs = 0, nodes = 0;  // summed over all places
+
+  void add(double struck_pairs, double struck_nodes) {
+    if (struck_pairs <= 0) return;
+    ++places;
+    pairs += struck_pairs;
+    nodes += struck_nodes;
+  }
+};
+
+// The correlation time of a two-state Markov chain with these mean sojourn times.
+double memory_of_states(double one_s, double other_s) {
+  return one_s > 0 && other_s > 0 ? 1 / (1 / one_s + 1 / other_s) : 0;
+}
+
+// The mean of 1 + amplitude cos(2 pi (t - peak) / period) while the run lasts.
+double season_of(const world::Diurnal& law, double duration_s) {
+  const double turn = 2 * M_PI / law.period.seconds();
+  const double peak = law.peak.seconds();
+  return 1 + law.amplitude * (std::sin(turn * (duration_s - peak)) + std::sin(turn * peak)) /
+                 (turn * duration_s);
+}
+
+class TroubleCollector {
+ public:
+  explicit TroubleCollector(const scenario::Scenario& scenario)
+      : scenario_(scenario), pairs_(scenario, What::pairs), nodes_(scenario, What::nodes) {}
+
+  std::vector<NamedTrouble> take() {
+    add_faults();
+    add_bursts_of_loss();
+    return std::move(all_);
+  }
+
+ private:
+  void add_faults() {
+    const world::Faults& faults = scenario_.world.faults;
+    const double interval_s = scenario_.push.interval.seconds();
+    // A monitor's own stall causes false alarms only if its timers fire before it reads the waiting
+    // heartbeats.
+    const bool monitors_err = scenario_.push.timers_first;
+    for (const auto& each : faults.random_crashes) {
+      // A node that restarts before its crash is detected causes a false alarm if the deadline
+      // passes before its first new heartbeat arrives.
+      const double silent_s =
+          interval_s + (each.slow_start ? DurationStatistics(*each.slow_start).mean_s() : 0);
+      qos::Trouble* const trouble =
+          add("crashes", {each.mean_time_between, each.variation}, each.down,
+              affected(each.target, false),
+              [down = DurationStatistics(each.down), silent_s](double noticed_s) {
+                return down.longer(noticed_s - silent_s) - down.longer(noticed_s);
+              });
+      if (trouble == nullptr) continue;
+      // Suspecting a crashed node is correct, so only the silence after the restart counts.
+      trouble->longest_s = silent_s;
+      trouble->leaves_a_trace = false;
+      all_.back().cycle_s = 0;
+    }
+    for (const auto& each : faults.random_stalls)
+      add_silence("stalls", {each.mean_time_between, each.variation}, each.length,
+                  affected(each.target, monitors_err));
+    for (const auto& each : faults.random_partitions)
+      add_silence("partitions", {each.mean_time_between, each.variation}, each.length,
+                  each.each ? affected_one_by_one(each.sides) : affected(each.sides));
+    for (const auto& each : faults.hold_ups) {
+      if (!each.strikes.at)
+        add_silence("hold-ups of links", recurrence(each.strikes), each.strikes.length,
+                    affected(each.sides));
+    }
+    for (const auto& each : faults.route_changes) {
+      if (each.strikes.at) continue;
+      qos::Trouble* const trouble = add(
+          "changes of routes", recurrence(each.strikes), each.strikes.length, affected(each.sides),
+          [extra = DurationStatistics(each.extra), interval_s](double noticed_s) {
+            return extra.longer(noticed_s - interval_s);
+          });
+      if (trouble != nullptr) trouble->memory_s = DurationStatistics(each.strikes.length).mean_s();
+    }
+    for (const auto& each : faults.overloads) {
+      if (each.strikes.at) continue;
+      qos::Trouble* const trouble =
+          add("times of overload", recurrence(each.strikes), each.strikes.length,
+              affected(each.target, true),
+              [length = DurationStatistics(each.strikes.length), growth = each.growth, interval_s](
+                  double noticed_s) { return length.longer((noticed_s - interval_s) / growth); });
+      if (trouble != nullptr) trouble->memory_s = DurationStatistics(each.strikes.length).mean_s();
+    }
+  }
+
+  static Recurrence recurrence(const world::Strikes& strikes) {
+    return {strikes.mean_time_between, strikes.variation};
+  }
+
+  // Each run begins with a whole gap between two occurrences. Unless the gaps are exponential, a
+  // short run therefore has fewer occurrences than the long-run rate predicts. More replications do
+  // not change that.
+  void begin_with_gap(NamedTrouble& out, const Distribution& gap, double cycle_s) const {
+    constexpr int kFewCycles = 10;
+    const double duration_s = scenario_.duration.seconds();
+    if (gap.family == random::Family::exponential || duration_s >= kFewCycles * cycle_s) return;
+    const DurationStatistics statistics(gap);
+    const double begin_s = scenario_.warm_up.value_or(Duration{}).seconds();
+    double strikes = 0;
+    for (int before = 0; before * cycle_s < begin_s + duration_s && before < kFewCycles; ++before)
+      strikes += statistics.longer(begin_s - before * cycle_s) -
+                 statistics.longer(begin_s + duration_s - before * cycle_s);
+    out.trouble.season = std::min(1.0, strikes * cycle_s / duration_s);
+    if (out.trouble.season < 1.0 / 2) out.out_of_reach_s = cycle_s;
+  }
+
+  // Adds a trouble during which no heartbeat arrives.
+  void add_silence(const char* what, const Recurrence& recurrence, const Distribution& length,
+                   const AffectedCounts& affected) {
+    add(what, recurrence, length, affected,
+        [length = DurationStatistics(length)](double noticed_s) {
+          return length.longer(noticed_s);
+        });
+  }
+
+  // Returns null if the trouble affects no watched pair. The pointer is valid until the next
+  // trouble is added.
+  qos::Trouble* add(const char* what, const Recurrence& recurrence, const Distribution& length,
+                    const AffectedCounts& affected, std::function<double(double)> alarms) {
+    if (affected.places <= 0) return nullptr;
+    NamedTrouble& out = all_.emplace_back();
+    out.what = what;
+    qos::Trouble& trouble = out.trouble;
+    const DurationStatistics statistics(length);
+    const double length_s = statistics.mean_s();
+    const double between_s = recurrence.variation.between
+                                 ? DurationStatistics(*recurrence.variation.between).mean_s()
+                                 : recurrence.mean_time_between.seconds();
+    out.cycle_s = (between_s + length_s) / affected.places;
+    trouble.times = run_s() / out.cycle_s;
+    trouble.longest_s = statistics.mean_of_longest_s(qos::kMayBeMissed / trouble.times);
+    trouble.exceeded_s = [statistics](double share) { return statistics.exceeded_s(share); };
+    trouble.pairs = affected.pairs / affected.places;
+    trouble.nodes = affected.nodes / affected.places;
+    trouble.alarms = std::move(alarms);
+    if (const auto& gap = recurrence.variation.between)
+      begin_with_gap(out, *gap, between_s + length_s);
+    if (const auto& bursty = recurrence.variation.bursty)
+      trouble.memory_s = memory_of_states(bursty->calm_mean.seconds(), bursty->busy_mean.seconds());
+    if (const auto& diurnal = recurrence.variation.diurnal) {
+      out.period_s = diurnal->period.seconds();
+      trouble.season = season_of(*diurnal, scenario_.duration.seconds());
+    }
+    return &trouble;
+  }
+
+  void add_bursts_of_loss() {
+    std::map<std::string, std::pair<const world::Loss*, AffectedCounts>> shared;
+    const auto add_rule = [&](const world::LinkRule& rule, double pairs, double nodes) {
+      if (!rule.loss || !rule.loss->bursts || pairs <= 0) return;
+      const std::string& name = rule.loss->bursts->shared;
+      if (name.empty()) {
+        // Each pair has bursts of its own.
+        add_bursts(*rule.loss->bursts, {pairs, pairs, pairs});
+        return;
+      }
+      auto& [loss, affected] = shared[name];
+      loss = &*rule.loss;
+      affected.places = 1;
+      affected.pairs += pairs;
+      affected.nodes += nodes;
+    };
+    const auto& push = scenario_.push;
+    add_rule(scenario_.world.default_link, pairs_.between(push.from, push.to),
+             nodes_.between(push.from, push.to));
+    for (const world::LinkRule& rule : scenario_.world.links) {
+      const auto way = rule.both_ways ? world::Direction::both : world::Direction::a_to_b;
+      const world::PartitionSides sides{rule.from, rule.to, way};
+      add_rule(rule, pairs_.between(sides), nodes_.between(sides));
+    }
+    for (const auto& [name, burst] : shared) add_bursts(*burst.first->bursts, burst.second);
+  }
+
+  void add_bursts(const world::GilbertElliott& law, const AffectedCounts& affected) {
+    const double good_s =
+        law.laws ? DurationStatistics(law.laws->good).mean_s() : law.good_mean.seconds();
+    const double bad_s =
+        law.laws ? DurationStatistics(law.laws->bad).mean_s() : law.bad_mean.seconds();
+    if (good_s <= 0 || bad_s <= 0) return;
+    const double interval_s = scenario_.push.interval.seconds();
+    NamedTrouble& out = all_.emplace_back();
+    out.what = "bursts of loss";
+    out.cycle_s = (good_s + bad_s) / affected.places;
+    qos::Trouble& trouble = out.trouble;
+    trouble.times = run_s() / out.cycle_s;
+    trouble.pairs = affected.pairs / affected.places;
+    trouble.nodes = affected.nodes / affected.places;
+    const DurationStatistics statistics(law.laws ? law.laws->bad
+                                                 : random::exponential_law(law.bad_mean));
+    trouble.longest_s = statistics.mean_of_longest_s(qos::kMayBeMissed / trouble.times);
+    // A longer burst means a longer silence only if the burst loses every message.
+    if (law.loss_bad >= 1)
+      trouble.exceeded_s = [statistics](double share) { return statistics.exceeded_s(share); };
+    trouble.memory_s = memory_of_states(good_s, bad_s);
+    if (law.laws) begin_with_gap(out, law.laws->good, good_s + bad_s);
+    // A false alarm needs one heartbeat that arrives, followed by `in_a_row` lost ones.
+    trouble.alarms = [=, loss = law.loss_bad](double noticed_s) {
+      const double in_a_row = std::max(0.0, std::floor(noticed_s / interval_s + 0.5));
+      if (loss >= 1) return std::exp(-noticed_s / bad_s);
+      return std::pow(loss, in_a_row) * ((1 - loss) * bad_s / interval_s + 1);
+    };
+  }
+
+  [[nodiscard]] double run_s() const {
+    return scenario_.duration.seconds() * scenario_.replications;
+  }
+  [[nodiscard]] AffectedCounts affected(const world::FaultTarget& target, bool monitors_err) const {
+    AffectedCounts out;
+    const auto add = [&](const std::vector<NodeId>& place) {
+      out.add(pairs_.watched(place) + (monitors_err ? pairs_.watching(place) : 0),
+              nodes_.watched(place) + (monitors_err ? nodes_.watching(place) : 0));
+    };
+    for (const NodeId each : target.nodes) add({each});
+    for (const auto& place : target.places) add(place.nodes);
+    return out;
+  }
+  [[nodiscard]] AffectedCounts affected(const world::PartitionSides& sides) const {
+    AffectedCounts out;
+    out.add(pairs_.between(sides), nodes_.between(sides));
+    return out;
+  }
+  [[nodiscard]] AffectedCounts affected_one_by_one(const world::PartitionSides& sides) const {
+    const std::vector<double> pairs = pairs_.between_each(sides),
+                              nodes = nodes_.between_each(sides);
+    AffectedCounts out;
+    for (std::size_t i = 0; i < pairs.size(); ++i) out.add(pairs[i], nodes[i]);
+    return out;
+  }
+
+  const scenario::Scenario& scenario_;
+  AffectedPairs pairs_, nodes_;
+  std::vector<NamedTrouble> all_;
+};
+
+}  // namespace
+
+std::vector<NamedTrouble> troubles_of(const scenario::Scenario& scenario) {
+  return TroubleCollector(scenario).take();
+}
+
+}  // namespace flatline::sim

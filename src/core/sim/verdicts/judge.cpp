@@ -1,0 +1,153 @@
+#include "sim/verdicts/judge.hpp"
+
+#include <algorithm>
+
+namespace flatline::sim {
+
+Verdicts Verdicts::clone() const {
+  Verdicts copy;
+  for (const auto& family : families) copy.families.push_back(family->clone());
+  copy.rows = rows;
+  copy.curves = curves;
+  copy.earliest_due = earliest_due;
+  copy.observed_at = observed_at;
+  return copy;
+}
+
+Judge::Judge(const Panel& panel, const Monitor& monitor, world::TimelineView& stalls,
+             const world::Clock& clock, const std::string& monitored, JudgeScratch& room)
+    : panel_(&panel),
+      monitor_(&monitor),
+      stalls_(&stalls),
+      room_(&room),
+      plain_clock_(clock.perfect()) {
+  const bool draws = panel.needs_draws() && monitor.streams != nullptr;
+  const bool guards = panel.has_guards() && monitor.stalls;
+  if (plain_clock_ && !draws && !guards) return;
+  own_ = std::make_unique<Own>();
+  own_->clock = clock;
+  own_->name = monitored + "/" + monitor.name;
+  if (!guards) return;
+  for (std::size_t row = 0; row < panel.rows().size(); ++row) {
+    auto& guard = own_->guards.emplace_back();
+    if (!panel.rows()[row].guard) continue;
+    guard.emplace(monitor.stalls(), *panel.rows()[row].guard, grid_of(row), monitor.last_stall);
+  }
+}
+
+Verdicts Judge::fresh(SimInstant now, std::uint32_t incarnation) const {
+  Verdicts verdicts;
+  if (own_ && monitor_->streams != nullptr) {
+    // A monitor that comes back draws anew.
+    own_->draws = std::make_unique<random::NamedDraws>(
+        *monitor_->streams, "detector/" + own_->name + "#" + std::to_string(incarnation));
+  }
+  verdicts.families = panel_->make_families(own_ ? own_->draws.get() : nullptr);
+  for (const auto& [family, answers] : answers_)
+    dynamic_cast<detect::GivenFamily&>(*verdicts.families[family]).listen_to(answers);
+  verdicts.rows.reserve(panel_->rows().size());
+  for (const Row& row : panel_->rows()) {
+    Verdict& initial = verdicts.rows.emplace_back();
+    if (!row.starts_suspect) continue;
+    initial.output = Output::suspect;
+    initial.since = now;
+  }
+  verdicts.curves.reserve(panel_->curves().size());
+  for (const Curve& curve : panel_->curves()) verdicts.curves.push_back({curve.rows.size(), {}});
+  return verdicts;
+}
+
+bool Judge::regains_trust(std::uint32_t row, Verdict& verdict, SimInstant at,
+                          SimInstant now) const {
+  if (verdict.output == Output::unknown) return true;  // There was no trust to lose.
+  const std::int64_t needed = panel_->rows()[row].trust_after;
+  // A silence after the last one begins the count anew.
+  if (verdict.due < now) verdict.in_a_row = 0;
+  verdict.due = at;
+  if (++verdict.in_a_row < needed) return false;
+  verdict.in_a_row = 0;
+  return true;
+}
+
+bool Judge::keeps_deadline(Verdicts& verdicts, std::size_t c, const detect::Line& line,
+                           SimInstant& earliest) const {
+  const std::uint32_t row = panel_->curves()[c].rows.front();
+  Verdict& dead = verdicts.rows[row];
+  if (verdicts.rows[row - 1].output != Output::suspect || dead.output == Output::unknown)
+    return false;
+  if (verdicts.curves[c].from == 0) dead.due = due_of(verdicts, c, 0);
+  verdicts.curves[c] = {1, line};
+  if (dead.output == Output::trust) earliest = std::min(earliest, dead.due);
+  return true;
+}
+
+// From one heartbeat to the next the phase moves on by the golden ratio, which spreads phases
+// evenly. Each block of heartbeats starts at a random phase, so monitors are independent.
+SimInstant Judge::at_any_phase(const Curve& curve, const detect::Line& line,
+                               SimInstant since) const {
+  constexpr std::uint64_t kGolden = 0x9e3779b97f4a7c15, kBlock = 32;
+  const SimInstant due = unchecked_due(curve, line, 0, since);
+  if (due == SimInstant::never() || due == SimInstant::before_all()) return due;
+  const auto beat = static_cast<std::uint64_t>(due.ns / panel_->interval().ns);
+  const auto own = static_cast<std::uint64_t>(monitor_->check_phases[curve.rows.front()].ns);
+  const std::uint64_t bits = random::rehash(random::rehash(own) + beat / kBlock) + beat * kGolden;
+  const Duration wait{static_cast<std::int64_t>(
+      uniform_below(bits, static_cast<std::uint64_t>(curve.check_every.ns)))};
+  return due + wait;
+}
+
+void Judge::settle_all(Verdicts& verdicts, SimInstant now) const {
+  room_->changed.clear();
+  SimInstant earliest = SimInstant::never();
+  for (std::size_t c = 0; c < verdicts.curves.size(); ++c) settle_rows(verdicts, c, now, earliest);
+  verdicts.earliest_due = earliest;
+}
+
+void Judge::settle_rows(Verdicts& verdicts, std::size_t c, SimInstant now,
+                        SimInstant& earliest) const {
+  const Curve& curve = panel_->curves()[c];
+  std::size_t& from = verdicts.curves[c].from;
+  // Those that are due by now are looked at one by one from here on.
+  while (from < curve.rows.size() && due_of(verdicts, c, from) < now) {
+    verdicts.rows[curve.rows[from]].due = due_of(verdicts, c, from);
+    ++from;
+  }
+  for (std::size_t k = 0; k < from; ++k) {
+    Verdict& verdict = verdicts.rows[curve.rows[k]];
+    if (verdict.output != Output::trust) continue;
+    if (verdict.due < now) {
+      const SimInstant at = defer(curve.rows[k], verdict.due);
+      if (at < now) {
+        verdict.output = Output::suspect;
+        verdict.since = at;
+        room_->changed.push_back(curve.rows[k]);
+        continue;
+      }
+    }
+    earliest = std::min(earliest, verdict.due);
+  }
+  if (from < curve.rows.size()) earliest = std::min(earliest, due_of(verdicts, c, from));
+}
+
+void Judge::find_earliest(Verdicts& verdicts) const {
+  SimInstant earliest = SimInstant::never();
+  for (std::size_t c = 0; c < verdicts.curves.size(); ++c) {
+    const Curve& curve = panel_->curves()[c];
+    const std::size_t from = verdicts.curves[c].from;
+    for (std::size_t k = 0; k < from; ++k) {
+      const Verdict& verdict = verdicts.rows[curve.rows[k]];
+      if (verdict.output == Output::trust) earliest = std::min(earliest, verdict.due);
+    }
+    if (from < curve.rows.size()) earliest = std::min(earliest, due_of(verdicts, c, from));
+  }
+  verdicts.earliest_due = earliest;
+}
+
+void Judge::forget_guards_before(SimInstant t) const {
+  if (!own_) return;
+  for (std::optional<GuardedStalls>& guard : own_->guards) {
+    if (guard) guard->forget_before(t);
+  }
+}
+
+}  // namespace flatline::sim
