@@ -5,7 +5,7 @@
 
 #include "check/gate.hpp"
 #include "check/words.hpp"
-#include "tune/advice_json.hpp"
+#include "tune/output/advice_json.hpp"
 
 namespace flatline::study {
 namespace {

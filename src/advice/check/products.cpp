@@ -13,7 +13,7 @@
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "tune/set_values.hpp"
+#include "tune/request/set_values.hpp"
 
 namespace flatline::study {
 namespace {

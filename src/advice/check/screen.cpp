@@ -11,7 +11,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "tune/spare_sentences.hpp"
+#include "tune/output/spare_sentences.hpp"
 
 namespace flatline::study {
 namespace {

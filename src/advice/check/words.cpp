@@ -10,7 +10,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "tune/set_values.hpp"
+#include "tune/request/set_values.hpp"
 
 namespace flatline::study {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "flatline/tune/advice_words.hpp"
 #include "support/catch.hpp"
-#include "tune/choosing.hpp"
+#include "tune/products/choosing.hpp"
 
 namespace flatline::study {
 namespace {

@@ -78,9 +78,9 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusi
           "sim/external/dialogue.hpp", "sim/uncertainty/duration_statistics.hpp", "sim/uncertainty/ping_phases.hpp",
           "sim/external/programs.hpp", "study/add_ons.hpp", "study/loading.hpp", "study/older_folder.hpp",
           "study/program_records.hpp", "sweep/cells_in_memory.hpp", "sweep/estimated.hpp", "sweep/estimated_plan.hpp",
-          "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/advice_json.hpp", "tune/set_values.hpp",
-          "tune/spare_sentences.hpp", "world/connection.hpp", "world/link_rules.hpp", "world/own_cuts.hpp",
-          "world/process.hpp", "world/wire.hpp"}
+          "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/output/advice_json.hpp",
+          "tune/request/set_values.hpp", "tune/output/spare_sentences.hpp", "world/connection.hpp",
+          "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

@@ -1,0 +1,179 @@
+// The sentences that close an answer of `tune`: what the rates rest on, and what to do next.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "flatline/study/months.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "tune/output/advice_writer.hpp"
+
+namespace flatline::study {
+
+void AdviceWriter::close_on_causes() {
+  for (std::size_t c = blames_a_node() ? 1 : 0;
+       advice_.causes && c < advice_.causes->sentences.size(); ++c)
+    say(out_.closing, advice_.causes->sentences[c], c == 0 ? Need::much : Need::little);
+  // The first line has named the worst node already.
+  for (const std::string& caution : advice_.cautions)
+    say(out_.closing, caution, blames_a_node() ? Need::some : Need::much);
+}
+
+void AdviceWriter::close_on_basis() {
+  const bool has_cure = system_ != nullptr && !system_->cure().first_look.empty();
+  const std::string look = has_cure ? system_->cure().first_look : "";
+  switch (advice_.basis) {
+    case Basis::assumed:
+      say(out_.closing, advice_.candidates.front().machines()
+                            ? "The rates are assumed, not measured." +
+                                  (has_cure ? " If you see more, " + look : "")
+                            : advice_.assumed);
+      if (system_ != nullptr) say(out_.closing, own_figures(*system_), Need::much);
+      return;
+    case Basis::scenario:
+      say(out_.closing, advice_.assumed, Need::much);
+      if (advice_.evidence)
+        close_on_length(advice_.evidence->record.seconds() / kMonth,
+                        static_cast<double>(advice_.origin.files.size()));
+      return;
+    case Basis::count:
+      say(out_.closing,
+          fmt::format(
+              "{}, so the estimates {}.",
+              advice_.record ? "The log has no lengths of alarms" : "Only today's row is counted",
+              advice_.seen && !advice_.seen->lengths.empty()
+                  ? "rest on the lengths that you gave"
+                  : "assume how long your troubles last"),
+          Need::much);
+      if (advice_.record) close_on_alarms();
+      break;
+    case Basis::recording:
+      close_on_recording();
+      break;
+    case Basis::alarms:
+      close_on_alarms();
+      break;
+  }
+  if (advice_.record)
+    close_on_length(*advice_.node_months, static_cast<double>(advice_.record->extent().nodes));
+  if (has_cure && advice_.basis != Basis::recording && base_->count->expected >= 1)
+    say(out_.closing, "To find the cause, " + look, Need::some);
+}
+
+void AdviceWriter::close_on_recording() {
+  const bool is_refuted = advice_.standing == Standing::missed &&
+                          advice_.choice().count->least > 0 &&
+                          is_above_limit(advice_.choice().monthly.lo);
+  // The lead has compared a chosen setting with the longest silence.
+  if (const auto longest = advice_.record->longest_silence(); longest && !advice_.chosen)
+    say(out_.closing,
+        fmt::format("In {}, the {}.", watched_text(), longest_text(advice_, *longest)), Need::much);
+  if (is_refuted)
+    say(out_.closing, "Allow more time, or mend the cause of the silences.", Need::much);
+  if (advice_.kept_silence) {
+    say(out_.closing,
+        fmt::format("The record alone would allow a shorter wait, but it cannot rule out {} ({}).",
+                    advice_.kept_silence->what, rounded_time(advice_.kept_silence->length)));
+  } else if (advice_.record->kind() == trace::Kind::pauses) {
+    say(out_.closing,
+        "A log of pauses shows nothing of the network." +
+            (system_ != nullptr ? "" : " " + advice_.assumed),
+        Need::much);
+  }
+}
+
+void AdviceWriter::close_on_alarms() {
+  const AlarmExtent& extent = advice_.record->extent();
+  if (const auto unsure = std::llround(base_->count->most - base_->count->expected); unsure > 0)
+    say(out_.closing, so_many(unsure, "more alarm") + " without a known end may be false too.",
+        Need::much);
+  if (std::ranges::any_of(advice_.candidates,
+                          [](const Candidate& one) { return one.count->may_be_more; }))
+    say(out_.closing, "A log of alarms does not show silences that were shorter than today's wait.",
+        Need::some);
+  const auto is_per_node = [](const auto& target) {
+    return target.is_rate() && !target.of_cluster();
+  };
+  if (!extent.is_said && !extent.is_of_leader && std::ranges::any_of(advice_.targets, is_per_node))
+    say(out_.closing,
+        extent.knows_nodes ? fmt::format("The log names {}. If you have more, add  --on N",
+                                         so_many(extent.nodes, "node"))
+                           : "The log names only sessions, so one node is assumed. Add  --on N",
+        advice_.standing == Standing::met ? Need::some : Need::always);
+  if (!advice_.is_today_told)
+    say(out_.closing, fmt::format("This assumes that the default ran. If not, add  --now {}=VALUE",
+                                  advice_.dial));
+  const trace::AlarmLog& log = advice_.record->observed().alarms();
+  if (!log.alarms.empty() && log.alarms.front().at_ns == log.from_ns &&
+      extent.seconds == Duration{log.span_ns}.seconds())
+    say(out_.closing,
+        "Time counts from the first alarm to the last. If you watched longer, add  --in 30d",
+        Need::much);
+  if (log.product == "kubernetes" && log.form.find("event") != std::string::npos &&
+      extent.seconds < 2 * kDay)
+    say(out_.closing,
+        "Kubernetes keeps events for an hour. Prometheus has weeks: ask it for "
+        "kube_node_status_condition{condition=\"Ready\",status=\"unknown\"}.",
+        Need::some);
+}
+
+void AdviceWriter::close_on_length(double node_months, double nodes) {
+  constexpr double kFewWeeks = 3 * kWeek;
+  nodes = std::max(1.0, nodes);
+  const double seconds = node_months * kMonth / nodes;
+  // A longer record would not turn a miss into a pass.
+  if (advice_.standing == Standing::missed) return;
+  if (const auto wanted_s = wanted_record_s(advice_)) {
+    say(out_.closing,
+        fmt::format("To prove your limit, watch {} without a false alarm.",
+                    watched_for(nodes, *wanted_s / nodes)),
+        Need::much);
+  } else if (seconds < kFewWeeks) {
+    say(out_.closing,
+        fmt::format("The record covers only {}, {}.", long_time(seconds),
+                    seconds < 2 * kDay ? "which promises nothing for a month"
+                                       : "and may have missed a bad week"),
+        Need::much);
+  }
+}
+
+void AdviceWriter::close_on_question() {
+  constexpr std::size_t kMany = 10;
+  // Most people count for the whole cluster.
+  if (advice_.seen && !advice_.seen->count.says_whose && advice_.nodes > 1)
+    say(out_.closing, fmt::format("Your count is read as that of each node. For all {} together: "
+                                  " --seen \"{} per cluster\"",
+                                  advice_.nodes, advice_.seen->text));
+  const auto rate = std::ranges::find_if(advice_.targets, &scenario::Target::is_rate);
+  if (rate != advice_.targets.end() && !rate->says_whose && advice_.nodes >= kMany &&
+      !advice_.record)
+    say(out_.closing,
+        fmt::format("The limit is that of each node. For all {}, add \"per cluster\" to it.",
+                    advice_.nodes),
+        Need::some);
+  if (advice_.ends_list && system_ == nullptr)
+    say(out_.closing,
+        fmt::format("No longer {0} is listed. To try others:  --axis {0}=A,B", advice_.dial),
+        Need::some);
+  if (advice_.dial.empty() && advice_.candidates.size() == 1)
+    say(out_.closing,
+        "To try other settings, add --axis KEY=A,B. The keys:  flatline explain protocol " +
+            advice_.candidates.front().detector,
+        Need::some);
+  if (wishes() > 0 || advice_.weighs_losses || (system_ != nullptr && !system_->fixed().empty()))
+    return;
+  // The user's own code pauses in ways that no kind of machines has.
+  if (advice_.traffic && advice_.basis == Basis::assumed)
+    return say(out_.closing,
+               "How long may a healthy node block? Say so with --survives, and what else you need "
+               "with --within or --at-most.",
+               Need::much);
+  // A log of alarms takes no costs.
+  const bool is_log = advice_.record && advice_.record->kind() == trace::Kind::alarms;
+  say(out_.closing,
+      is_log ? "Say what you need with --survives, --within or --at-most."
+             : "Say what you need with --survives, --within, --at-most or --false-alarm-costs.",
+      is_offer_from_record() ? Need::much : Need::some);
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,124 @@
+// The sentences that hold a setting against the silences of a record.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/portable.hpp"
+#include "flatline/study/chain.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "tune/output/advice_writer.hpp"
+
+namespace flatline::study {
+namespace {
+
+bool has_only_pauses(const Advice& advice) {
+  return advice.record && advice.record->kind() == trace::Kind::pauses;
+}
+
+// Two digits below two minutes, and whole seconds from there on.
+std::string silence_text(double seconds) {
+  constexpr double kInMinutes = 120;
+  return seconds < kInMinutes ? report::round_time(seconds) : waiting_time(seconds);
+}
+
+// The longest time between two heartbeats that makes no false alarm.
+double outlasted_s(const Candidate& one) {
+  return *one.survives_s + one.interval.seconds();
+}
+
+// The silence that is exceeded `allowed` times in a record of this length, if the longest silences
+// have an exponential tail. Bursts of loss with a constant chance to end have such a tail. Nothing
+// if there are too few silences. `silences`: the longest first.
+std::optional<double> extrapolated_s(const std::vector<Duration>& silences, Duration interval,
+                                     double allowed) {
+  constexpr std::size_t kFewest = 3, kMost = 50;
+  if (silences.size() <= kFewest) return std::nullopt;
+  // Lost heartbeats make silences of whole intervals, so the tail begins between two of those.
+  const Duration threshold = silences[std::min(kMost, silences.size() - 1)] + interval / 2;
+  double count = 0, excess_s = 0;
+  for (const Duration silence : silences) {
+    if (silence <= threshold) break;
+    ++count;
+    excess_s += (silence - threshold).seconds();
+  }
+  if (count < kFewest || allowed >= count) return std::nullopt;
+  if (allowed >= 1) return silences[static_cast<std::size_t>(allowed)].seconds();
+  return std::max(silences.front().seconds(),
+                  threshold.seconds() + excess_s / count * portable::log(count / allowed));
+}
+
+}  // namespace
+
+std::string longest_text(const Advice& advice, Duration longest) {
+  return fmt::format("longest {} was {}", has_only_pauses(advice) ? "pause" : "silence",
+                     silence_text(longest.seconds()));
+}
+
+std::string comparison_with_silences(const Advice& advice) {
+  const Candidate& one = advice.choice();
+  if (!one.survives_s) return "";
+  std::optional<Duration> longest = advice.record ? advice.record->longest_silence() : std::nullopt;
+  const bool is_counted = longest && advice.basis == Basis::recording;
+  if (!advice.record && !advice.origin.silences.empty()) longest = advice.origin.silences.front();
+  if (!longest || longest->ns <= 0) return survival_sentence(advice.survival);
+  const std::string told = "The " + longest_text(advice, *longest);
+  if (is_counted && one.count->may_be_more) return told + ".";
+  const bool is_outlasted = has_only_pauses(advice) ? longest->seconds() <= *one.survives_s
+                            : is_counted            ? count_text(one.count->least) == "none"
+                                                    : longest->seconds() <= outlasted_s(one);
+  const bool is_close = is_counted && one.count->least < 1;
+  return fmt::format("{}, and this setting {}.", told,
+                     is_outlasted ? "outlasts it"
+                     : is_close   ? "does not always outlast it"
+                                  : "does not outlast it");
+}
+
+// Rows without a false alarm look alike, so the reader has to know what tells them apart.
+std::string AdviceWriter::margin_sentence(const Candidate& one) const {
+  if (!one.estimate || advice_.keeps()) return "";
+  const auto is_calm = [](const Candidate& any) {
+    return any.estimate && !any.count->may_be_more && count_text(any.count->most) == "none";
+  };
+  const auto first = std::ranges::find_if(advice_.candidates, is_calm);
+  if (first == advice_.candidates.end() || !(first->detection_mean.mean < one.detection_mean.mean))
+    return "";
+  return fmt::format(
+      "With {} there is none either. The rest is a margin for longer silences: it lowers a "
+      "cautious estimate from {} to {} {}.",
+      name_of(*first, &one), rates_.number(*first->estimate), rates_.number(*one.estimate),
+      rates_.period());
+}
+
+// A record cannot prove what a rare limit needs, but its reader has to plan with some figure.
+std::string AdviceWriter::assumed_need(const Candidate& one) const {
+  if (advice_.standing == Standing::met || !one.survives_s || advice_.seen ||
+      (!is_above_limit(one.monthly.mean) && !is_above_limit(one.estimate)))
+    return "";
+  const double node_months = advice_.evidence ? advice_.evidence->record.seconds() / kMonth
+                                              : advice_.node_months.value_or(0);
+  // A record that can prove the limit has the other end of the table for that.
+  if (node_months <= 0 || advice_.other_end) return "";
+  double allowed = HUGE_VAL;
+  for (const scenario::Target& target : advice_.targets) {
+    if (target.is_rate())
+      allowed = std::min(allowed, target.most * monthly_per(target, advice_.nodes) * node_months);
+  }
+  constexpr double kRarest = 1e-12;
+  const auto needed_s =
+      extrapolated_s(advice_.origin.silences, one.interval, std::max(allowed, kRarest));
+  if (!needed_s) return "";
+  const bool is_timeout = one.detector == "fixed_timeout" && system_ == nullptr;
+  const double shorter = *needed_s / outlasted_s(one);
+  // The setting would do by this assumption, but the cautious estimate beside it says otherwise.
+  if (shorter <= 1) return "";
+  return fmt::format(
+      "Assumed, not measured: if longer silences get rarer at the pace of this record, your limit "
+      "needs {} about {}, or silences that are {} times shorter.",
+      is_timeout ? "a timeout of" : "a setting that outlasts silences of", silence_text(*needed_s),
+      rounded_up(shorter));
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,350 @@
+// The answer of `tune` as a screen and a page: what to set, what else could be set and at what
+// price, what makes the false alarms that remain, what would break it, and how sure all of that is.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <numeric>
+
+#include "build_info.hpp"
+#include "flatline/report/text.hpp"
+#include "flatline/study/chain.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "tune/output/views.hpp"
+#include "tune/trials/steps.hpp"
+
+namespace flatline::study {
+namespace {
+
+report::Estimate drawn(const Advice& advice, const Candidate& one) {
+  const qos::Estimate& e = one.monthly;
+  if (one.on_machines) return {*e.mean, one.on_machines->front(), one.on_machines->back()};
+  if (advice.basis == Basis::assumed || advice.basis == Basis::count) return {e.mean.value_or(0)};
+  // Without an observed alarm, only the upper bound is drawn.
+  if (!(e.mean > 0)) return {report::kAbsent, report::kAbsent, e.hi.value_or(report::kAbsent)};
+  return {*e.mean, low_end(e.lo.value_or(report::kAbsent), *e.mean),
+          e.hi.value_or(report::kAbsent)};
+}
+
+// A label in a chart has room for "timeout" of "cluster.fault_detection.follower_check.timeout".
+std::string name_for_label(const std::string& name) {
+  constexpr std::size_t kLongest = 30;
+  return name.size() > kLongest ? name.substr(name.rfind('.') + 1) : name;
+}
+
+std::optional<report::Slider> slider_of(const Advice& advice) {
+  using Spread = report::Slider::Spread;
+  const Candidate& first = advice.candidates.front();
+  const auto differs = [&](std::size_t v) {
+    return std::ranges::any_of(
+        advice.candidates, [&](const Candidate& one) { return one.values[v] != first.values[v]; });
+  };
+  const auto is_unlike = [&](const Candidate& one) {
+    return one.values.size() != first.values.size();
+  };
+  if (std::ranges::any_of(advice.candidates, is_unlike)) return std::nullopt;
+  std::vector<std::size_t> varied;
+  for (std::size_t v = 0; v < first.values.size(); ++v) {
+    if (differs(v)) varied.push_back(v);
+  }
+  // Only the steps of a product form one line through several settings.
+  if (varied.empty() ||
+      (!first.system && (varied != std::vector{first.values.size() - 1} || !first.dial)))
+    return std::nullopt;
+  const bool is_dial = varied.size() == 1 && first.values[varied.front()].name == advice.dial;
+  report::Slider out{
+      "trade_off.svg", varied.size() == 1 ? first.values[varied.front()].name : "setting", {}};
+  out.nodes = static_cast<double>(advice.nodes);
+  // One leader, or one node: there is nothing to multiply.
+  if (advice.nodes == 1 && first.system) out.rate_name = first.system->alarms_name() + " a month";
+  out.spread = first.on_machines                                                ? Spread::machines
+               : advice.basis == Basis::assumed || advice.basis == Basis::count ? Spread::assumed
+                                                                                : Spread::interval;
+  for (const scenario::Target& target : advice.targets) {
+    if (target.is_rate()) out.monthly = target.most * monthly_per(target, advice.nodes);
+    if (target.measure == "detection_time_p99_s") out.within_s = target.most;
+  }
+  std::vector<const Candidate*> all;
+  for (const Candidate& one : advice.candidates) {
+    const bool is_chosen = advice.chosen && &one == &advice.choice();
+    if (one.detection_p99.mean && (is_chosen || !one.always_suspects)) all.push_back(&one);
+  }
+  const auto place = [&](const Candidate* one) {
+    return is_dial ? size_of(*one->dial) : one->detection_mean.mean.value_or(0);
+  };
+  std::ranges::stable_sort(all, {}, place);
+  out.chosen = all.size() / 2;
+  for (const Candidate* one : all) {
+    if (!out.stops.empty() && place(one) <= out.stops.back().value) return std::nullopt;
+    if (one == &advice.candidates[advice.chosen.value_or(
+                   advice.base.value_or(advice.candidates.size() / 2))])
+      out.chosen = out.stops.size();
+    std::vector<std::string> parts;
+    parts.reserve(varied.size());
+    for (const std::size_t v : varied)
+      parts.push_back(varied.size() == 1
+                          ? one->values[v].full
+                          : name_for_label(one->values[v].name) + " " + one->values[v].brief);
+    const std::string name = fmt::format("{}", fmt::join(parts, ", "));
+    const std::string whose = one->is_now               ? ", now"
+                              : one->default_of.empty() ? ""
+                                                        : ", " + one->default_of;
+    out.stops.push_back({place(one), name, one->detection_mean.mean.value_or(report::kAbsent),
+                         *one->detection_p99.mean, drawn(advice, *one),
+                         one->rank < Candidate::kAside ? name + whose : "",
+                         one->survives_s ? survives_text(one->survives_s) : "",
+                         time_text(advice, one->detection_p99.mean),
+                         waiting_time(one->detection_mean.mean.value_or(report::kAbsent)),
+                         one->estimate.value_or(report::kAbsent)});
+  }
+  return out.stops.size() < 2 ? std::nullopt : std::optional(out);
+}
+
+// The causes for the chosen setting, and for faster ones, which have more false alarms to show.
+std::optional<report::BarChart> causes_chart(const Advice& advice) {
+  const auto seen = [](const Candidate* one) {
+    return static_cast<double>(
+        std::accumulate(one->by_cause.begin(), one->by_cause.end(), std::int64_t{0}));
+  };
+  std::vector<const Candidate*> told;
+  for (std::size_t i = *advice.chosen + 1; i-- > 0;) {
+    const Candidate& one = advice.candidates[i];
+    if (seen(&one) > 0 && one.rank < Candidate::kAside) told.push_back(&one);
+  }
+  if (told.empty()) return std::nullopt;
+  report::BarChart chart{
+      "causes.svg",
+      "What makes the false alarms",
+      told.front() == &advice.choice()
+          ? "The first bar is the chosen setting; faster ones follow, if there are any."
+          : "The chosen setting had none; these are faster ones.",
+      "share of the false alarms",
+      {},
+      {}};
+  // A bar is labelled with the rate, because the number of simulated alarms does not tell the rate.
+  for (const Candidate* one : told) {
+    const bool has_one_value = one->values.size() == 1;
+    chart.bars.push_back({has_one_value
+                              ? one->values.front().full
+                              : name_of(*one, one == told.front() ? told.back() : told.front()),
+                          RateWords(advice).phrase(one->monthly),
+                          {},
+                          {}});
+  }
+  for (std::size_t c = 0; c < qos::kCauses; ++c) {
+    if (std::ranges::none_of(told, [&](const Candidate* one) { return one->by_cause.at(c) > 0; }))
+      continue;
+    chart.series.push_back(report::cause_in_words(qos::name_of(static_cast<qos::Cause>(c))));
+    for (std::size_t b = 0; b < told.size(); ++b)
+      chart.bars[b].parts.push_back(static_cast<double>(told[b]->by_cause.at(c)) / seen(told[b]));
+  }
+  return chart;
+}
+
+// Names the most frequent cause of the false alarms; empty if none was simulated.
+std::string main_cause(const Candidate& one) {
+  const auto all = std::accumulate(one.by_cause.begin(), one.by_cause.end(), std::int64_t{0});
+  if (all == 0) return "";
+  const auto most = static_cast<std::size_t>(
+      std::distance(one.by_cause.begin(), std::ranges::max_element(one.by_cause)));
+  return fmt::format("The main cause of the false alarms with {}: {} ({}).", name_of(one),
+                     report::cause_in_words(qos::name_of(static_cast<qos::Cause>(most))),
+                     report::readable_percent(static_cast<double>(one.by_cause.at(most)) /
+                                              static_cast<double>(all)));
+}
+
+std::string variant_sentence(const Advice& advice, const Variant& variant) {
+  return fmt::format("If {}: 99 % of crashes are noticed within {}, and false alarms come {}.",
+                     variant.what, time_text(advice, variant.detection_p99.mean),
+                     RateWords(advice).phrase(variant.monthly));
+}
+
+void add_paste(const Advice& advice, report::ChartPage& page) {
+  const systems::System& system = *advice.choice().system;
+  std::string heading = "Paste this", commented;
+  for (const systems::Lines& lines : system.lines_to_paste({})) {
+    page.paste.push_back({heading + (lines.file.empty() ? "" : " into " + lines.file), "",
+                          advice.is_explained ? lines.text : lines.bare, false, true});
+    heading = "And this";
+  }
+  for (const systems::Lines& lines : system.lines_to_paste(comment_on(advice)))
+    commented += lines.text;
+  page.codes.push_back({"The lines with their comments", "", commented, true});
+}
+
+// A record of a decision tells a later reader what was asked, what changes, and how to ask again.
+void add_record(const Advice& advice, report::ChartPage& page) {
+  const RateWords rates(advice);
+  const auto told = [&](const char* role, const Candidate& one, const Candidate* other) {
+    const std::string alarms =
+        one.count ? count_text(one.count->expected) + " in the record" : rates.phrase(one.monthly);
+    return fmt::format("{}: {}. It {}. False alarms: {}.", role, name_of(one, other),
+                       facts_of(advice, one),
+                       one.count && one.count->may_be_more ? "not known" : alarms);
+  };
+  const Candidate* const now = advice.now();
+  const Candidate* const other = advice.chosen && !advice.keeps() ? &advice.choice() : nullptr;
+  std::vector<std::string> change;
+  if (now != nullptr) change.push_back(told("Today", *now, other));
+  if (other != nullptr)
+    change.push_back(
+        told(advice.standing == Standing::missed ? "The nearest" : "The proposal", *other, now));
+  const std::vector<std::string> targets(page.facts.begin() + 1, page.facts.end());
+  const std::string asked =
+      fmt::format("{}, with {}. {}", advice.title, page.facts.front(),
+                  targets.empty() ? "No target was given."
+                                  : fmt::format("Targets: {}.", fmt::join(targets, "; ")));
+  if (advice.is_on_page) {
+    page.facts.clear();
+    if (!change.empty())
+      page.sections.insert(page.sections.begin(),
+                           {other != nullptr ? "Today and the proposal" : "Today", change});
+    page.sections.insert(page.sections.begin(), {"What was asked", {asked}});
+  }
+  for (report::TextSection& section : page.sections) section.is_on_record = true;
+  if (!advice.command.empty())
+    page.codes.push_back({"The command", "", advice.command + "\n", false, false, true});
+}
+
+void add_own_run(const Advice& advice, report::ChartPage& page) {
+  std::string commands = advice.command.empty() || page.is_record ? "" : advice.command + "\n",
+              lead;
+  if (!advice.scenario_files.empty()) {
+    commands += "flatline run " + advice.scenario_files.front().name + "\n";
+    lead = advice.basis == Basis::recording
+               ? "The scenario below is a model of the first host; --out writes one for each. The "
+                 "figures above are counted in the record itself."
+           : advice.basis == Basis::count
+               ? "The figures above are scaled to your own count."
+               : "The scenario below gives the same figures, as exactly as its length allows.";
+  }
+  if (!commands.empty()) page.codes.push_back({"Run it yourself", lead, commands});
+  if (!advice.scenario_files.empty())
+    page.codes.push_back({"The scenario", "", advice.scenario_files.front().text, true});
+}
+
+}  // namespace
+
+report::TextSection certainty(const Advice& advice) {
+  report::TextSection out{"How sure is this?",
+                          {"Both times are simulated, and need no assumption on how often nodes "
+                           "pause. A setting survives a pause if that makes no false "
+                           "alarm in 99 of 100 cases, on a quiet network. flatline list silences "
+                           "tells how long real ones last."},
+                          false};
+  if (advice.basis == Basis::alarms) {
+    out.paragraphs.emplace_back(
+        "The alarms are counted: a setting that waits longer by some time spares each alarm that "
+        "ended within that time.");
+  } else if (advice.basis == Basis::recording) {
+    out.paragraphs.emplace_back(
+        "The false alarms are counted in the record. A pause that outlasts the setting only at "
+        "some phases of the heartbeats counts with that chance.");
+  } else {
+    out.paragraphs.push_back(advice.assumed);
+    if (advice.basis == Basis::scenario && advice.chosen)
+      out.paragraphs.push_back(main_cause(advice.choice()));
+  }
+  if (advice.record)
+    out.paragraphs.emplace_back(
+        "\"At most\" is the upper end of a 95 % interval. Alarms that come together widen it.");
+  if (advice.chosen && advice.choice().estimate)
+    out.paragraphs.push_back(fmt::format(
+        "Estimated from the longest silences, false alarms come no more often than {} {}.",
+        RateWords(advice).number(*advice.choice().estimate), RateWords(advice).unit()));
+  std::erase(out.paragraphs, "");
+  return out;
+}
+
+std::vector<std::string> asked_for(const Advice& advice) {
+  const RateWords rates(advice);
+  std::vector<std::string> out{so_many(static_cast<std::int64_t>(advice.nodes), "watched node")};
+  const systems::System* system = advice.system();
+  if (system != nullptr && system->watched() == "leader" && system->has("nodes"))
+    out.front() = "the leader of " + value_in(*system, "nodes") + " members";
+  for (const scenario::Target& target : advice.targets) {
+    if (!target.state.empty() || (!target.is_rate() && target.measure != "detection_time_p99_s")) {
+      out.push_back(target.text);
+    } else if (target.is_rate()) {
+      out.push_back(
+          fmt::format("{} limited to {} {}", rates.alarms(), rates.limit(), rates.unit()));
+    } else {
+      out.push_back("must notice 99 % of crashes within " + waiting_time(target.most));
+    }
+  }
+  for (const systems::Silence& silence : advice.survives)
+    out.push_back(fmt::format("must survive {} ({})", silence.what, rounded_time(silence.length)));
+  return out;
+}
+
+Answer answer_of(const Advice& advice) {
+  const Sentences sentences = sentences_of(advice);
+  Answer answer;
+  report::ChartPage& page = answer.page;
+  page.kind = "flatline tune";
+  page.title = advice.title;
+  page.version = FLATLINE_VERSION;
+  page.leads_with_answer = true;
+  page.is_record = advice.is_today_told;
+  page.facts = asked_for(advice);
+  page.summary = sentences.lead;
+  page.closing = sentences.closing;
+  if (offers_paste(advice) && !advice.keeps() && advice.system()->fixed().empty())
+    add_paste(advice, page);
+  // On a full screen, optional rows go before the important sentences do.
+  constexpr int kFewestRows = 3, kMostRows = 6;
+  page.tables = {table_of(advice, kMostRows)};
+  for (int rank = kMostRows; rank >= kFewestRows; --rank) {
+    page.tables.front() = table_of(advice, rank);
+    report::ChartPage trial = page;
+    const auto half = sentences.spare.begin() + std::ssize(sentences.spare) / 2;
+    if (fit_screen(trial, {sentences.spare.begin(), half}, advice.origin.remarks)) break;
+  }
+  fit_screen(page, sentences.spare, advice.origin.remarks);
+
+  page.slider = slider_of(advice);
+  if (auto chart = advice.chosen ? causes_chart(advice) : std::nullopt)
+    page.bars.push_back(std::move(*chart));
+  page.beats = advice.first_mistake;
+  if (page.is_record) add_record(advice, page);
+  if (!advice.strains.empty()) page.sections.push_back({"What would break it", {}, false});
+  for (const Variant& strain : advice.strains)
+    page.sections.back().paragraphs.push_back(variant_sentence(advice, strain));
+  if (advice.majority)
+    page.sections.push_back({"If most of the monitors have to agree",
+                             {"All figures above are of the first monitor that suspects. " +
+                              variant_sentence(advice, *advice.majority)},
+                             false});
+  page.sections.push_back(certainty(advice));
+  if (page.is_record) {
+    page.sections.back().heading = "What it rests on";
+    page.sections.back().is_on_record = true;
+  }
+  report::PageTable all =
+      table_of(advice, advice.is_on_page ? Candidate::kOnPageOnly : Candidate::kAside);
+  all.heading = "All settings";
+  all.is_aside = true;
+  all.is_early = false;
+  if (all.rows.size() > page.tables.front().rows.size()) page.tables.push_back(std::move(all));
+  if (advice.system() != nullptr) explain_product(advice, page);
+  add_own_run(advice, page);
+
+  std::vector<std::string> said = sentences.lead;
+  said.insert(said.end(), sentences.closing.begin(), sentences.closing.end());
+  answer.json = json_of(advice, said);
+  answer.rows = rows_of(advice, Candidate::kAside);
+  answer.files = advice.scenario_files;
+  if (advice.is_on_page && advice.form == Advice::Form::verdict)
+    answer.files.push_back(
+        {"settings.csv", results::write_csv(rows_of(advice, Candidate::kOnPageOnly))});
+  answer.remarks = advice.origin.remarks;
+  const bool has_limit =
+      !advice.targets.empty() || !advice.survives.empty() || advice.weighs_losses;
+  answer.targets_met = !has_limit || advice.standing == Standing::met;
+  return answer;
+}
+
+}  // namespace flatline::study

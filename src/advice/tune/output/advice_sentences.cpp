@@ -1,0 +1,381 @@
+// The sentences that lead an answer of `tune`: what to do, the two facts, and the false alarms.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "tune/output/advice_writer.hpp"
+#include "tune/products/choosing.hpp"
+#include "tune/products/pace.hpp"
+#include "tune/trials/steps.hpp"
+
+namespace flatline::study {
+namespace {
+
+bool is_too_slow(const Advice& advice, const Candidate& one) {
+  for (std::size_t t = 0; t < advice.targets.size(); ++t) {
+    if (!advice.targets[t].is_rate() && one.targets[t].standing != Standing::met) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+Sentences AdviceWriter::write() {
+  if (advice_.chosen) {
+    lead_with_choice(advice_.choice());
+  } else {
+    lead_with_range();
+  }
+  // A long list of doubts would push the answer off the screen.
+  constexpr std::size_t kFewDoubts = 4;
+  const std::vector<std::string> doubts = sentences_on(advice_.origin.doubts);
+  const bool all_fit = doubts.size() <= kFewDoubts;
+  for (const std::string& doubt : doubts)
+    say(out_.closing, doubt, all_fit || out_.closing.empty() ? Need::always : Need::much);
+  if (!all_fit)
+    say(out_.closing, fmt::format("There are {} doubts in all; --why shows each.", doubts.size()));
+  for (const std::string& aside : advice_.origin.left_aside) say(out_.closing, aside);
+  for (const systems::Conflict& conflict : advice_.conflicts) say(out_.closing, conflict.text);
+  if (advice_.traffic)
+    say(out_.closing, traffic_sentence(*advice_.traffic, advice_.nodes), Need::much);
+  close_on_causes();
+  close_on_basis();
+  close_on_question();
+  for (const std::string& aside : advice_.asides) say(out_.closing, aside, Need::little);
+  out_.spare = spare_.up_to(Need::much);
+  return std::move(out_);
+}
+
+void AdviceWriter::lead_with_range() {
+  const auto [quick, slow] = std::ranges::minmax(advice_.candidates, {}, [](const Candidate& one) {
+    return one.detection_p99.mean.value_or(1e300);
+  });
+  const std::string first = time_text(advice_, quick.detection_p99.mean),
+                    last = time_text(advice_, slow.detection_p99.mean);
+  if (advice_.candidates.size() == 1)
+    return say(out_.lead,
+               fmt::format("As it is, {} {}.", name_of(quick), facts_of(advice_, quick)));
+  say(out_.lead,
+      fmt::format("{} notice 99 % of crashes within {}.",
+                  advice_.axis.empty() ? "These settings" : "These values of " + advice_.axis,
+                  first == last ? first : first + " to " + last));
+}
+
+void AdviceWriter::lead_with_choice(const Candidate& one) {
+  if (blames_a_node()) say(out_.lead, advice_.causes->sentences.front());
+  say(out_.lead, answer(one));
+  for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
+  // If the sentences so far have also spoken of today's setting, "it" could be either.
+  const bool follows_base = base_ != nullptr && base_ != &one &&
+                            ((base_->is_broken() && !one.is_broken() && !advice_.judges_alarms()) ||
+                             (advice_.standing == Standing::met && is_unshipped(advice_, *base_)));
+  std::string facts =
+      fmt::format("{} {}.", follows_base ? "With " + name_of(one, base_) + ", it" : "It",
+                  facts_of(advice_, one));
+  if (const std::string more = comparison_with_silences(advice_); !more.empty())
+    facts += " " + more;
+  say(out_.lead, facts);
+  say_other_times(one);
+  say_allowances(one);
+  const bool is_in_table = is_offer_from_record() ||
+                           (advice_.basis == Basis::assumed && advice_.standing == Standing::met);
+  say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
+  const std::string needed = assumed_need(one);
+  const bool is_by_estimate =
+      needed.empty() && std::ranges::all_of(advice_.targets, &scenario::Target::is_rate);
+  say(out_.lead, margin_sentence(one), is_by_estimate ? Need::much : Need::some);
+  say(out_.lead, needed);
+  if (one.time_lost_s)
+    say(out_.lead,
+        fmt::format("False alarms and unnoticed crashes then cost each node {} {} a month.",
+                    advice_.basis == Basis::recording ? "at most" : "about",
+                    lost_time_text(*one.time_lost_s)),
+        Need::some);
+  if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
+  if (advice_.standing != Standing::met && base_ != nullptr && base_->is_now &&
+      base_->monthly.mean < one.monthly.mean && is_too_slow(advice_, *base_))
+    say(out_.lead, fmt::format("Today's {} makes fewer false alarms, but it is too slow.",
+                               name_of(*base_, &one)));
+  if (advice_.given_up_silence) say(out_.lead, given_up_sentence(*advice_.given_up_silence));
+  constexpr double kNotablySlower = 2;
+  if (base_ != nullptr && base_->detection_p99.mean > 0 &&
+      one.detection_p99.mean > kNotablySlower * *base_->detection_p99.mean)
+    say(out_.lead,
+        fmt::format("The price: a crash goes unnoticed {} times as long as {}.",
+                    rounded(*one.detection_p99.mean / *base_->detection_p99.mean),
+                    base_->is_now               ? "today"
+                    : base_->default_of.empty() ? "with your setting"
+                                                : "with the default"),
+        Need::some);
+}
+
+std::string AdviceWriter::among_values(const Candidate& one, const std::string& name) const {
+  const auto is_low = [&](const Candidate& any) {
+    return is_unshipped(advice_, any) && shipping_of(*any.system) == Shipping::below;
+  };
+  const bool is_quiet = *one.monthly.mean * static_cast<double>(advice_.nodes) < 1;
+  const std::string why =
+      !is_quiet || is_low(one)
+          ? "errs least often"
+          : fmt::format(
+                "is the quickest that {}errs less than once a month{}",
+                std::ranges::any_of(advice_.candidates, is_low) ? "makers ship and that " : "",
+                one.machines() ? fmt::format(" on {} machines", name_of(*one.machines())) : "");
+  return fmt::format("Of these values, {} {}.{}", name, why,
+                     is_unshipped(advice_, one) ? " It is " + beyond_text(*one.system) + "." : "");
+}
+
+std::string AdviceWriter::among_offered(const Candidate& one) const {
+  if (count_text(one.count->expected) == "none")
+    return fmt::format("Of these settings, {} is the quickest without a false alarm.",
+                       name_of(one));
+  return fmt::format("All these settings make false alarms; {} makes the fewest.", name_of(one));
+}
+
+// The search has found nothing better than a broken setting, which is still no advice to keep it.
+std::string AdviceWriter::not_kept(const Candidate& one, const std::string& name) const {
+  const bool is_missed = advice_.standing == Standing::missed;
+  if (wishes() > 0)
+    return fmt::format("As it is, {} {} {}.{}", name,
+                       advice_.standing == Standing::met ? "meets" : "may meet", your_targets(),
+                       reservation(one));
+  if (advice_.weighs_losses) return fmt::format("As it is, {} loses the least time.", name);
+  if (one.count && !is_missed)
+    return fmt::format("As it is, {} is broken.{}", name, reservation(one));
+  return fmt::format("As it is, {} is broken, and no longer wait that was tried mends it.", name);
+}
+
+std::string AdviceWriter::answer(const Candidate& one) const {
+  const std::string name = name_of(one, base_);
+  if (system_ != nullptr && !system_->fixed().empty()) {
+    const char* does = advice_.standing == Standing::met      ? "meets"
+                       : advice_.standing == Standing::missed ? "misses"
+                                                              : "may meet";
+    return wishes() == 0 ? system_->fixed()
+                         : fmt::format("As it is, {} {} {}. {}", name, does, your_targets(),
+                                       system_->fixed());
+  }
+  if (is_offer_from_record()) return among_offered(one);
+  const bool is_missed = advice_.standing == Standing::missed && wishes() > 0;
+  if (advice_.form != Advice::Form::choices && advice_.keeps() && one.is_broken() && !is_missed)
+    return not_kept(one, name);
+  const std::string beyond =
+      is_unshipped(advice_, one) ? ", which is " + beyond_text(*one.system) : "";
+  if (is_missed) {
+    if (one.is_broken() && one.standing != Standing::missed)
+      return fmt::format("No usable setting meets {}. The nearest is {}{}.", your_targets(), name,
+                         beyond);
+    if (advice_.candidates.size() == 1)
+      return fmt::format("As it is, {} misses {}.", name, your_targets());
+    const std::string none =
+        advice_.asked.empty() && !advice_.ends_list ? "No setting" : "None of these settings";
+    return fmt::format("{} meets {}. The nearest is {}{}.", none,
+                       wishes() == 1 ? "your target" : "all your targets", name, beyond);
+  }
+  if (advice_.form == Advice::Form::choices && advice_.asked.size() == 1)
+    return fmt::format("You asked about {}.", name);
+  if (advice_.form == Advice::Form::choices) return among_values(one, name);
+  if (!beyond.empty() && !advice_.keeps())
+    return fmt::format("{} would need {}{}. Measure before you go there.",
+                       wishes() > 0 || advice_.weighs_losses ? capital(your_targets()) : "You",
+                       name, beyond);
+  return order_of(advice_) + beyond + "." + unusual(one) + reservation(one);
+}
+
+// Evidence may lead out of the range that makers ship. The reader should know when it does.
+std::string AdviceWriter::unusual(const Candidate& one) const {
+  if (advice_.basis == Basis::assumed || advice_.keeps() || !one.system) return "";
+  const Shipping shipping = shipping_of(*one.system);
+  const bool rises = base_ != nullptr && base_->dial <= one.dial;
+  if (!is_far_out(*one.system) &&
+      (shipping != Shipping::below || rises || one.system->shipped()->values.size() < 2))
+    return "";
+  return fmt::format(" This is {}.", beyond_text(*one.system));
+}
+
+// Says why the choice is not proved, or why the setting should stay as it is.
+std::string AdviceWriter::reservation(const Candidate& one) const {
+  if (wishes() == 0 && !advice_.weighs_losses && advice_.keeps() && one.count &&
+      one.count->expected >= 1) {
+    const bool is_few =
+        !one.is_broken() && are_few(one.count->expected, *advice_.node_months, advice_.nodes);
+    if (is_few && advice_.record && advice_.record->extent().seconds < kDay)
+      return " So few alarms are no reason to change it yet, but the record is short.";
+    return is_few ? " So few alarms are no reason to change it."
+                  : " A somewhat longer wait would spare few of these alarms, so look for their "
+                    "cause.";
+  }
+  if (advice_.standing == Standing::met && !advice_.keeps() && base_ != nullptr &&
+      is_unshipped(advice_, *base_))
+    return fmt::format(" {} is {}.", capital(base_->is_now ? "today's value" : "your value"),
+                       beyond_text(*base_->system));
+  if (advice_.standing == Standing::met) return "";
+  if (!advice_.origin.doubts.empty() && advice_.standing == Standing::undecided &&
+      (one.count ? holds_as_read(one) : true))
+    return " That holds only if the files were read rightly; see the doubt below.";
+  switch (advice_.basis) {
+    case Basis::assumed:
+      return " That is too close to your limit to tell.";
+    case Basis::count:
+      if (advice_.keeps()) return " Your count is too small to prove your limit.";
+      if (is_above_limit(one.monthly.mean)) return " That is probably not enough.";
+      return " That is an estimate, with a margin: a count at today's setting cannot prove it.";
+    case Basis::scenario:
+      if (advice_.standing == Standing::undecided)
+        return " That may be enough, but the simulation cannot prove it.";
+      break;
+    case Basis::recording:
+    case Basis::alarms:
+      if (one.count->may_be_more)
+        return " The record cannot tell how often so quick a setting errs.";
+      if (one.count->most > 0 && one.count->least > 0)
+        return " That may not be enough, and the record cannot tell.";
+      if (is_above_limit(one.estimate))
+        return " That is an estimate, and may not be enough: the record is too short to prove "
+               "your limit.";
+      break;
+  }
+  return " That is an estimate: the record is too short to prove your limit.";
+}
+
+bool AdviceWriter::is_above_limit(const std::optional<double>& monthly) const {
+  return std::ranges::any_of(advice_.targets, [&](const scenario::Target& target) {
+    return target.is_rate() && monthly > target.most * monthly_per(target, advice_.nodes);
+  });
+}
+
+bool AdviceWriter::holds_as_read(const Candidate& one) const {
+  return std::ranges::all_of(advice_.targets, [&](const scenario::Target& target) {
+    return !target.is_rate() || !advice_.record ||
+           advice_.record->as_read(*one.count, target, Bar::proof) == Standing::met;
+  });
+}
+
+// The second sentence has only the 99 % quantile. Targets on other times and on cuts need their own
+// figures.
+void AdviceWriter::say_other_times(const Candidate& one) {
+  for (std::size_t t = 0; t < advice_.targets.size(); ++t) {
+    const scenario::Target& target = advice_.targets[t];
+    const bool is_usual =
+        target.measure == "detection_time_p99_s" &&
+        (target.state.empty() || (system_ != nullptr && target.state == system_->dial().state));
+    if (!target.is_rate() && !is_usual)
+      say(out_.lead, fmt::format("For \"{}\", it takes {}.", target.text,
+                                 time_text(advice_, one.targets[t].found.mean)));
+  }
+  for (std::size_t s = 0; s < advice_.survives.size(); ++s) {
+    if (advice_.survives[s].is_cut)
+      say(out_.lead,
+          fmt::format("It survives a cut of the network of {}; {} takes {}.",
+                      survives_text(one.targets[advice_.targets.size() + s].found.mean),
+                      advice_.survives[s].what, rounded_time(advice_.survives[s].length)));
+  }
+}
+
+void AdviceWriter::say_allowances(const Candidate& one) {
+  for (std::size_t t = 0; t < advice_.targets.size(); ++t) {
+    if (!one.targets[t].is_by_allowance) continue;
+    const Duration limit{std::llround(advice_.targets[t].most * 1e9)};
+    say(out_.lead,
+        fmt::format("The detection time {} just over your limit of {}, but tune allows 1 % more. "
+                    "For a hard limit:  --within max:{}",
+                    one.targets[t].found.mean > advice_.targets[t].most ? "is" : "may be",
+                    set_time(limit), format_duration(limit)));
+  }
+}
+
+std::string AdviceWriter::watched_text() const {
+  const AlarmExtent& extent = advice_.record->extent();
+  if (advice_.basis == Basis::recording && !advice_.origin.known.empty())
+    return advice_.origin.known;
+  return long_time(extent.seconds) +
+         (extent.nodes > 1 && extent.knows_nodes ? fmt::format(" on {} nodes", extent.nodes) : "");
+}
+
+// "The log has 20 changes of the leader in 19 hours"
+std::string AdviceWriter::logged_text() const {
+  const bool is_of_leader = advice_.record->observed().alarms().leader_changes.has_value();
+  return fmt::format("The log has {}{} in {}",
+                     so_many(std::llround(base_->count->most), is_of_leader ? "change" : "alarm"),
+                     is_of_leader ? " of the leader" : "", watched_text());
+}
+
+std::string AdviceWriter::rate_sentence(const Candidate& one) const {
+  const std::string limit = rates_.limit().empty() ? "" : "; your limit is " + rates_.limit();
+  const std::string rate = rates_.phrase(one.monthly);
+  switch (advice_.basis) {
+    case Basis::assumed: {
+      const auto machines = one.machines();
+      return limit.empty() &&
+                     machines.value_or(systems::Machines::usual) == systems::Machines::usual
+                 ? ""
+                 : fmt::format("{}, on {}: {}{}.", capital(rates_.alarms()),
+                               machines ? std::string(name_of(*machines)) + " machines"
+                                        : "the assumed pauses",
+                               rate, limit);
+    }
+    case Basis::scenario:
+      return fmt::format("{}: {}{}.", capital(rates_.alarms()), rate, limit);
+    case Basis::count:
+      return fmt::format(
+          "{} {} {}{}{}.", advice_.record ? logged_text() + ", or" : "You count",
+          rates_.counted(*base_->monthly.mean), rates_.unit(),
+          advice_.keeps() ? ""
+                          : "; this would make " + rate.substr(0, rate.rfind(" " + rates_.unit())),
+          limit);
+    case Basis::recording:
+      return fmt::format("False alarms in {}: {}. That is {}{}.", watched_text(),
+                         count_text(one.count->expected), rate, limit);
+    case Basis::alarms:
+      break;
+  }
+  const std::string had =
+      fmt::format("{} had {} in {}", advice_.is_today_told ? "You" : "With the default you",
+                  false_alarms_text(std::llround(base_->count->expected)), watched_text());
+  const std::string left =
+      advice_.keeps() || one.count->may_be_more
+          ? ""
+          : fmt::format("; {}{} would remain", may_be_more(advice_.origin.doubts) ? "at best " : "",
+                        count_text(one.count->expected));
+  return fmt::format("{}{}.{}", had, left,
+                     limit.empty() ? "" : fmt::format(" That is {}{}.", rate, limit));
+}
+
+std::string AdviceWriter::other_end(const Candidate& other) const {
+  const char* suffices = !advice_.survives.empty() ? "waits long enough"
+                         : advice_.seen            ? "is quiet enough if your count was a lucky one"
+                                                   : "is quiet enough";
+  return fmt::format("The slower {} {}, but it needs {} for a crash{}.",
+                     name_of(other, &advice_.choice()), suffices,
+                     time_text(advice_, other.detection_p99.mean),
+                     is_unshipped(advice_, other) && !is_unshipped(advice_, advice_.choice())
+                         ? " and is " + beyond_text(*other.system)
+                         : "");
+}
+
+std::string beyond_text(const systems::System& system) {
+  const char* side = shipping_of(system) == Shipping::above ? "more" : "less";
+  const std::string basis = system.shipped()->basis;
+  if (basis == "default only")
+    return fmt::format("{} than makers ship (only the default, {})", side, shipped_text(system));
+  return fmt::format("{} than makers {} ({})", side, basis == "shipped" ? "ship" : "ship or advise",
+                     shipped_text(system));
+}
+
+std::string given_up_sentence(const systems::Silence& silence) {
+  return fmt::format("What you give up: {} ({}) will make false alarms.", silence.what,
+                     rounded_time(silence.length));
+}
+
+Sentences sentences_of(const Advice& advice) {
+  return AdviceWriter(advice).write();
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,78 @@
+#pragma once
+// Puts an advice into words. advice_sentences.cpp has the sentences above the table, and
+// advice_closing.cpp has those below it. advice_on_record.cpp has those on a record's silences.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tune/output/spare_sentences.hpp"
+#include "tune/output/views.hpp"
+
+namespace flatline::study {
+
+class AdviceWriter {
+ public:
+  explicit AdviceWriter(const Advice& advice)
+      : advice_(advice),
+        rates_(advice),
+        system_(advice.system()),
+        base_(advice.base ? &advice.candidates[*advice.base] : nullptr) {}
+
+  Sentences write();
+
+ private:
+  void say(std::vector<std::string>& where, const std::string& sentence, Need need = Need::always) {
+    if (sentence.empty()) return;
+    where.push_back(sentence);
+    spare_.add(sentence, need);
+  }
+  [[nodiscard]] std::size_t wishes() const {
+    return advice_.targets.size() + advice_.survives.size();
+  }
+  [[nodiscard]] const char* your_targets() const {
+    return wishes() == 1 ? "your target" : "your targets";
+  }
+
+  // Such an answer marks a row of its table, but gives no order.
+  [[nodiscard]] bool is_offer_from_record() const {
+    return advice_.form == Advice::Form::offer && system_ == nullptr && advice_.chosen;
+  }
+  [[nodiscard]] bool blames_a_node() const {
+    return advice_.causes && advice_.causes->blames_a_node;
+  }
+
+  void lead_with_range();
+  void lead_with_choice(const Candidate& one);
+  [[nodiscard]] std::string among_values(const Candidate& one, const std::string& name) const;
+  [[nodiscard]] std::string among_offered(const Candidate& one) const;
+  [[nodiscard]] std::string not_kept(const Candidate& one, const std::string& name) const;
+  [[nodiscard]] std::string answer(const Candidate& one) const;
+  [[nodiscard]] std::string unusual(const Candidate& one) const;
+  [[nodiscard]] std::string reservation(const Candidate& one) const;
+  [[nodiscard]] bool is_above_limit(const std::optional<double>& monthly) const;
+  [[nodiscard]] bool holds_as_read(const Candidate& one) const;
+  void say_other_times(const Candidate& one);
+  [[nodiscard]] std::string watched_text() const;
+  [[nodiscard]] std::string logged_text() const;
+  [[nodiscard]] std::string rate_sentence(const Candidate& one) const;
+  [[nodiscard]] std::string other_end(const Candidate& other) const;
+  void say_allowances(const Candidate& one);
+  [[nodiscard]] std::string margin_sentence(const Candidate& one) const;
+  [[nodiscard]] std::string assumed_need(const Candidate& one) const;
+  void close_on_causes();
+  void close_on_basis();
+  void close_on_recording();
+  void close_on_alarms();
+  void close_on_length(double node_months, double nodes);
+  void close_on_question();
+
+  const Advice& advice_;
+  RateWords rates_;
+  const systems::System* system_;
+  const Candidate* base_;
+  Sentences out_;
+  SpareSentences spare_;
+};
+
+}  // namespace flatline::study

@@ -1,0 +1,191 @@
+#include "tune/output/details.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "flatline/sweep/rows.hpp"
+#include "flatline/tune/advice_words.hpp"
+#include "flatline/world/fault_list.hpp"
+#include "tune/products/pace.hpp"
+#include "tune/search/space.hpp"
+#include "tune/trials/strain.hpp"
+
+namespace flatline::study {
+namespace {
+
+// "a heartbeat every 3 s, pauses and 0.1 % loss"
+std::string world_text(const scenario::Scenario& scenario, const Advice& advice) {
+  const Duration interval = advice.chosen ? advice.choice().interval : scenario.push.interval;
+  std::vector<std::string> parts{"a heartbeat every " + said(detect::Value(interval))};
+  for (const auto& fault : list_of(scenario.world.faults)) {
+    const std::string kind = fault.kind == world::FaultKind::stall ? "pauses" : "outages";
+    if (fault.silences() && !holds(parts, kind)) parts.push_back(kind);
+  }
+  const auto& loss = scenario.world.default_link.loss;
+  const bool sweeps_loss = std::ranges::any_of(
+      scenario.sweep.axes, [](const scenario::Axis& axis) { return axis.name.ends_with("loss"); });
+  if (loss && loss->bursts) {
+    parts.emplace_back("losses in bursts");
+  } else if (!sweeps_loss && scenario.world.links.empty()) {
+    const double lost = loss ? loss->probability : 0;
+    parts.push_back(lost > 0 ? report::plain_number(100 * lost) + " % loss" : "no loss");
+  }
+  return joined(parts, " and ");
+}
+
+// Says what the transport makes of losses and cuts. Empty if neither takes part.
+std::string transport_sentence(const TuneRequest& request) {
+  const scenario::Scenario& scenario = request.base();
+  const world::LinkRule& link = scenario.world.default_link;
+  const auto loses = [](const world::LinkRule& one) {
+    return one.loss && (one.loss->bursts || one.loss->probability > 0);
+  };
+  const auto is_of_loss = [](const scenario::Axis& axis) { return axis.name.ends_with("loss"); };
+  const auto is_partition = [](const auto& one) { return one.kind == world::FaultKind::partition; };
+  const bool has_loss = loses(link) || std::ranges::any_of(scenario.sweep.axes, is_of_loss);
+  const bool has_cuts = std::ranges::any_of(request.survives, &systems::Silence::is_cut) ||
+                        std::ranges::any_of(list_of(scenario.world.faults), is_partition);
+  const auto differs = [&](const world::LinkRule& one) {
+    return one.transport && one.transport != link.transport;
+  };
+  if ((!has_loss && !has_cuts && std::ranges::none_of(scenario.world.links, loses)) ||
+      std::ranges::any_of(scenario.world.links, differs))
+    return "";
+  if (has_loss && only_answers(request) && !scenario.push.asks)
+    return "Messages go over TCP. Only answers are lost here; lost pings at least double the "
+           "false alarms that losses make.";
+  if (link.transport == world::Transport::tcp)
+    return has_cuts ? "Messages go over TCP. A cut lasts until its next retry, unless "
+                      "TCP_USER_TIMEOUT ends the connection first."
+                    : "Messages go over TCP, which sends lost ones again.";
+  // Members have retries of their own.
+  if (scenario.team) return "";
+  return !request.system || request.system->has("transport")
+             ? "Messages go over UDP. If yours go over TCP, add  --set transport=tcp"
+             : "A lost message stays lost, as over UDP.";
+}
+
+// What the reader must know of the transport, of late timers and of the product itself.
+void add_cautions(const TuneRequest& request, Advice& advice) {
+  std::vector<std::string> all{request.system ? request.system->caution() : ""};
+  if (advice.basis == Basis::assumed || advice.basis == Basis::scenario)
+    all.push_back(transport_sentence(request));
+  for (const systems::Silence& silence : request.survives) {
+    if (!silence.is_of_timers) continue;
+    all.push_back(capital(silence.what) +
+                  (only_answers(request)
+                       ? " still answers pings, because that needs no timer. A frozen one does not."
+                       : " delays the timer that sends the heartbeats, which counts as a pause."));
+  }
+  std::erase(all, "");
+  advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());
+}
+
+// Charts a false alarm of the chosen setting, or of the next faster one that has any.
+std::optional<report::BeatChart> first_mistake(const Question& question,
+                                               const std::vector<const Step*>& steps,
+                                               const Advice& advice) {
+  for (std::size_t i = *advice.chosen + 1; i-- > 0;) {
+    const Candidate& one = advice.candidates[i];
+    if (one.monthly.mean.value_or(0) <= 0 || one.rank > Candidate::kAside) continue;
+    const auto [site, line] = steps[i]->placed();
+    sweep::World world = worlds_of(site, 0, {line}, seconds_to_tell(question), 0).front();
+    world.cells.front().detector = 0;
+    world.scenario.detectors.front().label = one.values.back().full;
+    const std::string csv = sweep::first_mistake_csv(world);
+    if (csv.empty()) continue;
+    const auto events = results::read_csv(csv);
+    if (!events.ok()) return std::nullopt;
+    return report::BeatChart{
+        events.value(), {one.values.back().full}, "A false alarm, heartbeat by heartbeat"};
+  }
+  return std::nullopt;
+}
+
+// Simulates the causes of the false alarms. A record and a tolerance give only their number.
+void add_causes(const Question& question, TrialOptions options,
+                const std::vector<const Step*>& steps, Advice& advice) {
+  constexpr double kRough = 0.3;
+  options.precision = kRough;
+  for (std::size_t i = 0; i <= *advice.chosen; ++i) {
+    if (advice.candidates[i].rank >= Candidate::kAside) continue;
+    const auto [site, line] = steps[i]->placed();
+    advice.candidates[i].by_cause =
+        try_out({site}, {line}, seconds_to_tell(question), 0, options).front().front().by_cause;
+  }
+}
+
+}  // namespace
+
+void add_assumptions(const TuneRequest& request, const TrialOptions& options, Advice& advice) {
+  const std::optional<scenario::Evidence>& evidence = request.base().evidence;
+  if (request.system && !evidence) {
+    advice.assumed = assumptions(*request.system, request.set_besides);
+  } else if (!evidence) {
+    advice.assumed =
+        fmt::format("The scenario is taken as true: {}.", world_text(request.base(), advice));
+  } else if (evidence->heartbeats == 0) {
+    // A log of pauses does not say how heartbeats fare.
+    advice.assumed = fmt::format("Assumed: {}.", world_text(request.base(), advice));
+  }
+  if (advice.evidence)
+    advice.assumed = fmt::format("The scenario was fitted to a record of {}.{}{}",
+                                 long_time(advice.evidence->record.seconds()),
+                                 advice.assumed.empty() ? "" : " ", advice.assumed);
+  for (const std::size_t asked : advice.asked) {
+    if (!advice.candidates[asked].detection_mean.mean)
+      advice.cautions.push_back(fmt::format("With {} no crash is noticed: that cannot work.",
+                                            name_of(advice.candidates[asked])));
+  }
+  if (request.system) {
+    for (const Candidate& one : advice.candidates) {
+      if (one.rank > 0) continue;
+      for (const std::string& remark : one.system->remarks()) {
+        if (!holds(advice.cautions, remark)) advice.cautions.push_back(remark);
+      }
+    }
+  }
+  add_cautions(request, advice);
+  constexpr double kStrange = 10;
+  const double times = options.troubles.counted_over_simulated;
+  if (request.seen && request.seen->lengths.empty() && (times > kStrange || times < 1 / kStrange))
+    advice.asides.push_back(fmt::format(
+        "You count {} times {} false alarms than the {} makes, so yours may have other causes.",
+        rounded(std::max(times, 1 / times)), times > 1 ? "more" : "fewer",
+        evidence ? "recording" : "scenario"));
+  if (request.seen && request.seen->lengths.empty())
+    advice.asides.push_back(fmt::format(
+        "If you know how long the alarms last:  --seen \"{}: 5s to 30s\"", request.seen->text));
+}
+
+void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,
+                 const std::vector<const Step*>& steps, Advice& advice) {
+  auto [site, line] = steps[*advice.chosen]->placed();
+  // The assumptions in a product's file say nothing about a cluster whose false alarms were
+  // counted.
+  if (!request.system || request.evidence() || advice.basis == Basis::assumed) {
+    if (request.on_look) request.on_look("trying the same setting under worse conditions");
+    TrialOptions own = options;
+    if (site.scenario().team) own.precision = 0.1;
+    for (const Strain& strain : strains_of(site, line, seconds_to_tell(question), 0, own))
+      advice.strains.push_back({strain.what, strain.figures.detection_p99, strain.figures.monthly});
+    if (advice.basis == Basis::recording || advice.basis == Basis::assumed)
+      add_causes(question, options, steps, advice);
+    advice.first_mistake = first_mistake(question, steps, advice);
+  }
+  if (line.dial) {
+    for (const Step* step : steps) {
+      if (step->site == steps[*advice.chosen]->site && step->candidate.dial)
+        line.values.push_back(*step->candidate.dial);
+    }
+    line.values = ascending(line.values);
+  }
+  advice.scenario_files = scenario_files(request, site, line);
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,23 @@
+#pragma once
+// What an advice says beyond its figures: what it assumes, and what only a page shows.
+
+#include <vector>
+
+#include "tune/trials/setting_evaluator.hpp"
+
+namespace flatline::study {
+
+/// Fills in Advice::assumed, and the cautions and asides that the request gives rise to.
+void add_assumptions(const TuneRequest& request, const TrialOptions& options, Advice& advice);
+
+/// Adds the chosen setting's figures under worse conditions, the chart of one false alarm, and the
+/// scenario. `steps` has one step for each candidate. REQUIRES: advice.chosen.
+void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,
+                 const std::vector<const Step*>& steps, Advice& advice);
+
+/// Scenario files with the line's setting: one file, or one for each host in order. `flatline run`
+/// gives the same figures from them, as exactly as their duration allows.
+std::vector<SideFile> scenario_files(const TuneRequest& request, const Site& site,
+                                     const Line& line);
+
+}  // namespace flatline::study

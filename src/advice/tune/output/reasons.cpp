@@ -1,0 +1,114 @@
+#include "tune/output/reasons.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/study/dial.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "flatline/tune/advice_words.hpp"
+#include "tune/trials/steps.hpp"
+
+namespace flatline::study {
+namespace {
+
+std::string defect_text(const Advice& advice, const Candidate& one) {
+  if (one.defect == Defect::no_pause) return "survives no pause at all";
+  const bool is_hourly = one.defect == Defect::hourly;
+  const std::string nodes = report::readable_count(static_cast<double>(advice.nodes));
+  return fmt::format("makes more than one false alarm {}{}", is_hourly ? "an hour" : "a day",
+                     advice.nodes == 1 ? ""
+                     : is_hourly       ? " on all " + nodes + " nodes together"
+                                       : " on each node");
+}
+
+bool misses_rate(const Advice& advice, const Candidate& one) {
+  for (std::size_t t = 0; t < advice.targets.size(); ++t) {
+    if (advice.targets[t].is_rate() && one.targets[t].standing == Standing::missed) return true;
+  }
+  return false;
+}
+
+// Users of ping and pong know the wait for the pong, and take it for the timeout.
+std::string mistaken_timeout(const Candidate& one) {
+  if (!one.system || one.system->pace().interval.empty() || one.system->pace().is_answer ||
+      one.detector != "fixed_timeout" || !one.system->is_given(one.system->dial().name))
+    return "";
+  const Duration* const timeout = std::get_if<Duration>(&*one.dial);
+  if (timeout == nullptr || *timeout > one.interval) return "";
+  return fmt::format(
+      "The {0} counts from the last heartbeat. If {1} is the wait for an answer, the {0} is {2}.",
+      one.system->dial().name, set_time(*timeout), set_time(*timeout + one.interval));
+}
+
+}  // namespace
+
+std::optional<double> wait_for_round_trips_s(const TuneRequest& request) {
+  const auto& delay = request.base().world.default_link.delay;
+  const double round_trips = request.system->dial().round_trips;
+  // A model of a record may have whole round trips as its delays.
+  if (round_trips <= 0 || !delay || request.evidence()) return std::nullopt;
+  return report::in_digits(round_trips * 2 * random::compile(*delay).value().mean_seconds(), 3);
+}
+
+bool is_shorter(const systems::System& system, const std::optional<double>& wait_s) {
+  constexpr double kRounding = 1 - 1e-9;
+  return wait_s && std::get<Duration>(system.dial_value()).seconds() < *wait_s * kRounding;
+}
+
+void add_defects(const TuneRequest& request, Advice& advice) {
+  const Candidate& one = advice.choice();
+  const Candidate& base = advice.candidates[advice.base.value_or(*advice.chosen)];
+  if (one.is_broken() && !misses_rate(advice, one)) {
+    const bool is_told =
+        advice.standing == Standing::missed || (advice.keeps() && !request.has_wish());
+    advice.reasons.push_back((is_told ? "It " : "But it ") + defect_text(advice, one) + ".");
+  }
+  if (&base != &one && base.is_broken() && !one.is_broken() && !advice.judges_alarms())
+    advice.reasons.push_back(fmt::format("With {}, {} is broken: it {}.", name_of(base, &one),
+                                         base.is_now               ? "today's setting"
+                                         : base.default_of.empty() ? "your setting"
+                                                                   : "the default",
+                                         defect_text(advice, base)));
+  if (const std::string hint = mistaken_timeout(base); !hint.empty())
+    advice.reasons.push_back(hint);
+  if (!request.system) return;
+  const std::optional<double> wait_s = wait_for_round_trips_s(request);
+  const bool is_short = is_shorter(*one.system, wait_s);
+  if (is_short || is_shorter(*base.system, wait_s))
+    advice.reasons.push_back(fmt::format(
+        "The makers of {} want {} to span at least {} round trips, which is {} here.{}",
+        request.system->name(), advice.dial, rounded(request.system->dial().round_trips),
+        report::readable_time(*wait_s), is_short ? " This setting is shorter." : ""));
+}
+
+std::string why_no_quicker(const Advice& advice) {
+  const Candidate& one = advice.choice();
+  if (!one.system || !one.system->fixed().empty()) return "";
+  const std::vector<systems::Parameter> all = one.system->parameters();
+  const std::string& range = std::ranges::find(all, advice.dial, &systems::Parameter::name)->range;
+  const auto half = std::visit(
+      [](const auto& value) -> detect::Value {
+        if constexpr (requires { value / 2; }) return value / 2;
+        return value;
+      },
+      *one.dial);
+  if (!one.system->dialled(half) && range != "any")
+    return fmt::format("Nothing quicker was tried: for {}, {} takes {}.", advice.dial,
+                       one.system->name(), range.substr(0, range.find(';')));
+  constexpr double kFewBeats = 3;
+  if (one.detection_p99.mean < kFewBeats * one.interval.seconds())
+    return fmt::format("Nothing quicker can work while heartbeats come only every {}.",
+                       set_time(one.interval));
+  return fmt::format("Nothing quicker was tried. To try other values:  --axis {}=A,B", advice.dial);
+}
+
+std::string why_not_more_often(const TuneRequest& request) {
+  const auto& loss = request.base().world.default_link.loss;
+  return loss && loss->bursts
+             ? "Sending more often does not help, because losses come in bursts."
+             : "Sending more often does not help, because the silences last just as long.";
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,89 @@
+#include "tune/output/scenario_remarks.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "flatline/rare/estimate.hpp"
+#include "flatline/tune/advice_words.hpp"
+#include "tune/trials/estimated_trial.hpp"
+
+namespace flatline::study {
+namespace {
+
+std::string remark_on_states(const TuneRequest& request, const Figures& figures) {
+  const auto names_state = [](const scenario::Target& target) { return !target.state.empty(); };
+  if (std::ranges::none_of(request.targets, names_state)) return "";
+  if (figures.time_state == figures.rate_state)
+    return fmt::format("Times and false alarms are those of the state \"{}\".", figures.rate_state);
+  return fmt::format(
+      "The times are those of the state \"{}\", and the false alarms those of \"{}\".",
+      figures.time_state, figures.rate_state);
+}
+
+std::string remark_on_unlisted(const Shown& unlisted, const Advice& advice) {
+  const bool is_met = advice.standing == Standing::met;
+  return fmt::format(
+      "{} is not listed, but meets your target{}{}: it notices 99 % of crashes within {}. To take "
+      "such values, add  --search between",
+      "The setting with " + name_of(unlisted.step.candidate, &advice.choice()),
+      advice.targets.size() == 1 ? "" : "s", is_met ? " too" : "",
+      time_text(advice, unlisted.figures.detection_p99.mean));
+}
+
+// The grid keeps the scenario's "down_to", so that its figures are those of a sweep.
+std::string remark_on_depth(const TuneRequest& request, const Figures& figures, Standing standing) {
+  if (!figures.is_swept || standing == Standing::met) return "";
+  const double limit = question_of(request).monthly;
+  const std::string& own = *request.base().down_to;
+  const bool is_too_coarse = limit < scenario::parse_down_to(own).value() &&
+                             figures.monthly.lo.value_or(0) <= limit && figures.monthly.hi > limit;
+  if (!is_too_coarse || depth_for(limit) == own) return "";
+  return fmt::format("The scenario estimates rates only down to {}. Add  --set down_to={}", own,
+                     depth_for(limit));
+}
+
+}  // namespace
+
+void show_states_of_targets(const TuneRequest& request, TrialOptions& options) {
+  const std::vector<scenario::Target>& all = request.targets;
+  if (request.system || request.record || all.empty()) return;
+  const auto state_of_first = [&](bool is_rate) {
+    const auto first = std::ranges::find(all, is_rate, &scenario::Target::is_rate);
+    return (first == all.end() ? all.front() : *first).state;
+  };
+  // --survives judges the usual state, and the pause shares a sentence with the time.
+  options.state = request.survives.empty() ? state_of_first(false) : "";
+  // The user's count is one of the usual state.
+  options.rate_state = request.seen ? "" : state_of_first(true);
+}
+
+void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
+                          const Selection& searched, Advice& advice) {
+  std::vector<std::string> all{remark_on_states(request, figures),
+                               remark_on_depth(request, figures, advice.standing)};
+  if (!figures.counted_because.empty())
+    all.push_back("These false alarms were counted, not estimated, because " +
+                  figures.counted_because + ".");
+  if (!figures.tripped_by.empty())
+    all.push_back(fmt::format(
+        "The rate leaves out faults that do not recur, and crashes. Of those, this setting errs "
+        "at: {}. The detection times include such faults.",
+        figures.tripped_by));
+  if (searched.rests_on_tie)
+    all.emplace_back(
+        "This holds only because a heartbeat that comes exactly at the deadline is in time. With "
+        "any jitter the limit is missed, so wait a little longer.");
+  if (searched.unlisted) all.push_back(remark_on_unlisted(*searched.unlisted, advice));
+  std::erase(all, "");
+  advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());
+  const scenario::Scenario& scenario = request.base();
+  if (const std::string why = rare::obstacle_in(scenario);
+      !why.empty() && !scenario.team && !scenario.evidence)
+    advice.asides.push_back(
+        "False alarms were counted by occurrence, which overrates frequent faults and misses long "
+        "runs of losses. The estimate cannot serve here: " +
+        why + ".");
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,17 @@
+#pragma once
+// Which figures the answer for a scenario shows, and what the reader must know about them.
+
+#include "tune/search/tuner.hpp"
+
+namespace flatline::study {
+
+/// Lets the figures of a scenario be those of the states that its targets name. As in a sweep, one
+/// kind of target alone decides for both times and rates.
+void show_states_of_targets(const TuneRequest& request, TrialOptions& options);
+
+/// Says whose state the figures are, what the rate leaves out, and how it was found. `searched` may
+/// be empty. REQUIRES: the advice has a choice with `figures`.
+void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
+                          const Selection& searched, Advice& advice);
+
+}  // namespace flatline::study

@@ -1,0 +1,343 @@
+#include "tune/products/choosing.hpp"
+
+#include <algorithm>
+#include <limits>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/months.hpp"
+#include "tune/output/reasons.hpp"
+
+namespace flatline::study {
+namespace {
+
+// The number of round values over which a setting grows tenfold, and about fourfold.
+constexpr std::size_t kTenfold = 14, kFourfold = 8;
+
+class Picker {
+ public:
+  Picker(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
+         Ladder& ladder)
+      : request_(request), question_(question), evaluator_(evaluator), ladder_(ladder) {}
+
+  Pick pick() {
+    const bool has_wish = request_.has_wish();
+    if (!has_wish && evaluator_.node_months())
+      return {past_broken(std::max({lowest(), worth_it(), past_broken(ladder_.start)}))};
+    const std::size_t least = lowest();
+    const std::size_t from = stays() ? std::max(least, past_broken(ladder_.start)) : least;
+    std::size_t wanted = past_broken(first_patient(from));
+    if (!is_quick(wanted)) return last_quick(wanted);
+    if (request_.losses) wanted = least_loss(wanted);
+    if (wants_margin()) wanted = with_margin(wanted);
+    const bool is_held_up = wanted == least && least > 0 &&
+                            evaluator_.basis() == Basis::recording && !ladder_.is_given &&
+                            is_patient(least - 1);
+    return {wanted, {}, is_held_up};
+  }
+
+ private:
+  [[nodiscard]] SettingEvaluator::Id id(std::size_t i) const { return ladder_.steps[i]; }
+  [[nodiscard]] std::size_t size() const { return ladder_.steps.size(); }
+  [[nodiscard]] const std::optional<systems::System>& system(std::size_t i) const {
+    return evaluator_.step(id(i)).candidate.system;
+  }
+  [[nodiscard]] bool asks(bool for_rate) const {
+    return std::ranges::any_of(request_.targets,
+                               [&](const auto& target) { return target.is_rate() == for_rate; });
+  }
+  bool is_quick(std::size_t i) { return evaluator_.is_quick(id(i)); }
+  bool is_broken(std::size_t i) { return evaluator_.is_broken(id(i)); }
+  bool is_patient(std::size_t i) {
+    return evaluator_.survives_enough(id(i)) && evaluator_.is_quiet(id(i));
+  }
+
+  // The first step in [from, to) for which `holds` is true, or `to`. This is a galloping search
+  // from `near`, because distant steps are slow to simulate. REQUIRES: `holds` is monotonic.
+  template <typename Holds>
+  std::size_t first_where(std::size_t from, std::size_t to, std::size_t near, Holds holds) {
+    std::size_t at = std::clamp(near, from, std::max(from, to - 1));
+    const std::size_t begin = from, end = to;
+    for (std::size_t stride = 3; from < to; stride *= 2) {
+      if (holds(at)) {
+        to = at;
+      } else {
+        from = at + 1;
+      }
+      const bool is_bracketed = from > begin && to < end;
+      at = is_bracketed ? (from + to) / 2
+           : to == end  ? std::min(to - 1, at + stride)
+                        : at - std::min(stride, at - from);
+    }
+    return to;
+  }
+
+  // Whether a current setting that meets the targets is kept. Assumed faults and a short record are
+  // no reason to shorten it.
+  [[nodiscard]] bool stays() const {
+    if (request_.prefer || request_.losses) return false;
+    const bool is_known = evaluator_.step(id(ladder_.start)).candidate.is_now;
+    if (ladder_.is_given) return is_known;
+    return is_known || (request_.system && (evaluator_.basis() != Basis::recording || !asks(true) ||
+                                            !evaluator_.can_prove()));
+  }
+
+  // The lowest step to choose, unless --within demands a lower one. A count says nothing about
+  // quicker settings. An assumption must not undercut what makers ship, and no step may undercut
+  // the product's own silence, or the round trips that its makers ask for.
+  std::size_t lowest() {
+    if (evaluator_.is_counted_today()) return ladder_.start;
+    if (!request_.system) return 0;
+    std::size_t out = 0;
+    while (evaluator_.basis() == Basis::assumed && out < size() &&
+           shipping_of(*system(out)) == Shipping::below)
+      ++out;
+    // The user has listed nothing that makers ship.
+    if (out == size()) return 0;
+    const std::optional<double> least_s = wait_for_round_trips_s(request_);
+    while (out + 1 < size() && is_shorter(*system(out), least_s)) ++out;
+    if (!request_.system->own_silence()) return out;
+    return first_where(out, size() - 1, ladder_.start,
+                       [&](std::size_t i) { return outlasts_own_silence(evaluator_, id(i)); });
+  }
+
+  // The highest step to try. An alarm that outlasts ten times today's wait needs another cure than
+  // a timeout, unless --within allows so long a wait.
+  std::size_t highest() {
+    const std::size_t far = ladder_.start + kTenfold;
+    // A scenario's troubles may be of any length.
+    if (!evaluator_.is_counted_today() || !request_.system || ladder_.is_given || far + 1 >= size())
+      return size() - 1;
+    if (!asks(false) || !is_quick(far)) return far;
+    return first_where(far, size(), far, [&](std::size_t i) { return !is_quick(i); }) - 1;
+  }
+
+  std::size_t first_patient(std::size_t from) {
+    from = first_where(from, size() - 1, ladder_.start,
+                       [&](std::size_t i) { return evaluator_.survives_enough(id(i)); });
+    if (!asks(true) || evaluator_.is_quiet(id(std::max(from, ladder_.start))))
+      return first_where(from, std::max(from, ladder_.start), asks(true) ? ladder_.start : from,
+                         [&](std::size_t i) { return evaluator_.is_quiet(id(i)); });
+    const std::size_t top = std::max(from, highest());
+    const bool is_counted = evaluator_.is_counted_in_record();
+    if (!is_counted || evaluator_.can_prove()) {
+      const std::size_t quiet = first_where(
+          from, top + 1, ladder_.start, [&](std::size_t i) { return evaluator_.is_quiet(id(i)); });
+      if (quiet <= top) return quiet;
+      if (!is_counted) return top;
+    }
+    // Nothing can be proved. Take the first step that spares every alarm that a step can spare, and
+    // that the tail estimate accepts.
+    const double least = evaluator_.basis() == Basis::alarms ? evaluator_.count(id(top)).most : 0;
+    return first_where(from, top, ladder_.start, [&](std::size_t i) {
+      constexpr double kNone = 1e-6;
+      return evaluator_.count(id(i)).most <= least + kNone &&
+             (least > 0 || evaluator_.seems_quiet(id(i)) || is_far_beyond_record(i));
+    });
+  }
+
+  // Leads away from a broken step if the user has no limit of their own on false alarms. The step
+  // stays if a hundredfold wait is still broken.
+  std::size_t past_broken(std::size_t from) {
+    if (evaluator_.judges_alarms() || !is_broken(from)) return from;
+    if (evaluator_.is_counted_today()) return std::max(from, worth_it());
+    const std::size_t usual = first_default(from);
+    const std::size_t end = std::min(size(), usual + 2 * kTenfold + 1);
+    const std::size_t usable =
+        first_where(from + 1, end, usual, [&](std::size_t i) { return !is_broken(i); });
+    if (usable == end) return from;
+    if (!is_quick(usable)) return usable;
+    // A step that is barely usable is poor advice. Go on to the default, and to one false alarm a
+    // month on each node, as far as the time limit and the makers allow.
+    const std::size_t least = std::max(usable, usual);
+    std::size_t sound = first_where(least, end, least, [&](std::size_t i) {
+      return evaluator_.monthly(id(i)).mean.value_or(0) <= 1;
+    });
+    if (sound == end) sound = least;
+    const auto is_too_far = [&](std::size_t i) { return is_unshipped(i) || !is_quick(i); };
+    return first_where(usable + 1, sound + 1, sound, is_too_far) - 1;
+  }
+
+  // The first step after `from` at which a setting is back at its default; `from` if there is none.
+  [[nodiscard]] std::size_t first_default(std::size_t from) const {
+    if (!system(from)) return from;
+    const std::vector<std::string> turned = system(from)->turned();
+    const std::vector<systems::Parameter> before = system(from)->parameters();
+    for (std::size_t i = from + 1; i < size(); ++i) {
+      const std::vector<systems::Parameter> now = system(i)->parameters();
+      for (std::size_t p = 0; p < now.size(); ++p) {
+        if (holds(turned, now[p].name) && now[p].value == now[p].usual &&
+            before[p].value != before[p].usual)
+          return i;
+      }
+    }
+    return from;
+  }
+
+  // Whether only an assumption would lead above what makers ship.
+  [[nodiscard]] bool is_unshipped(std::size_t i) const {
+    return evaluator_.basis() == Basis::assumed && !ladder_.is_given &&
+           shipping_of(*system(i)) == Shipping::above;
+  }
+
+  // A tail that is extrapolated from minutes to a month gives timeouts that nobody would run. So an
+  // estimate stops at ten times the longest silence, or at three times once the setting has reached
+  // the highest value that makers ship.
+  bool is_far_beyond_record(std::size_t i) {
+    constexpr double kFar = 10, kFarEnough = 3;
+    const auto shipped = system(i) ? system(i)->shipped() : std::nullopt;
+    const bool is_at_end = shipped && shipped->values.size() > 1 &&
+                           size_of(system(i)->dial_value()) >= size_of(shipped->values.back());
+    const std::optional<Duration> longest = request_.record->longest_silence();
+    if (!longest) return is_at_end;
+    const std::optional<double> survives = evaluator_.tolerance(id(i)).survives_s();
+    return !survives || *survives >= (is_at_end ? kFarEnough : kFar) * longest->seconds();
+  }
+
+  // Inserts those steps before `slow` that are quick enough, and gives the new place of `slow`.
+  // REQUIRES: ladder_.between, and `slow` is the first step that is too slow.
+  std::size_t add_finer_steps(std::size_t slow) {
+    const auto at = [&](std::size_t i) {
+      return ladder_.steps.begin() + static_cast<std::ptrdiff_t>(i);
+    };
+    is_refined_ = true;
+    std::size_t added = 0;
+    for (Step& step : ladder_.between(evaluator_.step(id(slow - 1)), evaluator_.step(id(slow)))) {
+      const SettingEvaluator::Id fine = evaluator_.add(std::move(step));
+      if (!holds(ladder_.steps, fine)) ladder_.steps.insert(at(slow + added++), fine);
+    }
+    const std::size_t end = first_where(slow, slow + added, slow + added / 2,
+                                        [&](std::size_t i) { return !is_quick(i); });
+    // The table has no use for finer steps that are too slow.
+    ladder_.steps.erase(at(end), at(slow + added));
+    ladder_.start += ladder_.start >= slow ? end - slow : 0;
+    return end;
+  }
+
+  // The first patient step after `chosen`. `wanted` may lie beyond it, as a default that stays
+  // does.
+  std::optional<std::size_t> other_end(std::size_t chosen, std::size_t wanted) {
+    if (!is_patient(wanted)) return std::nullopt;
+    // A count says nothing about the false alarms of quicker settings.
+    const bool is_blind = evaluator_.judges_alarms() && evaluator_.is_counted_today();
+    const std::size_t from = std::min(wanted, std::max(chosen + 1, is_blind ? ladder_.start : 0));
+    return first_where(from, wanted, from, [&](std::size_t i) { return is_patient(i); });
+  }
+
+  // `wanted` is too slow, so this picks the most patient step that is quick enough.
+  Pick last_quick(std::size_t wanted) {
+    const auto is_slow = [&](std::size_t i) { return !is_quick(i); };
+    std::size_t slow = first_where(0, wanted, std::min(wanted, ladder_.start), is_slow);
+    if (slow == 0) {
+      const std::size_t usable = first_where(
+          0, wanted, 0, [&](std::size_t i) { return !evaluator_.figures(id(i)).always_suspects; });
+      return {usable, is_patient(usable) ? std::nullopt : other_end(usable, wanted), false, true};
+    }
+    if (!is_patient(slow - 1) && ladder_.between) {
+      const std::size_t from = slow;
+      slow = add_finer_steps(from);
+      wanted += slow - from;
+      const std::size_t patient =
+          first_where(from, slow, slow, [&](std::size_t i) { return is_patient(i); });
+      if (patient < slow) return {wants_margin() ? with_margin(patient) : patient};
+    }
+    if (is_patient(slow - 1)) return {slow - 1};
+    Pick out{slow - 1, other_end(slow - 1, wanted)};
+    // A longer wait that spares no alarm of the log is no gain.
+    const auto left = [&](std::size_t i) { return evaluator_.count(id(i)).most; };
+    if (evaluator_.basis() == Basis::alarms && request_.survives.empty() &&
+        out.chosen > ladder_.start && left(out.chosen) > 0)
+      out.chosen = first_where(ladder_.start, out.chosen, out.chosen,
+                               [&](std::size_t i) { return left(i) <= left(slow - 1); });
+    return out;
+  }
+
+  // Whether to use all the time that the user allows. Without a product's default as a guide, that
+  // is the best margin against faults that no limit and no record covers.
+  [[nodiscard]] bool wants_margin() const {
+    if (request_.losses) return false;
+    const bool has_end =
+        ladder_.is_given || (evaluator_.basis() == Basis::assumed && request_.system->shipped());
+    if (request_.prefer == Preference::quiet) return asks(false) || has_end;
+    if (!asks(false)) return false;
+    if (request_.system)
+      return !stays() && !request_.prefer && !asks(true) && request_.survives.empty();
+    return !evaluator_.can_prove() ||
+           (!request_.prefer && !asks(true) && request_.survives.empty() && !stays());
+  }
+
+  std::size_t with_margin(std::size_t from) {
+    const auto is_too_much = [&](std::size_t i) { return is_unshipped(i) || !is_quick(i); };
+    const std::size_t end = first_where(from + 1, size(), from + 1, is_too_much);
+    // A record shows what each further millisecond spares, so a round value is no reason to stop.
+    const bool is_finer =
+        evaluator_.basis() == Basis::recording && ladder_.between && end < size() && !is_refined_;
+    return (is_finer ? add_finer_steps(end) : end) - 1;
+  }
+
+  std::size_t least_loss(std::size_t from) {
+    const auto loss = [&](std::size_t i) { return evaluator_.time_lost(id(i)); };
+    std::size_t best = from;
+    for (std::size_t i = from + 1; i < size() && is_quick(i); ++i) {
+      if (loss(i) < loss(best)) best = i;
+      // From here on, late detection alone costs more than the best step costs in total.
+      Figures flawless = evaluator_.figures(id(i));
+      flawless.monthly = {0, 0, 0};
+      if (question_.rank(flawless) >= loss(best)) break;
+    }
+    return best;
+  }
+
+  // Picks a step when there are no targets. A wait four times as long, or the longest that makers
+  // ship, spares some alarms; the first step that spares nearly as many is taken. The setting stays
+  // if there are few alarms, or if no step spares half of them.
+  std::size_t worth_it() {
+    constexpr double kNearlyAll = 0.9;
+    std::size_t top =
+        ladder_.is_given ? size() - 1 : std::min(size() - 1, ladder_.start + kFourfold);
+    while (top + 1 < size() && system(top + 1) &&
+           shipping_of(*system(top + 1)) != Shipping::above && system(top + 1)->shipped())
+      ++top;
+    // For a count without lengths the gain is only assumed, so stay within what makers ship.
+    while (evaluator_.basis() == Basis::count && !ladder_.is_given && top > ladder_.start &&
+           system(top) && shipping_of(*system(top)) == Shipping::above &&
+           system(top)->shipped()->values.size() > 1)
+      --top;
+    const auto left = [&](std::size_t i) { return evaluator_.count(id(i)).expected; };
+    const double today = left(ladder_.start);
+    const bool is_harmless =
+        are_few(today, *evaluator_.node_months(), request_.nodes()) && !is_broken(ladder_.start);
+    if (is_harmless || 2 * left(top) > today) return ladder_.start;
+    const double enough = std::min(today / 2, today - kNearlyAll * (today - left(top)));
+    return first_where(ladder_.start, top, ladder_.start + kFourfold / 2,
+                       [&](std::size_t i) { return left(i) <= enough; });
+  }
+
+  const TuneRequest& request_;
+  const Question& question_;
+  SettingEvaluator& evaluator_;
+  Ladder& ladder_;
+  bool is_refined_ = false;  // the ladder has its finer steps
+};
+
+}  // namespace
+
+bool are_few(double alarms, double node_months, std::size_t nodes) {
+  constexpr double kFew = 3;
+  return alarms < kFew || alarms * static_cast<double>(nodes) < node_months;
+}
+
+bool outlasts_own_silence(SettingEvaluator& evaluator, SettingEvaluator::Id id) {
+  const std::optional<systems::System>& system = evaluator.step(id).candidate.system;
+  const auto silence = system ? system->own_silence() : std::nullopt;
+  // Makers measure such a silence from the last heartbeat, so the setting need only survive it at
+  // most phases.
+  return !silence || evaluator.tolerance(id).chance(silence->length.seconds()) < 0.5;
+}
+
+Pick pick(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
+          Ladder& ladder) {
+  return Picker(request, question, evaluator, ladder).pick();
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,42 @@
+#pragma once
+// Which step of a ladder to take. The steps and their figures do not depend on the targets, and the
+// first step that is patient enough is taken. So a stricter limit never gives a shorter timeout.
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "tune/trials/setting_evaluator.hpp"
+
+namespace flatline::study {
+
+/// Settings from quick to patient.
+struct Ladder {
+  std::vector<SettingEvaluator::Id> steps;
+  std::size_t start = 0;  ///< The setting as it is: today's, the user's or the default.
+  bool is_given = false;  ///< The user has listed the steps.
+  /// Gives finer steps between two neighbours. The function may be empty.
+  std::function<std::vector<Step>(const Step&, const Step&)> between = {};
+};
+
+/// Indices into Ladder::steps.
+struct Pick {
+  std::size_t chosen = 0;
+  std::optional<std::size_t> other_end = {};  ///< The first that is patient enough, but too slow.
+  bool is_held_up = false;                    ///< The product's own silence forbids a quicker step.
+  bool is_at_bottom = false;                  ///< Even the quickest usable step is too slow.
+};
+
+/// May add steps to the ladder.
+Pick pick(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
+          Ladder& ladder);
+
+/// Whether the counted false alarms are too few to justify a change when no limit is given: fewer
+/// than three, or fewer than one a month on all nodes.
+bool are_few(double alarms, double node_months, std::size_t nodes);
+
+/// Whether the setting outlasts the silence that its product causes by itself. True if there is
+/// none.
+bool outlasts_own_silence(SettingEvaluator& evaluator, SettingEvaluator::Id id);
+
+}  // namespace flatline::study

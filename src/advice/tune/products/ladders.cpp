@@ -1,0 +1,260 @@
+#include "tune/products/ladders.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/base/round_numbers.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/failure.hpp"
+#include "tune/search/space.hpp"
+
+namespace flatline::study {
+namespace {
+
+// Values that people would type between the dials of two steps.
+std::vector<detect::Value> values_within(const detect::ParameterInfo& dial, const Step& below,
+                                         const Step& above) {
+  constexpr std::size_t kFiner = 11;
+  const detect::Value &from = *below.candidate.dial, &to = *above.candidate.dial;
+  if (!(from < to)) return {};
+  std::vector<detect::Value> out = even_values(dial, from, to, kFiner);
+  std::erase_if(out, [&](const detect::Value& value) {
+    return value <= from || value >= to ||
+           std::fabs(report::in_digits(size_of(value), 2) / size_of(value) - 1) > 1e-9;
+  });
+  return out;
+}
+
+// What --set says wins over what runs today: it is the user's proposal.
+systems::System start_of(const TuneRequest& request) {
+  std::vector<std::string> now = now_of(request);
+  for (const systems::Parameter& one : request.system->parameters()) {
+    if (one.value == one.usual || request.record || request.seen) continue;
+    std::erase_if(now, [&](const std::string& text) { return text.starts_with(one.name + "="); });
+  }
+  return with_now(*request.system, now);
+}
+
+std::vector<detect::Value> round_values(const Line& line) {
+  const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
+  const double from = size_of(line.values.front()), to = size_of(line.values.back());
+  if (line.given || from <= 0 || (dial.max > 0 && dial.max <= 1)) return line.values;
+  std::vector<detect::Value> out;
+  if (std::holds_alternative<Duration>(line.values.front())) {
+    for (const double time : round_times(from, to))
+      out.emplace_back(Duration{std::llround(time * 1e9)});
+    return out.empty() ? line.values : out;
+  }
+  for (const double number : round_numbers(from, to)) {
+    if (std::holds_alternative<double>(line.values.front())) {
+      out.emplace_back(number);
+    } else if (number == std::floor(number)) {
+      out.emplace_back(static_cast<std::int64_t>(number));
+    }
+  }
+  return out.empty() ? line.values : out;
+}
+
+// Gives steps their ranks in the table. The most informative step has the lowest rank.
+class Ranking {
+ public:
+  Ranking(const Ladder& ladder, std::size_t chosen, SettingEvaluator& evaluator)
+      : ladder_(ladder), chosen_(static_cast<std::ptrdiff_t>(chosen)), evaluator_(evaluator) {}
+
+  void put(std::ptrdiff_t at, int rank) {
+    if (at < 0 || at >= std::ssize(ladder_.steps)) return;
+    int& known = ranks_.try_emplace(at, rank).first->second;
+    known = std::min(known, rank);
+  }
+  // Puts a step into the table, unless that has `most` rows already.
+  void show(std::ptrdiff_t at, std::size_t most) {
+    if (ranks_.size() < most) put(at, static_cast<int>(ranks_.size()) + 1);
+  }
+  [[nodiscard]] const Candidate& at(std::ptrdiff_t place) const {
+    return evaluator_.step(ladder_.steps[static_cast<std::size_t>(place)]).candidate;
+  }
+  // The steps that are a default or the first with a shipped value, from the chosen one outwards.
+  [[nodiscard]] std::vector<std::ptrdiff_t> shipped(std::ptrdiff_t direction) const {
+    const std::optional<systems::System>& system = at(chosen_).system;
+    const auto values = system ? system->shipped() : std::nullopt;
+    std::vector<std::ptrdiff_t> out;
+    for (auto i = chosen_ + direction; i >= 0 && i < std::ssize(ladder_.steps); i += direction) {
+      const bool is_new = at(i).dial != at(i - direction).dial;
+      if (!at(i).default_of.empty() || (values && is_new && holds(values->values, *at(i).dial)))
+        out.push_back(i);
+    }
+    return out;
+  }
+  [[nodiscard]] std::vector<Row> rows() const {
+    std::vector<Row> out;
+    for (const auto& [place, rank] : ranks_)
+      out.emplace_back(ladder_.steps[static_cast<std::size_t>(place)], rank);
+    return out;
+  }
+
+ private:
+  const Ladder& ladder_;
+  std::ptrdiff_t chosen_;
+  SettingEvaluator& evaluator_;
+  std::map<std::ptrdiff_t, int> ranks_;
+};
+
+// Assumed rates say little, so the table shows what makers ship, and a near step where those are
+// far.
+void show_shipped(Ranking& ranking, std::ptrdiff_t chosen, std::size_t most) {
+  constexpr std::ptrdiff_t kNear = 2, kFar = 6;
+  const std::vector<std::ptrdiff_t> above = ranking.shipped(1), below = ranking.shipped(-1);
+  const bool has_range = ranking.at(chosen).system->shipped().has_value();
+  ranking.show(above.empty() ? chosen + kNear : above.front(), most);
+  if (!below.empty() || !has_range)
+    ranking.show(below.empty() ? chosen - kNear : below.front(), most);
+  // The rate may drop sharply just above the chosen step. The shorter table of a team has no room
+  // for that row.
+  const bool is_far = !above.empty() && above.front() > chosen + kNear;
+  if (is_far && (most > 4 || above.size() < 2)) ranking.show(chosen + 1, most - 1);
+  if (above.size() > 1) ranking.show(above[1], most - 1);
+  if (above.empty()) ranking.show(chosen + kFar, most - 1);
+  if (above.size() > 1) ranking.show(above.back(), most);
+}
+
+// Rows without a false alarm all look alike, so the table shows where the record's alarms end.
+void show_last_alarms(Ranking& ranking, const Ladder& ladder, std::ptrdiff_t chosen,
+                      SettingEvaluator& evaluator) {
+  constexpr double kHalf = 0.5;
+  const auto quiet = std::partition_point(
+      ladder.steps.begin(), ladder.steps.begin() + chosen,
+      [&](SettingEvaluator::Id id) { return evaluator.count(id).expected >= kHalf; });
+  const std::ptrdiff_t first = quiet - ladder.steps.begin();
+  // Nobody runs what is below the lowest value that makers ship.
+  const std::optional<systems::System>& system = ranking.at(first).system;
+  if (system && shipping_of(*system) == Shipping::below) return;
+  ranking.show(first - 1, 4);
+  ranking.show(first, 4);
+}
+
+}  // namespace
+
+LadderStart start_of_product(const TuneRequest& request) {
+  const systems::System start = start_of(request);
+  return {start, start.turned()};
+}
+
+Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
+                         const LadderStart& from, const systems::System& today,
+                         SettingEvaluator& evaluator) {
+  const systems::System& start = from.system;
+  const std::vector<std::string> turned = from.turned;
+  const auto step = [=](const systems::System& system) {
+    return step_of(system, site, turned, today);
+  };
+  std::vector<detect::Value> given = dial_values_in(request);
+  Ladder out;
+  out.is_given = !given.empty();
+  // What runs today can always stay.
+  if (out.is_given && !now_of(request).empty()) given.push_back(start.dial_value());
+  for (const detect::Value& value : ascending(given)) {
+    const auto system = value == start.dial_value() ? std::optional(start) : start.dialled(value);
+    if (system) out.steps.push_back(evaluator.add(step(*system)));
+    if (size_of(value) <= size_of(start.dial_value()) && system) out.start = out.steps.size() - 1;
+  }
+  if (!out.steps.empty()) return out;
+  const SettingEvaluator::Id own = evaluator.add(step(start));
+  for (const systems::System& system : start.steps()) {
+    if (size_of(system.dial_value()) < from.least_dial) continue;
+    out.steps.push_back(evaluator.add(step(system)));
+    if (out.steps.back() == own) out.start = out.steps.size() - 1;
+  }
+  if (out.steps.empty()) out.steps = {own};
+  out.between = [=](const Step& below, const Step& above) {
+    const systems::System& system = *above.candidate.system;
+    const auto& parameters = system.dial().judge->parameters;
+    const auto dial =
+        std::ranges::find(parameters, system.dial().parameter, &detect::ParameterInfo::name);
+    std::vector<Step> finer;
+    if (dial == parameters.end() || !holds(turned, system.dial().name)) return finer;
+    for (const detect::Value& value : values_within(*dial, below, above)) {
+      if (const auto one = system.dialled(value)) finer.push_back(step(*one));
+    }
+    return finer;
+  };
+  return out;
+}
+
+Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Site>& site,
+                      const Line& line, const Step* today, SettingEvaluator& evaluator) {
+  const auto step = [&request, site, line](const detect::Value& value) {
+    scenario::JudgedSetting judged = line.judged;
+    judged.setting[*line.dial] = value;
+    return step_of(request, site, line, judged);
+  };
+  Ladder out;
+  out.is_given = line.given || !line.dial;
+  if (!line.dial) {
+    out.steps = {evaluator.add(step_of(request, site, line, line.judged))};
+    return out;
+  }
+  std::vector<detect::Value> values = round_values(line);
+  const bool has_today = today != nullptr && today->line->judged.info == line.judged.info;
+  if (has_today) values.push_back(*today->candidate.dial);
+  values = ascending(values);
+  out.start = values.size() / 3;
+  for (const detect::Value& value : values) {
+    if (has_today && value <= *today->candidate.dial) out.start = out.steps.size();
+    out.steps.push_back(evaluator.add(step(value)));
+  }
+  if (line.given) return out;
+  out.between = [step, line](const Step& below, const Step& above) {
+    std::vector<Step> finer;
+    for (const detect::Value& value :
+         values_within(line.judged.info->parameters[*line.dial], below, above))
+      finer.push_back(step(value));
+    return finer;
+  };
+  return out;
+}
+
+std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, const Pick& pick,
+                             SettingEvaluator& evaluator) {
+  const auto chosen = static_cast<std::ptrdiff_t>(pick.chosen);
+  const auto start = static_cast<std::ptrdiff_t>(ladder.start);
+  Ranking ranking(ladder, pick.chosen, evaluator);
+  ranking.put(chosen, 0);
+  for (std::ptrdiff_t i = 0; ladder.is_given && i < std::ssize(ladder.steps); ++i)
+    ranking.put(
+        i, static_cast<int>(std::min<std::ptrdiff_t>(std::abs(i - chosen), Candidate::kAside)));
+  if (ladder.is_given) return ranking.rows();
+  if (pick.other_end) ranking.put(static_cast<std::ptrdiff_t>(*pick.other_end), 0);
+  if (request.system || ranking.at(start).is_now) ranking.put(start, 0);
+
+  // Where members judge each other, each row takes about a second.
+  const bool is_costly = request.base().team != nullptr;
+  const std::size_t most = is_costly ? 4 : 5;
+  const bool begins_today = evaluator.is_counted_today();
+  if (evaluator.basis() == Basis::assumed) {
+    show_shipped(ranking, chosen, most);
+  } else if (begins_today) {
+    // A user who upgrades wants to know of the new default.
+    for (std::ptrdiff_t i = start; i < std::ssize(ladder.steps); ++i) {
+      if (!ranking.at(i).default_of.empty()) ranking.show(i, most);
+    }
+    if (chosen > start + 1) ranking.show((start + chosen) / 2, most);
+    for (const std::ptrdiff_t more : {2, 5, 8}) ranking.show(chosen + more, most);
+  } else {
+    if (evaluator.basis() == Basis::recording && !is_costly)
+      show_last_alarms(ranking, ladder, chosen, evaluator);
+    for (const std::ptrdiff_t apart : {-1, 2, -3, 5}) ranking.show(chosen + apart, most);
+  }
+  const bool is_offer = request.targets.empty() && request.survives.empty();
+  const std::ptrdiff_t aside = is_costly ? 0 : is_offer && !begins_today ? 4 : 2;
+  const std::ptrdiff_t reach = !request.in_detail ? aside : is_costly ? 2 : 10;
+  for (std::ptrdiff_t apart = -reach; apart <= reach; ++apart) {
+    if (begins_today && chosen + apart < start) continue;
+    ranking.put(chosen + apart,
+                std::abs(apart) <= aside ? Candidate::kAside : Candidate::kOnPageOnly);
+  }
+  return ranking.rows();
+}
+
+}  // namespace flatline::study

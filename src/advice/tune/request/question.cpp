@@ -1,0 +1,197 @@
+#include "tune/request/question.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+#include "flatline/qos/intervals.hpp"
+#include "flatline/study/months.hpp"
+
+namespace flatline::study {
+namespace {
+
+using qos::Estimate;
+
+Estimate widened(const Estimate& e, double margin) {
+  if (!e.hi) return e;
+  if (!e.mean) return {{}, e.lo, *e.hi * margin};
+  return {e.mean, std::max(0.0, *e.mean - (*e.mean - e.lo.value_or(*e.mean)) * margin),
+          *e.mean + (*e.hi - *e.mean) * margin};
+}
+
+// Adjusts a limit that is rarer than the record behind the scenario can prove.
+void ask_within_evidence(Asked& asked, double rarest, bool has_time) {
+  // Without an observed alarm, the simulation adds its own uncertainty to that of the record.
+  constexpr double kDoubt = 1 + 1.5 / kRecords;
+  asked.rarest = rarest;
+  asked.is_beyond = asked.target.most < rarest;
+  if (!asked.is_beyond) return;
+  // A limit that cannot be proved does not decide. If there is no time limit, the rarest provable
+  // rate decides in its place.
+  asked.decides = !has_time;
+  asked.target.most = rarest * kDoubt;
+}
+
+// A user who asks for detection within 10 s expects a timeout of 10 s to pass, although the last
+// heartbeat took 20 ms to arrive.
+constexpr double kAsPeopleSay = 1.01;
+
+bool is_hard_limit(const scenario::Target& target) {
+  return target.measure == "detection_time_max_s";
+}
+
+bool chooses_interval(const TuneRequest& request) {
+  const std::vector<std::string>& axes = request.plans.front().world_axes;
+  return request.search_interval || std::any_of(axes.begin(), axes.end(), [](const auto& axis) {
+           return axis.ends_with("interval");
+         });
+}
+
+}  // namespace
+
+Question question_of(const TuneRequest& request) {
+  const auto evidence = request.evidence();
+  Question question;
+  std::optional<double> monthly;
+  const bool has_time = std::any_of(request.targets.begin(), request.targets.end(),
+                                    [](const auto& target) { return !target.is_rate(); });
+  bool is_bounded = false;  // a limit that can be judged bounds the false alarms
+  bool is_beyond = false;
+  for (const scenario::Target& target : request.targets) {
+    Asked& asked = question.asked.emplace_back(Asked{target, target.most, {}, false, true});
+    if (!target.is_rate()) {
+      if (!request.system && !is_hard_limit(target)) asked.target.most *= kAsPeopleSay;
+      continue;
+    }
+    const double unit = monthly_per(target, request.nodes());
+    if (evidence && !request.seen)
+      ask_within_evidence(asked, evidence->rarest_per_hour * kHoursOfMonth / unit, has_time);
+    monthly = std::min(monthly.value_or(asked.target.most * unit), asked.target.most * unit);
+    is_bounded = is_bounded || asked.decides;
+    is_beyond = is_beyond || !asked.decides;
+  }
+  // With losses, the rate of interest is the one that costs as much as noticing each crash ten
+  // intervals later.
+  if (request.losses && !monthly) {
+    const double late = 10 * request.base().push.interval.seconds() * kMonth /
+                        request.losses->between_crashes.seconds();
+    monthly = std::clamp(late / std::max(1e-3, request.losses->false_alarm.seconds()), 0.1, 1e4);
+  }
+  // No simulation can prove a rate of zero, so the lowest limit is one in a thousand years.
+  question.monthly = std::max(monthly.value_or(1), 1.0 / 12'000);
+  // Without a bound on false alarms, the fastest setting would be useless, so the quietest is
+  // preferred.
+  question.prefer = request.prefer.value_or(is_bounded ? Preference::fast : Preference::quiet);
+  if (is_beyond) question.prefer = Preference::quiet;
+  // With one interval all settings cost the same.
+  if (question.prefer == Preference::cheap && !chooses_interval(request))
+    question.prefer = Preference::fast;
+  if (!is_beyond) question.losses = request.losses;
+  if (evidence) question.record_s = evidence->record.seconds();
+  return question;
+}
+
+TrialOptions options_for(const TuneRequest& request, const Question& question) {
+  constexpr double kNegligible = 50;  // a fault this far below the limit is left out
+  TrialOptions options;
+  options.targets = &request.targets;
+  options.execute = request.execute;
+  options.nodes = static_cast<double>(request.nodes());
+  if (!request.origin.silences.empty()) {
+    options.silences = &request.origin.silences;
+    options.record_s = request.evidence()->record.seconds();
+  }
+  if (request.system) options.state = request.system->dial().state;
+  options.monthly = question.monthly;
+  options.rarest = question.monthly / kNegligible;
+  return options;
+}
+
+Standing Question::standing(const Figures& figures, double margin,
+                            std::optional<bool> of_rates) const {
+  Standing worst = Standing::met;
+  for (std::size_t t = 0; t < asked.size(); ++t) {
+    if (!asked[t].decides || (of_rates && asked[t].target.is_rate() != *of_rates)) continue;
+    worst = std::max(worst, standing_of_target(figures, t, margin));
+  }
+  return worst;
+}
+
+Standing Question::standing_of_target(const Figures& figures, std::size_t t, double margin) const {
+  const Estimate& seen = figures.asked[t];
+  const bool is_rate = asked[t].target.is_rate();
+  // The record's uncertainty is the same in all worlds that are drawn from it. Only the rest of the
+  // interval varies between trials.
+  const double strays = record_s ? 1 / std::sqrt(1 + kRecords) : 1;
+  const Estimate wide = is_rate ? widened(seen, 1 + (margin - 1) * strays) : seen;
+  // standing_of() forgives the error of a histogram, which the longest time does not have.
+  if (is_hard_limit(asked[t].target) && seen.mean > asked[t].target.most) return Standing::missed;
+  return standing_of(asked[t].target, wide, asked[t].rarest);
+}
+
+Standing Question::standing_of_wish(const Figures& figures, std::size_t t) const {
+  const Asked& one = asked[t];
+  if (!one.is_beyond) return standing_of_target(figures, t);
+  // The record refutes a limit only with at least one real silence. A lower rate comes from the
+  // model alone.
+  constexpr double kRounding = 1e-3;
+  const double least = qos::garwood(1, kNoneSeen / *one.rarest).lo * (1 - kRounding);
+  const double lo = figures.asked[t].lo.value_or(0);
+  return lo >= least && lo > one.wished ? Standing::missed : Standing::beyond_evidence;
+}
+
+bool Question::is_beyond() const {
+  return std::any_of(asked.begin(), asked.end(), [](const Asked& one) { return one.is_beyond; });
+}
+
+bool Question::is_refuted(const Figures& figures) const {
+  for (std::size_t t = 0; t < asked.size(); ++t) {
+    // Without a time limit, a longer timeout would meet the rate.
+    const bool has_time = !asked[t].decides;
+    if (has_time && standing_of_wish(figures, t) == Standing::missed) return true;
+  }
+  return false;
+}
+
+bool Question::is_within(const Figures& figures, std::optional<bool> of_rates) const {
+  for (std::size_t t = 0; t < asked.size(); ++t) {
+    const bool is_rate = asked[t].target.is_rate();
+    if (!asked[t].decides || (of_rates && is_rate != *of_rates)) continue;
+    const bool holds = is_rate ? figures.asked[t].mean.value_or(0) <= asked[t].target.most
+                               : standing_of_target(figures, t) == Standing::met;
+    if (!holds) return false;
+  }
+  return true;
+}
+
+double Question::rank(const Figures& figures) const {
+  constexpr double kNever = std::numeric_limits<double>::infinity();
+  const double p99 = figures.detection_p99.mean.value_or(kNever);
+  if (losses) {
+    // Without an observed false alarm, use the upper bound.
+    const double alarms =
+        figures.monthly.mean ? *figures.monthly.mean : figures.monthly.hi.value_or(kNever);
+    return figures.detection_mean.mean.value_or(kNever) * kMonth /
+               losses->between_crashes.seconds() +
+           alarms * losses->false_alarm.seconds();
+  }
+  const double seen = figures.monthly.mean.value_or(0);
+  switch (prefer) {
+    case Preference::fast:
+      return p99;
+    case Preference::quiet:
+      // Of settings with equally many false alarms, or without any, the slowest is the quietest.
+      return seen > 0 ? seen * (1 - 1e-12 * std::min(p99, 1e9)) : -p99;
+    case Preference::cheap:
+      break;
+  }
+  return 1e-9 * p99 - figures.interval.seconds();  // of equal intervals the fastest
+}
+
+double seconds_to_tell(const Question& question) {
+  constexpr double kExpected = 4000;
+  const double wanted = kExpected * kMonth / question.monthly;
+  return question.record_s ? std::min(wanted, kRecords * *question.record_s) : wanted;
+}
+
+}  // namespace flatline::study

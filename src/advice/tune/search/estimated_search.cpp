@@ -1,0 +1,249 @@
+#include "tune/search/estimated_search.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+#include <utility>
+
+#include "flatline/base/evenly.hpp"
+#include "flatline/study/dial.hpp"
+#include "tune/search/narrower.hpp"
+#include "tune/search/swept_grid.hpp"
+
+namespace flatline::study {
+namespace {
+
+// Beyond the time that is allowed, so that the limit lies between two values.
+Duration reach_of_search(const TuneRequest& request, const Question& question) {
+  const Duration longest = longest_time(request, question);
+  return longest + longest / 4;
+}
+
+// Leaves each line a few values that people would type, and those that the scenario has.
+Space coarsely(Space space, const Question& question, const TrialOptions& options) {
+  constexpr std::size_t kCoarseValues = 30;
+  for (Line& line : space.lines) {
+    if (!line.dial || line.given) continue;
+    const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
+    std::vector<detect::Value> values;
+    for (const std::size_t i : evenly(line.values.size(), kCoarseValues))
+      values.push_back(rounder(dial, line.values[i]).back());
+    const detect::Value last = values.back();
+    if (const auto time = time_asked(question, last); time && !detect::check_value(dial, *time))
+      values.push_back(*time);
+    line.values = line.listed;
+    for (std::size_t i = 0; i < line.values.size(); ++i) {
+      const bool is_swept = options.grid && options.grid->has(space.sites[line.site], line, i);
+      if (is_swept || line.values[i] < last) values.push_back(line.values[i]);
+    }
+    line.values = ascending(std::move(values));
+  }
+  return space;
+}
+
+class EstimatedSearch {
+ public:
+  EstimatedSearch(const TuneRequest& request, const Question& question, const TrialOptions& options)
+      : request_(request),
+        question_(question),
+        options_(options),
+        longest_(reach_of_search(request, question)) {}
+
+  Selection select() {
+    Selection out = best_or_nearest();
+    out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
+    return out;
+  }
+
+ private:
+  [[nodiscard]] Selection best_or_nearest() const {
+    if (request_.search_interval && question_.prefer == Preference::cheap &&
+        !sweeps_interval(sites_of(request_)))
+      return selection_of(at_longest_interval());
+    Narrower narrower =
+        narrower_of(space_of(request_, longest_, longest_time(request_, question_)));
+    const std::optional<Place> concluded = concluded_in(narrower);
+    if (!concluded) return selection_of(std::move(narrower));
+    Selection out = around(narrower, *concluded);
+    out.is_concluded = true;
+    out.unlisted = unlisted_beside(narrower, *concluded);
+    return out;
+  }
+
+  [[nodiscard]] Narrower narrower_of(Space space) const {
+    return {request_, question_, options_, coarsely(std::move(space), question_, options_)};
+  }
+
+  // The choice of a sweep, unless the user prefers otherwise or more than its grid is searched.
+  [[nodiscard]] std::optional<Place> concluded_in(const Narrower& narrower) const {
+    if (request_.prefer || request_.losses) return std::nullopt;
+    const Found& found = narrower.found();
+    std::optional<Place> out;
+    for (std::size_t l = 0; l < found.lines.size(); ++l) {
+      const Line& line = found.lines[l];
+      if ((line.dial && !line.given) || !std::ranges::all_of(found.figures[l], &Figures::is_swept))
+        return std::nullopt;
+    }
+    for (std::size_t l = 0; l < found.lines.size(); ++l) {
+      for (std::size_t i = 0; i < found.lines[l].size() && !out; ++i) {
+        if (options_.grid->is_concluded(question_, narrower.site_of(l), found.lines[l], i))
+          out = {l, i};
+      }
+    }
+    return out;
+  }
+
+  // Whether the setting meets the targets only because a heartbeat that comes exactly at the
+  // deadline is in time. That needs a link whose delay never varies.
+  [[nodiscard]] bool rests_on_tie(const Shown& one) const {
+    const scenario::Scenario& scenario = one.step.site->scenario();
+    const auto& delay = scenario.world.default_link.delay;
+    const auto& dial = one.step.candidate.dial;
+    const Duration* wait = dial ? std::get_if<Duration>(&*dial) : nullptr;
+    if (!one.figures.is_swept || question_.standing(one.figures) != Standing::met ||
+        wait == nullptr || wait->ns % scenario.push.interval.ns != 0 ||
+        scenario.push.jitter_of != protocol::JitterOf::none ||
+        (delay && delay->family != random::Family::constant))
+      return false;
+    TrialOptions off_grid = options_;
+    off_grid.grid = nullptr;
+    const auto [site, line] = one.step.placed();
+    const Figures late = try_out({site}, {line}, seconds_to_tell(question_), 0, off_grid)[0][0];
+    return question_.standing(late, 1, true) == Standing::missed;
+  }
+
+  // A value that is not listed, but does notably better than the chosen one.
+  [[nodiscard]] std::optional<Shown> unlisted_beside(const Narrower& listed, Place chosen) const {
+    constexpr double kNotablyFaster = 0.95;
+    constexpr int kLooksBetween = 1;
+    const Figures& own = listed.found().at(chosen);
+    const bool is_met = question_.standing(own) == Standing::met;
+    if (is_met && question_.prefer != Preference::fast) return std::nullopt;
+    TuneRequest open = request_;
+    open.search_between = true;
+    Space space = coarsely(space_of(open, longest_, longest_), question_, options_);
+    if (is_met) {
+      Line line = space.lines[chosen.line];
+      std::erase_if(line.values, [&](const detect::Value& value) {
+        return line.listed.size() < 2 || value > line.listed[chosen.value] ||
+               (chosen.value > 0 && value < line.listed[chosen.value - 1]);
+      });
+      space.lines = {std::move(line)};
+    }
+    // A user who lists one value asks about that value.
+    std::erase_if(space.lines, [](const Line& line) { return line.listed.size() < 2; });
+    if (space.lines.empty()) return std::nullopt;
+    Narrower between(request_, question_, options_, std::move(space));
+    between.narrow(kLooksBetween);
+    const std::optional<Place> best = between.best();
+    if (!best) return std::nullopt;
+    const Figures& found = between.found().at(*best);
+    if (found.is_swept || (is_met && question_.rank(found) > kNotablyFaster * question_.rank(own)))
+      return std::nullopt;
+    return shown(between, *best, std::make_shared<const Site>(between.site_of(best->line)));
+  }
+
+  // Shorter intervals meet the targets more easily. So this halves the interval until one does, and
+  // then bisects.
+  [[nodiscard]] Narrower at_longest_interval() const {
+    constexpr double kClose = 1.01, kShortestShare = 256;
+    detect::ParameterInfo time;
+    time.type = detect::ParameterType::duration;
+    const auto at = [&](Duration interval) {
+      Narrower out = narrower_of(space_at(request_, longest_, interval));
+      while (!out.best() && out.narrow(1)) continue;
+      return out;
+    };
+    Duration too_long = longest_time(request_, question_), interval = too_long;
+    const double shortest_s = std::max(too_long.seconds() / kShortestShare, 1e-6);
+    std::optional<Narrower> found(at(interval));
+    while (!found->best() && interval.seconds() > shortest_s) {
+      too_long = interval;
+      interval = std::get<Duration>(rounder(time, interval / 2).front());
+      found.emplace(at(interval));
+    }
+    while (found->best() && too_long.seconds() > kClose * interval.seconds()) {
+      const std::vector<detect::Value> three = values_between(time, interval, too_long, 2);
+      if (three.size() < 3) break;
+      const Duration middle = std::get<Duration>(three[1]);
+      Narrower here = at(middle);
+      (here.best() ? interval : too_long) = middle;
+      if (here.best()) found.emplace(std::move(here));
+    }
+    return *std::move(found);
+  }
+
+  [[nodiscard]] Selection selection_of(Narrower narrower) const {
+    narrower.narrow(Narrower::kAllLooks);
+    const std::optional<Place> best = narrower.best(), chosen = best ? best : narrower.nearest();
+    if (!chosen) fail_as_useless();
+    // Then people ask how slow a setting would have to be.
+    if (!best) narrower.extend(chosen->line);
+    const Place place = request_.in_detail ? narrower.add_stops(*chosen) : *chosen;
+    return around(narrower, place);
+  }
+
+  [[nodiscard]] Shown shown(const Narrower& narrower, Place place,
+                            std::shared_ptr<const Site> site) const {
+    const Line& line = narrower.found().lines[place.line];
+    return {step_of(request_, std::move(site), line, line.setting(place.value)),
+            narrower.found().at(place)};
+  }
+
+  // The chosen setting among its neighbours.
+  [[nodiscard]] Selection around(const Narrower& narrower, Place chosen) const {
+    constexpr double kBeside = 2, kOnPage = 7;
+    const Found& found = narrower.found();
+    const Line& line = found.lines[chosen.line];
+    if (line.size() == 1) return among_other_lines(narrower, chosen);
+    const auto site = std::make_shared<const Site>(narrower.site_of(chosen.line));
+    const bool is_quiet = question_.standing(found.at(chosen), 1, true) == Standing::met;
+    Selection out;
+    out.is_listed = line.given;
+    for (std::size_t i = 0; i < line.size(); ++i) {
+      const double ratio = noticed_s(found.figures[chosen.line][i]) / noticed_s(found.at(chosen));
+      const double apart = std::max(ratio, 1 / ratio);
+      if (is_quiet && !line.given && apart > kOnPage) continue;
+      if (i == chosen.value) out.chosen = out.all.size();
+      out.all.push_back(shown(narrower, {chosen.line, i}, site));
+      out.all.back().is_beside =
+          line.given || (apart <= kBeside && narrower.is_coarse({chosen.line, i}));
+    }
+    return out;
+  }
+
+  // A setting without neighbours on its line stands among the single settings of its detector, such
+  // as those of an axis `fall`.
+  [[nodiscard]] Selection among_other_lines(const Narrower& narrower, Place chosen) const {
+    constexpr std::size_t kEachSide = 12;
+    const Found& found = narrower.found();
+    std::vector<std::size_t> lines;
+    for (std::size_t l = 0; l < found.lines.size(); ++l) {
+      if (found.lines[l].size() == 1 &&
+          found.lines[l].detector == found.lines[chosen.line].detector)
+        lines.push_back(l);
+    }
+    std::ranges::stable_sort(lines, {}, [&](std::size_t l) { return noticed_s(found.at({l, 0})); });
+    const auto at = static_cast<std::size_t>(std::ranges::find(lines, chosen.line) - lines.begin());
+    Selection out;
+    out.chosen = std::min(at, kEachSide);
+    for (std::size_t i = at - out.chosen; i < std::min(lines.size(), at + kEachSide + 1); ++i)
+      out.all.push_back(
+          shown(narrower, {lines[i], 0}, std::make_shared<const Site>(narrower.site_of(lines[i]))));
+    return out;
+  }
+
+  const TuneRequest& request_;
+  const Question& question_;
+  const TrialOptions& options_;
+  Duration longest_;
+};
+
+}  // namespace
+
+Selection search_with_estimate(const TuneRequest& request, const Question& question,
+                               const TrialOptions& options) {
+  return EstimatedSearch(request, question, options).select();
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,67 @@
+#pragma once
+// Narrows the lines of a space down to the value at which a target begins to hold. Each look adds
+// finer values there, and pools a further estimate with those before it.
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "tune/search/search.hpp"
+
+namespace flatline::study {
+
+/// Seconds until 99 % of crashes are noticed; huge if that is not known.
+double noticed_s(const Figures& figures);
+
+class Narrower {
+ public:
+  /// Takes the first look, at all values of the space. REQUIRES: options.down_to is set, and the
+  /// references outlive this. Throws Failure.
+  Narrower(const TuneRequest& request, const Question& question, const TrialOptions& options,
+           Space space);
+
+  static constexpr int kAllLooks = 14;
+  /// Takes at most so many further looks. Returns false once no look can tell more.
+  bool narrow(int looks);
+  /// Tries slower values too, unless the line lists its values or has one that is quiet enough.
+  void extend(std::size_t line);
+  /// Tries the round values of a page's slider around this setting. Returns its new place.
+  Place add_stops(Place place);
+
+  /// The best setting that surely meets the targets, or a rounder one that is as good.
+  [[nodiscard]] std::optional<Place> best() const;
+  /// The setting that misses them least.
+  [[nodiscard]] std::optional<Place> nearest() const;
+
+  [[nodiscard]] const Found& found() const { return found_; }
+  [[nodiscard]] const Site& site_of(std::size_t line) const {
+    return space_.sites[found_.lines[line].site];
+  }
+  /// Whether the first look had this value.
+  [[nodiscard]] bool is_coarse(Place place) const;
+
+ private:
+  // Two values of a line, with the best one between them.
+  struct Bracket {
+    std::size_t line = 0, first = 0, last = 0;
+  };
+
+  [[nodiscard]] bool may_pool(const Figures& figures) const;
+  [[nodiscard]] bool wants_quiet() const;
+  [[nodiscard]] bool meets(const Figures& figures, std::optional<bool> of_rates = {}) const;
+  [[nodiscard]] std::optional<std::size_t> best_on(std::size_t line) const;
+  [[nodiscard]] std::optional<Bracket> bracket_on(std::size_t line) const;
+  [[nodiscard]] std::vector<Bracket> promising() const;
+  [[nodiscard]] std::vector<detect::Value> values_to_try(const Bracket& bracket) const;
+  [[nodiscard]] Place rounded(Place place) const;
+  void look_at(const std::vector<std::size_t>& numbers, const std::vector<Line>& lines);
+
+  const TuneRequest& request_;
+  const Question& question_;
+  const TrialOptions& options_;
+  Space space_;
+  Found found_;
+  std::uint64_t looks_ = 0;
+};
+
+}  // namespace flatline::study

@@ -1,0 +1,100 @@
+#include "tune/search/offer.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/qos/pareto.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/months.hpp"
+#include "tune/search/space.hpp"
+
+namespace flatline::study {
+namespace {
+
+constexpr double kMonths = 50;     // simulated of a node, at most
+constexpr double kOverview = 0.2;  // to which each rate is known
+constexpr std::size_t kShown = 12;
+
+struct Offered {
+  Line line;  // with this one setting
+  Figures figures;
+};
+
+// Whether it is worth a line of its own after a faster one.
+bool is_quieter(const Figures& one, const Figures& faster) {
+  constexpr double kQuieter = 0.9;
+  const double before = faster.monthly.mean.value_or(0);
+  return before > 0 && one.monthly.mean.value_or(0) <= kQuieter * before;
+}
+
+// The front from fast to quiet, thinned evenly by the ratio of detection times, without those that
+// are hardly quieter than the one before.
+std::vector<Offered> best_of(const std::vector<Offered>& all) {
+  const auto p99 = [](const Offered& one) {
+    return one.figures.detection_p99.mean.value_or(report::kAbsent);
+  };
+  std::vector<qos::CostPair> costs;
+  for (const Offered& one : all) costs.push_back({p99(one), one.figures.monthly.mean.value_or(0)});
+  const std::vector<bool> is_best = qos::pareto_front(costs);
+  std::vector<Offered> front;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (is_best[i] && std::isfinite(costs[i].first)) front.push_back(all[i]);
+  }
+  std::ranges::stable_sort(front, {}, p99);
+  std::vector<Offered> out;
+  for (std::size_t i = 0; i < front.size(); ++i) {
+    if (!out.empty() && !is_quieter(front[i].figures, out.back().figures)) continue;
+    const double part = std::log(p99(front[i]) / p99(front.front())) /
+                        std::max(1e-9, std::log(p99(front.back()) / p99(front.front())));
+    if (part * (kShown - 1) >= static_cast<double>(out.size()) || i + 1 == front.size())
+      out.push_back(front[i]);
+  }
+  return out;
+}
+
+// Everything that can be set, in numbers that people would type.
+Space space_to_offer(const TuneRequest& request, Duration longest) {
+  Space space = space_of(request, longest, longest);
+  for (Line& line : space.lines) {
+    if (!line.dial || line.given) continue;
+    for (detect::Value& value : line.values)
+      value = rounder(line.judged.info->parameters[*line.dial], value).back();
+    line.values = ascending(line.values);
+  }
+  return space;
+}
+
+}  // namespace
+
+std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const TrialOptions& given,
+                                            Duration longest) {
+  TrialOptions options = given;
+  options.precision = kOverview;
+  const Space space = space_to_offer(request, longest);
+  if (request.on_look) request.on_look("comparing settings");
+  const auto figures = try_out(space.sites, space.lines, kMonths * kMonth, 0, options);
+  std::vector<Offered> all;
+  for (std::size_t l = 0; l < space.lines.size(); ++l) {
+    for (std::size_t i = 0; i < space.lines[l].size(); ++i) {
+      if (figures[l][i].always_suspects) continue;
+      Line line = space.lines[l];
+      if (line.dial) line.values = {space.lines[l].values[i]};
+      all.push_back({std::move(line), figures[l][i]});
+    }
+  }
+  // A user who names a few values wants to see each of them.
+  const bool is_asked = all.size() <= kShown && std::ranges::all_of(space.lines, &Line::given);
+  std::vector<Line> lines;
+  for (Offered& one : is_asked ? all : all = best_of(all)) lines.push_back(std::move(one.line));
+  // The best of many look better than they are, so other worlds give their figures.
+  const auto afresh = try_out(space.sites, lines, kMonths * kMonth, 1, options);
+  std::vector<std::pair<Step, Figures>> out;
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (!out.empty() && !is_asked && !is_quieter(afresh[i].front(), out.back().second)) continue;
+    const auto site = std::make_shared<const Site>(space.sites[lines[i].site]);
+    out.emplace_back(step_of(request, site, lines[i], lines[i].setting(0)), afresh[i].front());
+  }
+  return out;
+}
+
+}  // namespace flatline::study

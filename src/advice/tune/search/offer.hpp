@@ -1,0 +1,15 @@
+#pragma once
+// What can be had in a scenario, for a user who has not said yet what is needed.
+
+#include <utility>
+#include <vector>
+
+#include "tune/trials/steps.hpp"
+
+namespace flatline::study {
+
+/// The settings that no other one beats on both detection time and false alarms, a dozen of them.
+std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const TrialOptions& options,
+                                            Duration longest);
+
+}  // namespace flatline::study

@@ -1,0 +1,42 @@
+#pragma once
+// What is searched: the scenario's own axes, the dial of each detector, and what --search opens.
+
+#include <vector>
+
+#include "flatline/tune/tune.hpp"
+#include "tune/trials/trial.hpp"
+
+namespace flatline::study {
+
+struct Space {
+  std::vector<Site> sites;
+  std::vector<Line> lines;
+};
+
+/// Each value once.
+std::vector<detect::Value> ascending(std::vector<detect::Value> values);
+
+/// The values of a page's slider around one value of the line's dial, from what is too fast to what
+/// is slower than anyone would take.
+std::vector<detect::Value> slider_stops(const Line& line, const detect::Value& value);
+
+/// Whether an axis has this key as its name, or as the last part of it.
+bool names_key(const std::string& axis, const std::string& key);
+
+/// Those of the values of a plan's world axes that an operator sets.
+Chosen chosen_in(const sweep::Plan& plan, const std::vector<std::string>& values);
+
+/// Whether the scenario itself says which intervals there are to choose from.
+bool sweeps_interval(const std::vector<Site>& sites);
+
+/// Worlds with equal settings are one site: they differ in what no operator sets, or in the host.
+/// Their cells are those of the scenario's sweep.
+std::vector<Site> sites_of(const TuneRequest& request);
+
+/// `longest`: the longest silence worth waiting for; `longest_interval`: where --search interval
+/// begins.
+Space space_of(const TuneRequest& request, Duration longest, Duration longest_interval);
+/// The same at one interval.
+Space space_at(const TuneRequest& request, Duration longest, Duration interval);
+
+}  // namespace flatline::study

@@ -1,0 +1,61 @@
+#pragma once
+// Searches a scenario for a setting, with the estimate of `rare` wherever that serves. Elsewhere it
+// counts by occurrence, and confirms the setting in worlds that had no part in the search.
+
+#include <optional>
+#include <vector>
+
+#include "tune/request/question.hpp"
+#include "tune/trials/steps.hpp"
+
+namespace flatline::study {
+
+/// One setting with what it does, in worlds that had no part in choosing it.
+struct Option {
+  scenario::JudgedSetting setting;
+  Figures figures;
+};
+
+struct Verdict {
+  Standing standing = Standing::undecided;
+  Site site;                    ///< Of the setting.
+  std::vector<Option> options;  ///< The setting and others along its dial, ascending.
+  std::size_t chosen = 0;       ///< An index into `options`.
+  std::vector<Option> all;      ///< The settings of the page's slider, ascending.
+  Line line;                    ///< At `site`, with all values of the same trial.
+
+  [[nodiscard]] const Option& option() const { return options[chosen]; }
+};
+
+/// A setting of an answer, and what it does.
+struct Shown {
+  Step step;
+  Figures figures;
+  bool is_beside = true;  ///< Otherwise only the page's slider has it.
+};
+
+/// What a search has found.
+struct Selection {
+  std::vector<Shown> all;         ///< From quick to patient.
+  std::size_t chosen = 0;         ///< An index into `all`.
+  bool is_listed = false;         ///< `all` are the values that an axis lists.
+  bool is_concluded = false;      ///< The conclusion of a sweep has chosen it.
+  bool rests_on_tie = false;      ///< With any jitter, the chosen one would miss a target.
+  std::optional<Shown> unlisted;  ///< A better setting, whose value is not listed.
+};
+
+/// The longest detection time that can matter.
+Duration longest_time(const TuneRequest& request, const Question& question);
+
+/// The time within which crashes shall be noticed, as a value of a dial that is a time: where
+/// waiting longer is better, it is what people set.
+std::optional<detect::Value> time_asked(const Question& question, const detect::Value& like);
+
+/// Throws Failure(kInvalid): no setting that was tried is of any use.
+[[noreturn]] void fail_as_useless();
+
+/// Throws Failure.
+Selection best_setting(const TuneRequest& request, const Question& question,
+                       const TrialOptions& options);
+
+}  // namespace flatline::study

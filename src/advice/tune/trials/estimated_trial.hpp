@@ -1,0 +1,37 @@
+#pragma once
+// Settings tried with the estimate of `rare`, by the path that a sweep with --down-to takes.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "flatline/results/table.hpp"
+#include "tune/trials/trial.hpp"
+
+namespace flatline::study {
+
+/// The "down_to" that can prove a limit of so many false alarms per node and month.
+std::string depth_for(double monthly);
+
+/// Whether the estimate serves every world of the site.
+bool can_estimate(const Site& site);
+
+/// cells.csv of a plan. Throws Failure(kInterrupted).
+results::Table cells_of(sweep::Plan plan, const TrialOptions& options);
+
+/// The figures of each cell of such a table. Throws Failure(kInvalid) if no cell has the state that
+/// a target names.
+std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options);
+
+/// Whether another estimate of this setting is cheap, and narrows its interval.
+bool is_worth_pooling(const Figures& figures);
+
+/// Adds an independent estimate of the same setting, if that is worth it.
+void pool(Figures& known, Figures next, const TrialOptions& options);
+
+/// try_out() with the estimate. REQUIRES: options.down_to is set, and can_estimate() each site.
+std::vector<std::vector<Figures>> estimate_lines(const std::vector<Site>& sites,
+                                                 const std::vector<Line>& lines,
+                                                 std::uint64_t number, const TrialOptions& options);
+
+}  // namespace flatline::study

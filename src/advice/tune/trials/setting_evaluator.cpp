@@ -1,0 +1,360 @@
+#include "tune/trials/setting_evaluator.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/qos/scaled.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/months.hpp"
+#include "scenario/node_sample.hpp"
+#include "tune/trials/estimated_trial.hpp"
+#include "tune/trials/trial_worlds.hpp"
+
+namespace flatline::study {
+namespace {
+
+// A tolerance gives the rate of assumed stops to within about this share.
+constexpr double kCurveError = 0.1;
+
+// A log that has no lengths for most alarms tells only how many there were.
+bool tells_only_count(const trace::AlarmLog& log) {
+  return !tells_lengths(log) &&
+         count_beyond(log, {}).most > static_cast<double>(beyond_timeout_in(log));
+}
+
+Basis basis_of(const TuneRequest& request, Bar bar) {
+  if (request.seen) return Basis::count;
+  if (!request.record)
+    return request.system && !request.evidence() ? Basis::assumed : Basis::scenario;
+  if (request.record->kind() != trace::Kind::alarms) return Basis::recording;
+  const bool is_scaled = bar == Bar::proof && tells_only_count(request.record->observed().alarms());
+  return is_scaled ? Basis::count : Basis::alarms;
+}
+
+// "0.5/month" is one false alarm in two months.
+std::int64_t whole_events(const Seen& seen) {
+  return std::max<std::int64_t>(1, static_cast<std::int64_t>(seen.events));
+}
+
+}  // namespace
+
+SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& question,
+                                   const TrialOptions& options, Bar bar)
+    : request_(request),
+      question_(question),
+      options_(options),
+      bar_(bar),
+      basis_(basis_of(request, bar)) {
+  has_stops_apart_ = basis_ == Basis::recording || (request.system && !request.evidence());
+  options_.is_final = true;
+  // Without a limit to compare with, rough rates are enough.
+  constexpr double kOverview = 0.2;
+  if (!judges_alarms()) {
+    options_.monthly = 0;
+    options_.precision = kOverview;
+  }
+  if (has_stops_apart_) options_.silences = nullptr;
+  if (request.seen) {
+    const scenario::Target& count = request.seen->count;
+    node_months_ = static_cast<double>(whole_events(*request.seen)) /
+                   (count.most * monthly_per(count, request.nodes()));
+  } else if (request.record) {
+    node_months_ = request.record->allowed({"false_alarms_per_node_month", 1, "", ""});
+  }
+}
+
+SettingEvaluator::Id SettingEvaluator::add(Step step, std::optional<Figures> figures) {
+  const auto known = std::ranges::find_if(entries_, [&](const Entry& one) {
+    return one.step.candidate.setting == step.candidate.setting &&
+           one.step.candidate.values == step.candidate.values;
+  });
+  if (known == entries_.end()) {
+    entries_.push_back({std::move(step), std::move(figures)});
+    return entries_.size() - 1;
+  }
+  known->step.candidate.is_now |= step.candidate.is_now;
+  if (known->step.candidate.as_typed.empty())
+    known->step.candidate.as_typed = step.candidate.as_typed;
+
+  if (figures) known->figures = std::move(figures);
+  return static_cast<Id>(known - entries_.begin());
+}
+
+void SettingEvaluator::simulate(const std::vector<Id>& ids) {
+  std::vector<Id> wanted;
+  std::vector<Site> sites;
+  std::vector<Line> lines;
+  for (const Id id : ids) {
+    if (entries_[id].figures || std::ranges::count(wanted, id) > 0) continue;
+    auto [site, line] = step(id).placed();
+    const bool shares_site =
+        !wanted.empty() && step(id).line && step(id).site == step(wanted.back()).site;
+    if (!shares_site) sites.push_back(std::move(site));
+    line.site = sites.size() - 1;
+    lines.push_back(std::move(line));
+    wanted.push_back(id);
+  }
+  if (wanted.empty()) return;
+  for (Site& site : sites) {
+    for (Met& met : site.worlds) {
+      if (has_stops_apart_) remove_stops(met.world.scenario);
+    }
+  }
+  TrialOptions options = options_;
+  if (has_stops_apart_) options.down_to.clear();
+  // Where the record or network() gives the rate, the simulation only has to time the crashes.
+  constexpr double kAnyRate = 1e9;
+  if (basis_ == Basis::alarms || (basis_ == Basis::recording && !needs_network(wanted.front())) ||
+      estimates_network(wanted.front()))
+    options.monthly = options.rarest = kAnyRate;
+  auto all = try_out(sites, lines, seconds_to_tell(question_), 0, options);
+  for (std::size_t i = 0; i < wanted.size(); ++i) entries_[wanted[i]].figures = all[i].front();
+}
+
+const Figures& SettingEvaluator::figures(Id id) {
+  simulate({id});
+  return *entries_[id].figures;
+}
+
+bool SettingEvaluator::estimates_network(Id id) const {
+  return has_stops_apart_ && !options_.down_to.empty() && can_estimate(*step(id).site);
+}
+
+// The false alarms of everything but stops. An estimate takes far longer than the detection times,
+// so it is made only when its rate is read.
+const Figures& SettingEvaluator::network(Id id) {
+  if (!estimates_network(id)) return figures(id);
+  std::optional<Figures>& known = entries_[id].network;
+  if (known) return *known;
+  auto [site, line] = step(id).placed();
+  for (Met& met : site.worlds) remove_stops(met.world.scenario);
+  return known.emplace(try_out({site}, {line}, seconds_to_tell(question_), 0, options_)[0][0]);
+}
+
+const scenario::Scenario& SettingEvaluator::scenario(Id id) {
+  Entry& entry = entries_[id];
+  if (!entry.scenario) entry.scenario = entry.step.scenario();
+  return *entry.scenario;
+}
+
+const Tolerance& SettingEvaluator::tolerance(Id id, Interruption interruption,
+                                             const std::string& state) {
+  const std::string& row = state.empty() ? options_.state : state;
+  auto& known = entries_[id].tolerances;
+  const auto found = known.find({interruption, row});
+  if (found != known.end()) return found->second;
+  return known[{interruption, row}] =
+             tolerance_of(scenario(id), row, interruption, options_.execute);
+}
+
+const Tried& SettingEvaluator::tried(Id id) {
+  std::optional<Tried>& known = entries_[id].tried;
+  if (known) return *known;
+  const std::optional<systems::System>& system = step(id).candidate.system;
+  Tried out{scenario(id), {}, {}, system ? system->back_after() : Duration{}};
+  if (basis_ == Basis::recording) {
+    out.tolerance = tolerance(id);
+  } else {
+    out.noticed_s = figures(id).detection_mean.mean;
+  }
+  return known.emplace(std::move(out));
+}
+
+// Whether anything but stops can make a false alarm that no record has counted.
+bool SettingEvaluator::needs_network(Id id) {
+  if (basis_ == Basis::recording && request_.record->replays(tried(id))) return false;
+  if (step(id).site->worlds.size() > 1 && request_.plans.size() == 1) return true;
+  scenario::Scenario rest = scenario(id);
+  remove_stops(rest);
+  return may_err_by_itself(rest) || tolerance(id).survives_s() == 0.0;
+}
+
+qos::Estimate SettingEvaluator::assumed(Id id, const std::string& state,
+                                        const scenario::Scenario& stops) {
+  const double stopped = tolerance(id, Interruption::stop, state).monthly(stops);
+  qos::Estimate rest;
+  if (needs_network(id)) {
+    rest = network(id).monthly;
+    for (std::size_t t = 0; t < request_.targets.size() && !state.empty(); ++t) {
+      const scenario::Target& target = request_.targets[t];
+      if (target.is_rate() && target.state == state)
+        rest = times(network(id).asked[t], monthly_per(target, request_.nodes()));
+    }
+  }
+  return {stopped + rest.mean.value_or(0), stopped * (1 - kCurveError) + rest.lo.value_or(0),
+          stopped * (1 + kCurveError) + rest.hi.value_or(0)};
+}
+
+const SettingEvaluator::ByMachines& SettingEvaluator::assumed_on_machines(
+    Id id, const systems::System& system) {
+  std::optional<ByMachines>& known = entries_[id].assumed_on_machines;
+  if (known) return *known;
+  ByMachines out{};
+  for (const systems::Machines kind : systems::kAllMachines) {
+    const auto document =
+        value_or_fail(scenario::Document::parse(system.on(kind).scenario(), ""), kInvalid);
+    auto stops = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+    sample_in_proportion(stops);
+    out.at(static_cast<std::size_t>(kind)) = assumed(id, "", stops).mean.value_or(0);
+  }
+  return known.emplace(out);
+}
+
+std::optional<SettingEvaluator::ByMachines> SettingEvaluator::on_machines(Id id) {
+  const std::optional<systems::System>& system = step(id).candidate.system;
+  if (!system || !system->machines() || !has_stops_apart_) return std::nullopt;
+  const ByMachines& out = assumed_on_machines(id, *system);
+  // Stops that the user has changed in the scenario are those of none of the three kinds.
+  const double own = out.at(static_cast<std::size_t>(*system->machines()));
+  if (own != assumed(id, "", scenario(id)).mean) return std::nullopt;
+  return out;
+}
+
+// Whether the setting survives a shorter pause than today's. With rarer heartbeats that can happen
+// although it waits longer on average.
+bool SettingEvaluator::is_more_fragile(Id id) {
+  constexpr double kNoise = 0.9;
+  if (scenario(id).push.interval <= scenario(today_).push.interval) return false;
+  const auto here = tolerance(id).survives_s(), today = tolerance(today_).survives_s();
+  return here && today && *here < kNoise * *today;
+}
+
+Count SettingEvaluator::recorded(Id id) {
+  if (basis_ == Basis::alarms && is_more_fragile(id)) {
+    Count today = count(today_);
+    today.may_be_more = true;
+    return today;
+  }
+  Count out = request_.record->count(tried(id), tried(basis_ == Basis::recording ? id : today_));
+  // A log without lengths cannot tell crashes from false alarms, so all of its alarms count.
+  if (basis_ == Basis::count) out.expected = out.most;
+  if (basis_ != Basis::recording || !needs_network(id)) return out;
+  // Add simulated losses. A log of pauses shows none, and heartbeats that were recorded at another
+  // interval show only some.
+  const qos::Estimate network = times(figures(id).monthly, *node_months_);
+  if (network.mean.value_or(0) <= 0) return out;
+  const auto with = [&](double& counted, double simulated) {
+    const bool is_apart = request_.record->kind() == trace::Kind::pauses;
+    counted = is_apart ? counted + simulated : std::max(counted, simulated);
+  };
+  with(out.expected, *network.mean);
+  with(out.most, *network.mean);
+  with(out.bounds.lo, network.lo.value_or(0));
+  with(out.bounds.hi, network.hi.value_or(*network.mean));
+  return out;
+}
+
+// The ratio of this setting's false alarms to today's. It uses the kind of machines on which a
+// longer wait helps least.
+double SettingEvaluator::share_of_today(Id id) {
+  const auto ratio = [](double here, double today) { return today > 0 ? here / today : 1; };
+  if (!has_stops_apart_)
+    return ratio(figures(id).monthly.mean.value_or(0), count(today_).expected / *node_months_);
+  const auto here = on_machines(id), today = on_machines(today_);
+  if (!here || !today)
+    return ratio(*assumed(id, "", scenario(id)).mean, *assumed(today_, "", scenario(today_)).mean);
+  double out = ratio(here->back(), today->back());
+  for (std::size_t kind = 0; kind < here->size() && out < 1; ++kind) {
+    if (today->at(kind) > 0) out = std::max(out, here->at(kind) / today->at(kind));
+  }
+  return out;
+}
+
+// By how many seconds the setting notices a crash later than today's.
+double SettingEvaluator::waits_longer(Id id) {
+  const auto noticed = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
+  return noticed(id) - noticed(today_);
+}
+
+// The share of today's false alarms that remain, by the lengths that the user gave.
+double SettingEvaluator::share_of_told(Id id) {
+  const double longer_s = waits_longer(id);
+  double sum = 0;
+  for (const Lengths& one : request_.seen->lengths) {
+    const double from = one.from.seconds(), to = one.to.seconds();
+    sum += longer_s >= to ? 0 : longer_s <= from ? 1 : (to - longer_s) / (to - from);
+  }
+  return sum / static_cast<double>(request_.seen->lengths.size());
+}
+
+// Scales today's count to another setting. The count proves only that a longer wait makes no more
+// false alarms, and a shorter one no fewer. The rest is an estimate, unless the wait outlasts all
+// alarm lengths that the user gave.
+Count SettingEvaluator::scaled(Id id) {
+  if (id == today_) {
+    return request_.seen ? plain_count(whole_events(*request_.seen)) : recorded(id);
+  }
+  Count out = count(today_);
+  if (waits_longer(id) < 0 || is_more_fragile(id)) {
+    out.may_be_more = true;
+    out.expected = out.most = out.most * std::max(1.0, share_of_today(id));
+    return out;
+  }
+  const bool has_lengths = request_.seen && !request_.seen->lengths.empty();
+  const double told = has_lengths ? share_of_told(id) : 0;
+  // Faults that the user has not seen yet still come at their assumed rate.
+  const double share = has_lengths && has_stops_apart_
+                           ? std::max(told, std::min(1.0, *assumed(id, "", scenario(id)).mean *
+                                                              *node_months_ / out.most))
+                           : std::max(told, share_of_today(id));
+  if (has_lengths && told == 0) {
+    Count none = plain_count(0);
+    none.expected = none.most = share * out.most;
+    none.bounds.hi += none.most;
+    return none;
+  }
+  // Alarms that no timeout prevents are not scaled.
+  out.least = request_.record
+                  ? static_cast<double>(beyond_timeout_in(request_.record->observed().alarms()))
+                  : 0;
+  out.expected = out.least + (out.most - out.least) * std::min(1.0, share);
+  out.bounds.lo = plain_count(std::llround(out.least)).bounds.lo;
+  return out;
+}
+
+Count SettingEvaluator::count(Id id) {
+  if (!entries_[id].count) entries_[id].count = basis_ == Basis::count ? scaled(id) : recorded(id);
+  return *entries_[id].count;
+}
+
+qos::Estimate SettingEvaluator::monthly(Id id) {
+  if (basis_ == Basis::scenario) return figures(id).monthly;
+  if (basis_ == Basis::assumed) {
+    qos::Estimate worst = assumed(id, "", scenario(id));
+    // That was the first world. The other conditions of the scenario may have other stops.
+    const std::vector<Met>& worlds = step(id).site->worlds;
+    for (std::size_t w = 1; w < worlds.size(); ++w) {
+      const qos::Estimate here = assumed(id, "", worlds[w].world.scenario);
+      if (here.mean > worst.mean) worst = here;
+    }
+    return worst;
+  }
+  const Count all = count(id);
+  return qos::times(
+      {all.expected, all.bounds.lo, all.may_be_more ? std::nullopt : std::optional(all.bounds.hi)},
+      1 / *node_months_);
+}
+
+double SettingEvaluator::allowed(const scenario::Target& target) const {
+  if (request_.record && !request_.seen) return request_.record->allowed(target);
+  return target.most * monthly_per(target, request_.nodes()) * *node_months_;
+}
+
+bool SettingEvaluator::can_prove() const {
+  return !node_months_ || std::ranges::all_of(request_.targets, [&](const auto& target) {
+    return !target.is_rate() || hold(plain_count(0), allowed(target), bar_) == Standing::met;
+  });
+}
+
+std::optional<double> SettingEvaluator::estimate(Id id) {
+  if (!is_counted_in_record()) return std::nullopt;
+  return request_.record->estimate(tried(id), tried(basis_ == Basis::alarms ? today_ : id));
+}
+
+std::vector<std::string> SettingEvaluator::cautions(Id id) {
+  if (!is_counted_in_record()) return {};
+  return request_.record->cautions(tried(id), tried(basis_ == Basis::alarms ? today_ : id),
+                                   request_.targets);
+}
+
+}  // namespace flatline::study

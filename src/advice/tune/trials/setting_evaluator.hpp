@@ -1,0 +1,119 @@
+#pragma once
+// What settings do, and how they stand to the targets. Each figure is simulated or counted when it
+// is first needed, because a search needs few of them. setting_evaluator.cpp has the figures, and
+// setting_standings.cpp judges them.
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tune/request/question.hpp"
+#include "tune/trials/steps.hpp"
+
+namespace flatline::study {
+
+class SettingEvaluator {
+ public:
+  using Id = std::size_t;
+
+  /// REQUIRES: the arguments outlive this.
+  SettingEvaluator(const TuneRequest& request, const Question& question,
+                   const TrialOptions& options, Bar bar);
+
+  /// A setting that was added before keeps its id. `figures`: results that a search already has.
+  Id add(Step step, std::optional<Figures> figures = {});
+  /// Names the setting that produced a log of alarms or a count. REQUIRES: this is called before
+  /// such a rate is read.
+  void set_today(Id id) { today_ = id; }
+
+  [[nodiscard]] Basis basis() const { return basis_; }
+  /// Whether the rates rest on the false alarms that today's setting made.
+  [[nodiscard]] bool is_counted_today() const {
+    return basis_ == Basis::alarms || basis_ == Basis::count;
+  }
+  /// Whether the record counts the false alarms of each setting.
+  [[nodiscard]] bool is_counted_in_record() const {
+    return basis_ == Basis::recording || basis_ == Basis::alarms;
+  }
+  [[nodiscard]] const Step& step(Id id) const { return entries_[id].step; }
+  [[nodiscard]] std::optional<double> node_months() const { return node_months_; }
+  /// Whether a record without any false alarm would prove all limits.
+  [[nodiscard]] bool can_prove() const;
+
+  /// Whether the setting surely notices crashes soon enough.
+  bool is_quick(Id id);
+  /// Whether it survives the silences that were asked for.
+  bool survives_enough(Id id);
+  /// Whether its false alarms keep the limits. With Basis::count this is only an estimate. If the
+  /// user does not judge false alarms, it is enough that the setting is not broken.
+  bool is_quiet(Id id);
+  /// Whether the user has said which false alarms are acceptable, by a limit or by their cost.
+  [[nodiscard]] bool judges_alarms() const;
+  bool is_broken(Id id) { return defect(id) != Defect::none; }
+  /// Seconds per node and month. REQUIRES: the question has losses.
+  double time_lost(Id id);
+  /// Whether the estimate from the record's tail keeps the limits; true if there is no estimate.
+  bool seems_quiet(Id id);
+
+  /// Simulates these together, which is quicker than one by one.
+  void simulate(const std::vector<Id>& ids);
+  const Figures& figures(Id id);
+  const Tolerance& tolerance(Id id, Interruption interruption = Interruption::stop,
+                             const std::string& state = "");
+  /// REQUIRES: node_months().
+  Count count(Id id);
+  /// False alarms a month of one node.
+  qos::Estimate monthly(Id id);
+  /// Warnings on what the count of this setting hides, such as one node with most of the alarms.
+  std::vector<std::string> cautions(Id id);
+  Candidate candidate(Id id, int rank);
+
+ private:
+  using ByMachines = std::array<double, systems::kAllMachines.size()>;
+
+  struct Entry {
+    Step step;
+    std::optional<Figures> figures = {};
+    std::optional<Figures> network = {};
+    std::optional<scenario::Scenario> scenario = {};
+    std::map<std::pair<Interruption, std::string>, Tolerance> tolerances = {};
+    std::optional<Count> count = {};
+    std::optional<Tried> tried = {};
+    std::optional<ByMachines> assumed_on_machines = {};
+  };
+
+  const scenario::Scenario& scenario(Id id);
+  const Tried& tried(Id id);
+  bool needs_network(Id id);
+  [[nodiscard]] bool estimates_network(Id id) const;
+  const Figures& network(Id id);
+  qos::Estimate assumed(Id id, const std::string& state, const scenario::Scenario& stops);
+  const ByMachines& assumed_on_machines(Id id, const systems::System& system);
+  std::optional<ByMachines> on_machines(Id id);
+  bool is_more_fragile(Id id);
+  Count recorded(Id id);
+  Count scaled(Id id);
+  double share_of_today(Id id);
+  double waits_longer(Id id);
+  double share_of_told(Id id);
+  [[nodiscard]] double allowed(const scenario::Target& target) const;
+  std::optional<double> estimate(Id id);
+  Defect defect(Id id);
+  JudgedFigure judged_time(Id id, std::size_t target);
+  JudgedFigure judged_rate(Id id, std::size_t target);
+  JudgedFigure judged_silence(Id id, const systems::Silence& silence);
+
+  const TuneRequest& request_;
+  const Question& question_;
+  TrialOptions options_;
+  Bar bar_;
+  Basis basis_ = Basis::scenario;
+  bool has_stops_apart_ = false;  // tolerances count the stops, and trials simulate the rest
+  std::optional<double> node_months_;
+  Id today_ = 0;
+  std::deque<Entry> entries_;
+};
+
+}  // namespace flatline::study

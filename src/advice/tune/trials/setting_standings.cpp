@@ -1,0 +1,157 @@
+// How the figures of a setting stand to the targets, and whether the setting is broken.
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/qos/scaled.hpp"
+#include "flatline/study/months.hpp"
+#include "tune/products/pace.hpp"
+#include "tune/trials/setting_evaluator.hpp"
+
+namespace flatline::study {
+
+bool SettingEvaluator::judges_alarms() const {
+  return request_.losses || std::ranges::any_of(request_.targets, &scenario::Target::is_rate);
+}
+
+Defect SettingEvaluator::defect(Id id) {
+  const qos::Estimate rate = monthly(id);
+  const double hourly = kHoursOfMonth / static_cast<double>(request_.nodes());
+  if (node_months_) {
+    // One or two alarms in a short record may be chance.
+    constexpr double kEnough = 3;
+    const bool is_sure = count(id).expected >= kEnough || rate.lo > hourly;
+    return is_sure && rate.mean > hourly ? Defect::hourly : Defect::none;
+  }
+  if (rate.mean > hourly) return Defect::hourly;
+  if (rate.mean > kMonth / kDay && !judges_alarms()) return Defect::daily;
+  return has_stops_apart_ && tolerance(id).survives_s() == 0.0 ? Defect::no_pause : Defect::none;
+}
+
+double SettingEvaluator::time_lost(Id id) {
+  Figures found = figures(id);
+  found.monthly = monthly(id);
+  // A record without a false alarm does not prove that there are none.
+  if (basis_ == Basis::recording && found.monthly.hi) found.monthly.mean.reset();
+  return question_.rank(found);
+}
+
+JudgedFigure SettingEvaluator::judged_time(Id id, std::size_t t) {
+  JudgedFigure out{figures(id).asked[t], question_.standing_of_target(figures(id), t)};
+  out.is_by_allowance = out.standing == Standing::met &&
+                        standing_of(request_.targets[t], out.found, std::nullopt) != Standing::met;
+  return out;
+}
+
+JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
+  const scenario::Target& target = request_.targets[t];
+  if (basis_ == Basis::scenario) {
+    const Standing standing = question_.standing_of_wish(figures(id), t);
+    // A doubt about the files can overturn a rate that seems to be met.
+    const bool is_doubted = standing == Standing::met && may_be_more(request_.origin.doubts);
+    return {figures(id).asked[t], is_doubted ? Standing::undecided : standing};
+  }
+  if (basis_ == Basis::assumed) {
+    const bool is_usual = target.state.empty() || target.state == options_.state;
+    const qos::Estimate found =
+        times(is_usual ? monthly(id) : assumed(id, target.state, scenario(id)),
+              1 / monthly_per(target, request_.nodes()));
+    return {found, standing_of(target, found, std::nullopt)};
+  }
+  JudgedFigure out{times(monthly(id), *node_months_ * target.most / allowed(target)),
+                   hold(count(id), allowed(target), bar_)};
+  const Standing as_read = out.standing;
+  if (request_.record && !request_.seen)
+    out.standing = request_.record->standing(count(id), target, bar_);
+  if (out.standing == Standing::met || out.standing == Standing::missed) return out;
+  // If a recording leaves the target open, it is too short, unless a doubt is the cause.
+  const bool is_short =
+      (basis_ == Basis::recording && out.standing == as_read) || bar_ == Bar::count;
+  out.standing = is_short ? Standing::beyond_evidence : Standing::undecided;
+  return out;
+}
+
+JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& silence) {
+  if (silence.is_of_timers && only_answers(request_)) return {{}, Standing::met};
+  const auto survived =
+      tolerance(id, silence.is_cut ? Interruption::cut : Interruption::stop).survives_s();
+  const bool holds = !survived || *survived >= silence.length.seconds();
+  return {{survived, {}, {}}, holds ? Standing::met : Standing::missed};
+}
+
+bool SettingEvaluator::is_quick(Id id) {
+  const auto is_rate = [](const scenario::Target& target) { return target.is_rate(); };
+  return std::ranges::all_of(request_.targets, is_rate) ||
+         question_.standing(figures(id), 1, false) == Standing::met;
+}
+
+bool SettingEvaluator::survives_enough(Id id) {
+  return std::ranges::all_of(request_.survives, [&](const systems::Silence& silence) {
+    return judged_silence(id, silence).standing == Standing::met;
+  });
+}
+
+bool SettingEvaluator::is_quiet(Id id) {
+  if (!judges_alarms()) return !is_broken(id);
+  for (std::size_t t = 0; t < request_.targets.size(); ++t) {
+    const scenario::Target& target = request_.targets[t];
+    if (!target.is_rate()) continue;
+    bool holds = false;
+    if (basis_ == Basis::scenario) {
+      holds = question_.standing(figures(id), 1, true) == Standing::met;
+    } else if (basis_ == Basis::assumed) {
+      holds = judged_rate(id, t).standing == Standing::met;
+    } else if (basis_ == Basis::count) {
+      // Use the upper bound of the count, because the count may have been low by chance.
+      const Count today = count(today_);
+      // The user's lengths scale only those faults of a scenario that last about as long.
+      const bool is_apart = !has_stops_apart_ && request_.seen && !request_.seen->lengths.empty();
+      const double share = is_apart ? share_of_told(id) : count(id).expected / today.most;
+      holds = share * today.bounds.hi <= allowed(target) &&
+              (!is_apart || question_.standing_of_target(figures(id), t) == Standing::met);
+    } else {
+      holds = hold(count(id), allowed(target), bar_) == Standing::met;
+    }
+    if (!holds) return false;
+  }
+  return true;
+}
+
+bool SettingEvaluator::seems_quiet(Id id) {
+  const double alarms = estimate(id).value_or(0);
+  return std::ranges::all_of(request_.targets, [&](const scenario::Target& target) {
+    return !target.is_rate() || alarms <= allowed(target);
+  });
+}
+
+Candidate SettingEvaluator::candidate(Id id, int rank) {
+  Candidate out = step(id).candidate;
+  out.rank = rank;
+
+  const Figures& found = figures(id);
+  out.interval = found.interval;
+  out.detection_mean = found.detection_mean;
+  out.detection_p99 = found.detection_p99;
+  out.always_suspects = found.always_suspects;
+  // The slider of a scenario has too many positions to simulate a tolerance for each.
+  if (has_stops_apart_ || rank < Candidate::kOnPageOnly)
+    out.survives_s = tolerance(id).survives_s();
+
+  out.monthly = monthly(id);
+  if (!has_stops_apart_) out.by_cause = found.by_cause;
+  if (basis_ == Basis::assumed) out.on_machines = on_machines(id);
+  if (node_months_) out.count = count(id);
+  if (const auto alarms = can_prove() ? std::nullopt : estimate(id))
+    out.estimate = *alarms / *node_months_;
+  for (std::size_t t = 0; t < request_.targets.size(); ++t) {
+    out.targets.push_back(request_.targets[t].is_rate() ? judged_rate(id, t) : judged_time(id, t));
+  }
+  for (const systems::Silence& silence : request_.survives)
+    out.targets.push_back(judged_silence(id, silence));
+  for (const JudgedFigure& one : out.targets) out.standing = std::max(out.standing, one.standing);
+  out.defect = defect(id);
+  if (question_.losses && std::isfinite(time_lost(id))) out.time_lost_s = time_lost(id);
+  return out;
+}
+
+}  // namespace flatline::study

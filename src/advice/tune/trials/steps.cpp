@@ -1,0 +1,336 @@
+#include "tune/trials/steps.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/text.hpp"
+#include "flatline/study/chain.hpp"
+#include "flatline/study/dial.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/product.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "scenario/node_sample.hpp"
+#include "tune/search/space.hpp"
+
+namespace flatline::study {
+namespace {
+
+// Makes the nodes watch each other as the product does. The user's other changes to the scenario
+// stay.
+void watch_as(const systems::System& system, const scenario::Scenario& own,
+              scenario::Scenario& scenario) {
+  if (!scenario.team) {
+    scenario.push.interval = own.push.interval;
+    if (own.world.reconnect) scenario.world.reconnect = own.world.reconnect;
+    if (auto* pull = std::get_if<protocol::PullSettings>(&scenario.watch)) {
+      const auto& wanted = std::get<protocol::PullSettings>(own.watch);
+      pull->interval = wanted.interval;
+      pull->fall = wanted.fall;
+      scenario.push.asks->timeout = pull->asks.timeout = wanted.asks.timeout;
+    }
+    return;
+  }
+  auto document = value_or_fail(
+      scenario::Document::parse(scenario::resolved_json(scenario), system.name()), kFailed);
+  for (const systems::Parameter& parameter : system.parameters()) {
+    for (const systems::Place& place : system.places(parameter.name)) {
+      if (!place.pointer.starts_with("/watch/")) continue;
+      document = value_or_fail(document.with(place.pointer, place.value, system.name()), kInvalid);
+    }
+  }
+  scenario = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+  sample_in_proportion(scenario);
+}
+
+// As a scenario writes it: a duration has its unit, and a number is a number.
+results::Cell cell_of_value(const detect::Value& value) {
+  if (const auto* count = std::get_if<std::int64_t>(&value)) return *count;
+  if (const auto* plain = std::get_if<double>(&value)) return *plain;
+  return detect::format_value(value);
+}
+
+NamedValue plainly(const std::string& name, const std::string& text) {
+  return {name, text, text};
+}
+
+// A value in the words of an answer.
+std::string told_value(const detect::Value& value) {
+  const auto* time = std::get_if<Duration>(&value);
+  return time != nullptr ? set_time(*time) : said(value);
+}
+
+bool is_swept(const TuneRequest& request, const std::string& name) {
+  return std::ranges::any_of(request.base().sweep.axes, [&](const scenario::Axis& axis) {
+    return names_key(axis.name, name);
+  });
+}
+
+// Sets a key of a team's protocol. If no key has this name, it returns the existing keys.
+std::optional<std::vector<std::string>> set_in_protocol(const std::string& text, Site& site) {
+  const auto [name, value] = key_value(text, "--now");
+  const std::string source = "--now " + text;
+  for (Met& met : site.worlds) {
+    scenario::Scenario& scenario = met.world.scenario;
+    if (!scenario.team) return std::vector<std::string>{};
+    // Links and faults may name files, and say nothing of the members' settings.
+    const auto document = value_or_fail(
+        value_or_fail(scenario::Document::parse(scenario::resolved_json(scenario), source), kFailed)
+            .without("/zones")
+            .without("/links")
+            .without("/faults")
+            .with("/link", R"({"delay": "1ms"})", source),
+        kFailed);
+    const auto places = document.places(name);
+    if (!places.ok() || !places.value().front().starts_with("/watch/")) return document.names();
+    const auto now = value_or_fail(document.with(places.value().front(), value, source), kUsage);
+    const auto read = value_or_fail(scenario::read_scenario(now, "", read_options()), kUsage);
+    scenario.watch = read.watch;
+    scenario.team = read.team;
+  }
+  return std::nullopt;
+}
+
+// Sets what one --now names: a parameter of a detector, the interval, or a key of the protocol.
+void set_now(const std::string& text, Site& site, Line& line) {
+  const auto [name, value] = key_value(text, "--now");
+  std::vector<sweep::Cell> cells = site.worlds.front().world.cells;
+  cells.insert(cells.begin(), {line.detector, line.judged});
+  std::vector<std::string> names;
+  for (const sweep::Cell& cell : cells) {
+    const auto& parameters = cell.judged.info->parameters;
+    for (std::size_t i = 0; i < parameters.size(); ++i) {
+      names.push_back(parameters[i].name);
+      if (parameters[i].name != name) continue;
+      line = {0, cell.detector, cell.judged, dial_of(*cell.judged.info), {}};
+      line.judged.setting[i] = value_or_fail(detect::parse_value(parameters[i], value), kUsage);
+      return;
+    }
+  }
+  const auto interval = parse_duration(value);
+  if (name == "interval" && !site.scenario().team && interval.ok() && interval.value().ns > 0) {
+    for (Met& met : site.worlds) met.world.scenario.push.interval = interval.value();
+  } else if (const auto keys = set_in_protocol(text, site)) {
+    names.insert(names.end(), keys->begin(), keys->end());
+    const std::string nearest = nearest_name(name, names);
+    fail(kUsage,
+         fmt::format("--now {}: no detector or protocol of the scenario has a parameter \"{}\"{}",
+                     text, name, nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?"));
+  }
+  const auto known =
+      std::ranges::find(site.chosen, name, &decltype(site.chosen)::value_type::first);
+  (known == site.chosen.end() ? site.chosen.emplace_back() : *known) = {name, value};
+}
+
+void require_setting(const std::string& text, const std::string& dial) {
+  const std::size_t equals = text.find('=');
+  if (equals == 0 || equals == std::string::npos)
+    fail(kUsage, fmt::format("--now \"{}\" is no setting; expected one such as {}={}", text, dial,
+                             text.empty() || equals == 0 ? "40s" : text));
+}
+
+}  // namespace
+
+std::string set_time(Duration time) {
+  const bool is_whole = time >= minutes(2) && time < hours(2) && time.ns % seconds(1).ns == 0;
+  return is_whole ? waiting_time(time.seconds()) : said(time);
+}
+
+std::pair<Site, Line> Step::placed() const {
+  if (line) return {*site, *line};
+  const systems::System& system = *candidate.system;
+  const auto document =
+      value_or_fail(scenario::Document::parse(system.scenario(), system.name()), kInvalid);
+  auto own = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+  sample_in_proportion(own);
+  std::pair<Site, Line> out{*site, {}};
+  for (Met& met : out.first.worlds) watch_as(system, own, met.world.scenario);
+  out.second.judged = own.detectors.front();
+  // The scenario of a record has heartbeats, also where the product pings.
+  if (own.push.asks && !out.first.scenario().push.asks)
+    out.second.judged.info = system.dial().judge;
+  if (own.team) {
+    // The dial of a protocol tells how long its members need to settle, and to notice a crash.
+    out.second.judged.info = system.dial().judge;
+    out.second.judged.setting = {system.dial_value()};
+  }
+  return out;
+}
+
+scenario::Scenario Step::scenario() const {
+  const auto [at, own] = placed();
+  scenario::Scenario out = at.scenario();
+  out.sweep = {};
+  if (out.team) return out;
+  out.detectors = {scenario::DetectorEntry{own.judged, own.judged.info->name}};
+  return out;
+}
+
+std::vector<detect::Value> dial_values_in(const TuneRequest& request) {
+  if (!request.dial_values.empty() || request.base().sweep.axes.size() != 1)
+    return request.dial_values;
+  const systems::Dial& dial = request.system->dial();
+  if (!is_swept(request, dial.parameter) || dial.judge->of_team()) return {};
+  std::vector<detect::Value> out;
+  const sweep::World world = request.plans.front().world(0);
+  for (const sweep::Cell& cell : world.cells) {
+    for (std::size_t i = 0; i < cell.judged.setting.size(); ++i) {
+      if (cell.judged.info->parameters[i].name == dial.parameter && cell.judged.setting[i])
+        out.push_back(*cell.judged.setting[i]);
+    }
+  }
+  return out;
+}
+
+std::shared_ptr<const Site> site_of_product(const TuneRequest& request) {
+  std::vector<Site> sites = sites_of(request);
+  // What else is chosen of a product would be missing in what its user pastes.
+  if (request.search_interval || request.search_detector || request.search_window ||
+      request.search_between || sites.size() > 1 ||
+      sites.front().worlds.front().world.cells.size() >
+          std::max<std::size_t>(1, dial_values_in(request).size()))
+    fail(kUsage, fmt::format("for {} tune searches {} only; expected one run for each value of its "
+                             "other settings, with --set",
+                             request.system->name(), fmt::join(request.system->turned(), " and ")));
+  for (Met& met : sites.front().worlds) met.world.cells.clear();
+  return std::make_shared<const Site>(std::move(sites.front()));
+}
+
+std::string value_in(const systems::System& system, const std::string& setting) {
+  for (const systems::Parameter& one : system.parameters()) {
+    if (one.name == setting) return one.value;
+  }
+  return system.release();
+}
+
+NamedValue named_value(const systems::System& system, const std::string& setting) {
+  const std::string text = value_in(system, setting);
+  const auto number = parse_number(text);
+  const auto time = parse_duration(text);
+  if (!number.ok()) return plainly(setting, time.ok() ? set_time(time.value()) : text);
+  const std::vector<systems::Parameter> all = system.parameters();
+  const auto own = std::ranges::find(all, setting, &systems::Parameter::name);
+  const bool names_unit = setting.find("econds") != std::string::npos && number.value() < 1000;
+  if (own == all.end() || !own->time || names_unit) return plainly(setting, text);
+  if (own->time->ns == std::llround(number.value() * 1e9)) return {setting, text, text + " s"};
+  const std::string told = set_time(*own->time);
+  return {setting, text, told == text + " ms" ? told : fmt::format("{} ({})", text, told)};
+}
+
+Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
+             const std::vector<std::string>& turned, const systems::System& today) {
+  Candidate out;
+  out.system = system;
+  out.detector = system.dial().judge->name;
+  out.dial = system.dial_value();
+  for (const std::string& name : turned) out.values.push_back(named_value(system, name));
+  // If a count is turned in place of the dial, no step is called a default. Nor is one if the
+  // product is off by default.
+  bool is_default =
+      system.dial().off.empty() && std::ranges::count(system.turned(), system.dial().name) > 0;
+  for (const systems::Parameter& one : system.parameters()) {
+    const bool is_dial = one.name == system.dial().name;
+    const bool is_turned = std::ranges::count(turned, one.name) > 0;
+    const bool is_changed = today.has(one.name) && one.value != value_in(today, one.name);
+    if (is_dial || is_changed || one.value != one.usual || one.name == turned.front())
+      out.setting.emplace_back(one.name, one.value);
+    if (is_changed && !is_turned && !is_dial && one.is_setting)
+      out.following.push_back(named_value(system, one.name));
+    is_default = is_default && (is_dial || !is_turned || one.value == one.usual);
+  }
+  // A value that only follows from another setting of the user is no default either.
+  if (const auto plain = systems::System::find(system.argument());
+      plain.ok() && !system.shipped() && !system.has("version"))
+    is_default = is_default && plain.value().usual_dial_value() == system.usual_dial_value();
+  for (const systems::System::Default& one : system.dial_defaults()) {
+    if (is_default && one.value == *out.dial) out.default_of = one.whose;
+  }
+  return {std::move(out), std::move(site)};
+}
+
+Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const Line& line,
+             const scenario::JudgedSetting& judged) {
+  const detect::DetectorInfo& info = *judged.info;
+  const std::vector<scenario::DetectorEntry>& all = request.base().detectors;
+  Candidate out;
+  out.detector = info.name;
+  out.setting = {{"interval", format_duration(site->interval())}, {"detector", info.name}};
+  if (request.search_detector || all.size() > 1 || (!line.dial && site->chosen.empty()))
+    out.values.push_back(
+        plainly("", line.detector < all.size() ? all[line.detector].label : info.name));
+  for (const auto& [name, value] : site->chosen) {
+    const auto time = parse_duration(value);
+    out.values.push_back(
+        plainly(name, time.ok() ? set_time(time.value()) : scenario::brief(value)));
+    if (name != "interval" && name != "detector") out.setting.emplace_back(name, value);
+  }
+  const auto* window =
+      request.search_window ? detect::samples_parameter(info, judged.setting) : nullptr;
+  for (std::size_t i = 0; i < judged.setting.size(); ++i) {
+    const detect::ParameterInfo& parameter = info.parameters[i];
+    const std::optional<detect::Value>& value = judged.setting[i];
+    if (!value) continue;
+    if (i == line.dial || value != parameter.default_value)
+      out.setting.emplace_back(parameter.name, cell_of_value(*value));
+    if (i == line.dial) {
+      out.dial = value;
+    } else if (&parameter == window || is_swept(request, parameter.name)) {
+      out.values.push_back(plainly(parameter.name, told_value(*value)));
+    }
+  }
+  if (out.dial)
+    out.values.push_back(plainly(info.parameters[*line.dial].name, told_value(*out.dial)));
+  // An axis of the protocol may also set a parameter of its detector.
+  for (auto one = out.values.begin(); one != out.values.end();)
+    one = std::count(one, out.values.end(), *one) > 1 ? out.values.erase(one) : one + 1;
+  if (judged.dead_after)
+    out.setting.emplace_back("dead_after", format_duration(*judged.dead_after));
+  if (judged.check_every)
+    out.setting.emplace_back("check_every", format_duration(*judged.check_every));
+  if (judged.trust_after != 1) out.setting.emplace_back("trust_after", judged.trust_after);
+  Line own{0, line.detector, judged, out.dial ? line.dial : std::nullopt, {}};
+  if (out.dial) own.values = {*out.dial};
+  return {std::move(out), std::move(site), std::move(own)};
+}
+
+std::vector<std::string> now_of(const TuneRequest& request) {
+  if (request.now.empty() && request.seen) return {request.seen->now};
+  return request.now;
+}
+
+systems::System with_now(const systems::System& system, const std::vector<std::string>& now) {
+  std::vector<std::pair<std::string, std::string>> settings;
+  for (const std::string& text : now) {
+    require_setting(text, system.dial().name);
+    settings.push_back(key_value(text, "--now"));
+    if (settings.back().first == system.dial().parameter && !system.has(settings.back().first))
+      fail(kUsage, fmt::format("--now {0}: {1} sets this by {2}; expected --now {2}=VALUE", text,
+                               system.name(), system.dial().name));
+  }
+  auto out = system.with(settings);
+  if (!out.ok())
+    fail(kUsage, fmt::format("--now {}: {}", fmt::join(now, " "), out.problems().front().text()));
+  return std::move(out).value();
+}
+
+Step step_now(const TuneRequest& request) {
+  if (request.system) {
+    const systems::System now = with_now(*request.system, now_of(request));
+    return step_of(now, site_of_product(request), now.turned(), now);
+  }
+
+  Site site = sites_of(request).front();
+  const sweep::Cell first = site.worlds.front().world.cells.front();
+  Line line{0, first.detector, first.judged, dial_of(*first.judged.info), {}};
+  for (const std::string& text : now_of(request)) {
+    require_setting(text, "timeout");
+    set_now(text, site, line);
+  }
+  for (Met& met : site.worlds) met.world.cells.clear();
+  Step out = step_of(request, std::make_shared<const Site>(std::move(site)), line, line.judged);
+  out.candidate.is_now = true;
+  return out;
+}
+
+}  // namespace flatline::study
