@@ -42,6 +42,8 @@ struct Fit {
   Standing standing = Standing::met;
   std::uint32_t limit = 0;  ///< Index in Asked::limits.
   double excess = 0;        ///< The measured value divided by the limit.
+  Estimate measured = {};   ///< In the unit of the limit.
+  double rarest = kAbsent;  ///< The lowest rate that the record can tell, in that unit.
 };
 
 /// Watched nodes whose links or faults differ. The rate of one node is their average.
@@ -66,6 +68,7 @@ struct Asked {
   UnlikeNodes unlike;
   /// The upper bound on a row's false alarms per hour if there were no one-off faults. It applies
   /// to a row whose false alarms, if any, all come from such faults. NaN if unknown. May be unset.
+  /// Only tables up to edition 5 need it.
   std::function<double(const Row&)> bound_without_one_offs;
   /// The pause that the setting of a cell survives: "0.8 s". Set for products only.
   std::function<std::string(std::int64_t)> survives;

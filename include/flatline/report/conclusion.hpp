@@ -53,6 +53,11 @@ struct Choice {
   std::optional<GridPoint> in_time, quiet_enough;
   /// The best setting and its neighbours on the trade-off curve, fastest first.
   std::vector<GridPoint> trade_offs;
+  /// If a one-off fault trips the best: the fastest setting that none trips.
+  std::optional<GridPoint> survivor = {};
+  std::vector<GridPoint> programs = {};  ///< The best setting of each program.
+  /// The KEY=VALUE that give the best setting with `flatline run --set`. Empty if they are unknown.
+  std::optional<std::vector<std::string>> set = {};
 };
 
 struct ConditionChoice {
@@ -91,7 +96,8 @@ struct Conclusion {
   Choice choice;
   /// The choices under at most 12 evenly spaced conditions. Empty if no condition varies.
   std::vector<ConditionChoice> by_condition;
-  /// Rows that meet all targets, under any condition. The exit code depends on this.
+  /// Usable settings that meet all targets under every condition, with one-off faults. The exit
+  /// code depends on this.
   std::size_t meeting = 0;
   Doubts doubts = {};  ///< conclude() leaves them empty.
 };

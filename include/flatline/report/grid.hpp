@@ -50,6 +50,9 @@ struct GridPoint {
   std::uint16_t counted_because = 0;  ///< In Grid::reasons_to_count.
   /// The share of each of Rows::causes in the false alarms, in percent.
   std::array<std::uint8_t, qos::kCauses> cause_percents = {};
+  bool is_fast_enough = true;  ///< The measured times are within all limits on them.
+  bool seems_quiet = true, is_surely_quiet = true;  ///< So are the rates, and their upper bounds.
+  bool outlasts = true;  ///< It is known that no one-off fault trips it. Restarts do not count.
 };
 
 /// A value of a parameter.
@@ -70,7 +73,8 @@ struct GridDetector {
   std::vector<std::size_t> named;   ///< The parameters in a setting's name, the dial first.
 };
 
-struct Situation;
+struct Facts;  // Internal.
+using Situation = Facts;
 
 struct Grid {
   Rows table;  ///< Parameters, labels, states and causes. It has no rows.
@@ -121,11 +125,12 @@ struct GridInput {
   /// The watched nodes that were simulated, and those that they stand for. Both are equal without a
   /// sample, and 0 if they are unknown.
   std::uint64_t simulated_nodes = 0, watched_nodes = 0;
+  std::shared_ptr<const Facts> facts = {};  ///< Null: they are read from Source::scenario.
 };
 /// Fails if manifest.json or scenario.json cannot be read.
 Result<GridInput> grid_input(const std::string& folder);
 
-/// Reads the table in one pass and keeps about 270 bytes for each setting. If `state` is given, the
+/// Reads the table in one pass and keeps about 340 bytes for each setting. If `state` is given, the
 /// points refer to that state, not to the states of the limits. Fails as read_rows() does.
 Result<Grid> read_grid(const GridInput& input, const Asked& asked, const std::string& state = {});
 

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -92,6 +93,8 @@ struct Parameter {
   bool is_condition = false;  ///< How the world was: no operator sets it.
 };
 
+struct Recurring;
+
 struct Row {
   std::int64_t cell = 0;
   std::string kind;
@@ -114,6 +117,7 @@ struct Row {
   std::string tripped_by = {};  ///< "partition at 1h; restart": what the rates leave out.
   /// Why the estimate cannot vouch for this row, whose rates are thus counted; else empty.
   std::string counted_because = {};
+  std::shared_ptr<const Recurring> recurring = {};  ///< Internal: the columns of one-off faults.
 
   [[nodiscard]] bool is_estimated() const { return !estimated.empty() && counted_because.empty(); }
 
@@ -138,11 +142,13 @@ struct Row {
     const Estimate& hourly = of(Measure::mistake_rate);
     return {720 * hourly.mean, 720 * hourly.lo, 720 * hourly.hi};
   }
+  /// Healthy nodes are surely suspected most of the time.
+  [[nodiscard]] bool mostly_suspects() const { return of(Measure::query_accuracy).hi < 0.5; }
   /// More than one mistake in ten heartbeats: a setting that suspects healthy nodes all the time,
   /// as a timeout below the interval does between any two heartbeats. Or one that errs seldom only
   /// because it hardly ever trusts again. Nobody should run it.
   [[nodiscard]] bool always_suspects() const {
-    return of(Measure::mistakes_per_heartbeat).mean > 0.1 || of(Measure::query_accuracy).hi < 0.5;
+    return of(Measure::mistakes_per_heartbeat).mean > 0.1 || mostly_suspects();
   }
   /// More than one false alarm per node and day: no setting to recommend, whatever else it does.
   [[nodiscard]] bool is_unfit() const { return always_suspects() || monthly().mean > 30; }

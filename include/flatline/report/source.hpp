@@ -2,6 +2,7 @@
 // Where results come from: what manifest.json and scenario.json say.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -45,6 +46,7 @@ struct Source {
   std::vector<std::string> faults;      ///< The kinds of faults, each once: "partitions".
   std::vector<OneOffs> one_offs;
   double nodes = 0;  ///< Of all groups together.
+  std::optional<std::string> product = {};  ///< As in the manifest.
 };
 
 /// Fails if the scenario is not a JSON object.

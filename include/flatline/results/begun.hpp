@@ -19,6 +19,7 @@ struct Begun {
   std::string engine;   ///< "event" or "stream"; the rows are the same.
   std::uint64_t edition = kEdition;  ///< Whose numbers the work gives.
   bool with_detection = true;        ///< Whether the command asks for detection.csv.
+  std::string product = {};          ///< As in the manifest.
 };
 
 /// Notes in a folder that is ours what was begun there; gone when the run is finished.

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -60,6 +61,8 @@ struct NamedFile {
   std::string name;  ///< Of its copy in a results folder.
 };
 
+class Planner;
+
 struct Plan {
   scenario::Scenario base;  ///< The scenario as given, sweep included.
   std::string resolved;     ///< Its resolved JSON, as a results folder keeps it beside `files`.
@@ -79,6 +82,8 @@ struct Plan {
 
   /// Why some world cannot be estimated as its "down_to" asks; empty if all can.
   std::string not_estimable = {};
+  std::shared_ptr<const Planner> planner =
+      {};  ///< Internal. Null unless make_plan() made the plan.
 
   /// World number `w`. REQUIRES: w < worlds.size(). May be called from several threads.
   [[nodiscard]] World world(std::size_t w) const;

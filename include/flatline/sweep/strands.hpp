@@ -58,6 +58,7 @@ Strands::Range strands_in(const scenario::Scenario& scenario, const sim::Block& 
 struct Sum {
   Strands strands;
   qos::Tally tally;
+  qos::Tally recurring = {};  ///< Of the same strands without one-off faults, or without rows.
 
   /// REQUIRES: they do not meet.
   void add(const Sum& other);

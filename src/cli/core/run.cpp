@@ -39,6 +39,7 @@ namespace {
 
 struct RunRequest {
   std::string scenario;
+  std::string product;  // once it is loaded; empty unless flatline ships it
   Simulation simulation;
   std::vector<scenario::Target> targets;
   std::string out;
@@ -121,7 +122,9 @@ study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
   return {name_of(engine_of(request.simulation, plan)),
           request.command_line,
           {},
-          digests_of(plan.base, request.simulation.plugins)};
+          digests_of(plan.base, request.simulation.plugins),
+          {},
+          request.product};
 }
 
 void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::Engine engine) {
@@ -318,7 +321,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
   value_or_fail(results::note_begun(
                     folder.path(),
                     {plan.worlds.size(), command_to_go_on(request, folder.path()), FLATLINE_VERSION,
-                     name_of(engine), results::kEdition, plan.with_detection}),
+                     name_of(engine), results::kEdition, plan.with_detection, request.product}),
                 kInputOutput);
   keep_programs(folder, request.programs);
   if (const std::string earlier = study::earlier_rows(folder.path());
@@ -352,6 +355,8 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
 
 int simulate(RunRequest request, LoadedScenario loaded) {
   using Taken = results::ResultsFolder::Taken;
+  if (loaded.product && study::add_on::is_product_name(request.scenario))
+    request.product = loaded.product->name();
   require_programs(loaded.scenario, request.simulation.overrides);
   if (request.until_decided && loaded.scenario.down_to) {
     if (request.simulation.overrides.down_to)

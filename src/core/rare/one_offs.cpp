@@ -14,6 +14,8 @@
 #include "flatline/sim/run.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
+#include "rare/scripted.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -43,6 +45,38 @@ bool is_one_off(const Fault& fault, Duration duration) {
   const auto [every, times] = *fault.repeat;
   return every.ns == 0 || times == 1 ||
          (times > 0 && times <= (duration - *fault.at - nanoseconds(1)).ns / every.ns);
+}
+
+std::vector<qos::Cause> causes_of_alarms(FaultKind kind) {
+  using qos::Cause;
+  switch (kind) {
+    case FaultKind::crash:
+      return {Cause::restart};
+    case FaultKind::stall:
+      return {Cause::sender_stall, Cause::monitor_stall, Cause::host_stall};
+    case FaultKind::partition:
+      return {Cause::partition};
+    case FaultKind::hold_up:
+      return {Cause::hold_up};
+    case FaultKind::route_change:
+      return {Cause::delay};
+    case FaultKind::overload:
+      return {Cause::overload};
+    case FaultKind::clock_step:
+      return {Cause::clock};
+    case FaultKind::gray_failure:
+      break;
+  }
+  return {};
+}
+
+// `place` is that of the fault in list_of(faults), which begins with the scheduled crashes.
+template <typename Of>
+bool is_scripted_once(const world::Faults& faults, std::size_t place,
+                      const world::FaultIn<Of>& fault) {
+  if (!fault.at || (fault.repeat->every.ns > 0 && fault.repeat->times != 1)) return false;
+  return fault.kind == FaultKind::crash ? faults.scheduled_crashes[place].recover_after.has_value()
+                                        : fault.kind != FaultKind::gray_failure;
 }
 
 std::string name_of(const Fault& fault) {
@@ -129,7 +163,8 @@ std::vector<std::vector<std::size_t>> trials_of(const std::vector<Fault>& all,
 // For each row, whether the faults of the scenario cause a false alarm. REQUIRES: all faults have a
 // set time.
 std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>& settings,
-                               Duration warm_up, Duration patience) {
+                               Duration warm_up, Duration patience,
+                               Duration longest = kLongestTime) {
   const std::vector<Fault> faults = list_of(alone.world.faults);
   const Duration interval = alone.push.interval;
   const Duration first = *std::min_element(faults.begin(), faults.end(), is_earlier)->at;
@@ -139,7 +174,7 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
   std::set<std::size_t> senders;
   for (const Fault& fault : faults) {
     *fault.set_time -= sooner;
-    end = std::max(end, *fault.set_time + longest_of(fault, interval));
+    end = std::max(end, *fault.set_time + std::min(longest, longest_of(fault, interval)));
     for (const std::size_t sender : senders_for(fault, alone.push)) senders.insert(sender);
   }
   alone.duration = end + time_of(3 * (patience + interval * 3).seconds());
@@ -148,10 +183,14 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
   without.world.faults = {};
   const sim::PreparedWorld struck(alone, warm_up, 0, false), spared(without, warm_up, 0, false);
   std::vector<bool> tripped;
+  const bool is_coupled = alone.team || alone.push.gossips || world::has_shared_queue(alone.world);
+  if (is_coupled) senders = {0};
   for (const std::size_t sender : senders) {
-    const sim::Block block{0, sender, sender + 1};
-    const qos::Tally with = sim::run_steered(struck, settings, block, nullptr);
-    const qos::Tally calm = sim::run_steered(spared, settings, block, nullptr);
+    const auto run = [&](const sim::PreparedWorld& world) {
+      return is_coupled ? sim::run_events(world, settings, {0, 0, alone.push.from.size()}, nullptr)
+                        : sim::run_steered(world, settings, {0, sender, sender + 1}, nullptr);
+    };
+    const qos::Tally with = run(struck), calm = run(spared);
     tripped.resize(with.rows.size());
     for (std::size_t row = 0; row < with.rows.size(); ++row) {
       const auto& causes = with.rows[row].causes;
@@ -167,6 +206,62 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
 }
 
 }  // namespace
+
+std::string plural_name(FaultKind kind) {
+  return std::string(kNames[static_cast<std::size_t>(kind)]) +
+         (kind == FaultKind::crash ? "es" : "s");
+}
+
+bool has_one_offs(const Scenario& scenario) {
+  const auto all = list_of(scenario.world.faults);
+  for (std::size_t f = 0; f < all.size(); ++f) {
+    if (is_scripted_once(scenario.world.faults, f, all[f])) return true;
+  }
+  return false;
+}
+
+std::vector<ScriptedFaults> one_offs_in(const Scenario& scenario) {
+  world::Faults faults = scenario.world.faults;
+  const std::vector<Fault> all = list_of(faults);
+  std::vector<ScriptedFaults> out;
+  for (std::size_t f = 0; f < all.size(); ++f) {
+    const Fault& fault = all[f];
+    if (!is_scripted_once(faults, f, fault)) continue;
+    if (out.empty() || out.back().kind != fault.kind)
+      out.push_back({fault.kind, name_of(fault), causes_of_alarms(fault.kind), {}});
+    ScriptedFaults& own = out.back();
+    const std::pair span(fault.at->seconds(),
+                         (*fault.at + longest_of(fault, scenario.push.interval)).seconds());
+    // One fault of several places has an entry for each.
+    if (!holds(own.spans, span)) own.spans.push_back(span);
+    if (own.spans.size() > 1)
+      own.name = std::to_string(own.spans.size()) + " scripted " + plural_name(fault.kind);
+  }
+  return out;
+}
+
+Scenario without_one_offs(Scenario scenario) {
+  keep_only(scenario.world.faults, [&](std::size_t f, const Fault& fault) {
+    return !is_scripted_once(scenario.world.faults, f, fault);
+  });
+  return scenario;
+}
+
+std::vector<bool> rows_tripped_by(const ScriptedFaults& faults, Scenario scenario,
+                                  const std::vector<JudgedSetting>& settings, Duration warm_up) {
+  keep_only(scenario.world.faults, [&](std::size_t f, const Fault& fault) {
+    return fault.kind == faults.kind && is_scripted_once(scenario.world.faults, f, fault);
+  });
+  // A false alarm can begin after the fault: TCP backs off, and a suspicion takes time to run out.
+  constexpr double kFewestIntervals = 30, kMostIntervals = 1000;
+  const double interval = scenario.push.interval.seconds();
+  double after = kFewestIntervals * interval;
+  for (const auto& [from, to] : faults.spans)
+    after = std::clamp(to - from, after, kMostIntervals * interval);
+  const Duration duration = scenario.duration;
+  return rows_tripped(std::move(scenario), settings, warm_up, std::min(time_of(after), duration),
+                      duration);
+}
 
 Scenario steady_part(Scenario scenario) {
   keep_only(scenario.world.faults, [&](std::size_t, const Fault& fault) {

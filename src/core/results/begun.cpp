@@ -66,10 +66,10 @@ const char* name_of(State state) {
 
 Result<std::monostate> note_begun(const std::string& folder, const Begun& begun) {
   const nlohmann::ordered_json note{
-      {"worlds", begun.worlds},         {"command", begun.command},
-      {"version", begun.version},       {"engine", begun.engine},
-      {"edition", begun.edition},       {"with_detection", begun.with_detection},
-      {kWritten, digests_noted(folder)}};
+      {"worlds", begun.worlds},   {"command", begun.command},
+      {"version", begun.version}, {"engine", begun.engine},
+      {"edition", begun.edition}, {"with_detection", begun.with_detection},
+      {"product", begun.product}, {kWritten, digests_noted(folder)}};
   return keep_note(folder, note);
 }
 
@@ -110,6 +110,7 @@ std::optional<Begun> read_begun(const std::string& folder) {
                       : std::uint64_t{1};
   const auto detection = note.find("with_detection");
   begun.with_detection = detection == note.end() || *detection != false;
+  if (note.contains("product") && note["product"].is_string()) begun.product = note["product"];
   return begun;
 }
 

@@ -41,6 +41,8 @@ void for_each_key(AnyManifest& m, Visit visit) {
   visit("commit", Kind::later_text, m.commit);
   visit("inputs", Kind::digests, m.inputs);
   visit("plugins", Kind::digests, m.plugins);
+  visit("swept", Kind::flag, m.swept);
+  visit("product", Kind::text, m.product);
 }
 
 bool take(const json& value, Kind kind, std::string& member) {
@@ -73,6 +75,11 @@ bool take(const json& value, Kind, bool& member) {
   if (!value.is_boolean()) return false;
   member = value.get<bool>();
   return true;
+}
+
+template <typename Value>
+bool take(const json& value, Kind kind, std::optional<Value>& member) {
+  return take(value, kind, member.emplace());
 }
 
 const char* wanted(Kind kind) {
@@ -112,7 +119,13 @@ Problem bad_key(const std::string& file, const std::string& key, std::string mes
 std::string to_json(const Manifest& manifest) {
   std::string out = "{";
   for_each_key(manifest, [&out](const char* key, Kind kind, const auto& member) {
-    json value(member);
+    json value;
+    if constexpr (requires { member.has_value(); }) {
+      if (!member) return;
+      value = *member;
+    } else {
+      value = member;
+    }
     if (kind == Kind::hash_or_null && value == "") value = nullptr;
     out += out.size() == 1 ? "\n  \"" : ",\n  \"";
     out += std::string(key) + "\": " + value.dump(-1, ' ', false, json::error_handler_t::replace);
@@ -144,7 +157,11 @@ Result<Manifest> manifest_from_json(std::string_view text, const std::string& fi
   for_each_key(manifest, [&](const char* key, Kind kind, auto& member) {
     known.emplace_back(key);
     const auto at = document.find(key);
-    if (at == document.end() && (kind == Kind::later_text || kind == Kind::digests)) return;
+    constexpr bool kIsOptional = requires {
+      member.has_value();
+    };
+    if (at == document.end() && (kIsOptional || kind == Kind::later_text || kind == Kind::digests))
+      return;
     if (at == document.end() && kind == Kind::edition) {
       manifest.edition = 1;  // The first one did not say.
     } else if (at == document.end()) {

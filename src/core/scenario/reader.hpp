@@ -14,6 +14,7 @@
 #include "flatline/scenario/node.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "scenario/keys.hpp"
+#include "scenario/places.hpp"
 #include "scenario/thinning.hpp"
 
 namespace flatline::scenario {
@@ -309,9 +310,6 @@ const Member* protocol_of(const Node& root);
 
 /// The detector that an entry of "detectors" names, or nullptr.
 const detect::DetectorInfo* kind_of(const Node& entry);
-
-/// Whether what stands at this pointer is a whole number.
-bool takes_count(std::string_view pointer);
 
 /// Whether this is a single setting of a detector ("/detectors/0/guard/pause"), not a detector, a
 /// guard or a label.

@@ -2,12 +2,14 @@
 
 #include <unistd.h>
 
+#include <sstream>
 #include <vector>
 
 #include "flatline/results/begun.hpp"
 #include "flatline/results/own_files.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/study/input_file.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "study/add_ons.hpp"
@@ -101,10 +103,24 @@ void write_tables(const std::string& path, const sweep::Plan& plan, const KnownP
   results::Manifest manifest = manifest_for(plan, {begun->engine, begun->command, missing});
   manifest.version = begun->version;
   manifest.edition = known.edition;
+  manifest.swept.reset();
   (void)folder.preview(sweep::earlier_files(plan, folder, missing), manifest);
 }
 
 }  // namespace
+
+bool was_swept(const results::Manifest& manifest) {
+  return manifest.swept ? *manifest.swept : !manifest.command.starts_with("flatline run ");
+}
+
+std::string product_in(const report::Source& source) {
+  if (source.product) return *source.product;
+  std::istringstream words(source.command);
+  for (std::string before, word; words >> word; before = word) {
+    if (before != "--out" && add_on::is_product_name(word) && !is_file(word)) return word;
+  }
+  return "";
+}
 
 Noted noted_in(const std::string& folder) {
   Noted out;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "flatline/report/source.hpp"
 #include "flatline/results/edition.hpp"
 #include "flatline/study/answer.hpp"
 
@@ -36,5 +37,8 @@ KnownPlan known_in(const std::string& folder, const sweep::Plan& plan, const Dig
 /// works in the folder. REQUIRES: the folder holds unfinished work of that plan.
 void hand_over(const std::string& folder, const sweep::Plan& plan, const KnownPlan& from,
                const std::string& to, bool is_shared);
+
+/// The name of the product behind these results, or "". Up to edition 5, only the command tells.
+std::string product_in(const report::Source& source);
 
 }  // namespace flatline::study

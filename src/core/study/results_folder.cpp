@@ -15,6 +15,7 @@
 #include "study/differences.hpp"
 #include "study/older_folder.hpp"
 #include "study/program_records.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::study {
 
@@ -111,10 +112,6 @@ std::string earlier_rows(const std::string& folder) {
   return {};
 }
 
-bool was_swept(const results::Manifest& manifest) {
-  return !manifest.command.starts_with("flatline run ");
-}
-
 sweep::Plan stored_plan(const std::string& folder, const results::Manifest& manifest) {
   const std::string path = folder + "/scenario.json";
   if (file_sha256(path) != manifest.scenario_sha256) fail(kInvalid, path + " was changed");
@@ -142,6 +139,8 @@ results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by) {
   manifest.commit = commit();
   manifest.plugins = made_by.plugins;
   manifest.inputs = made_by.inputs;
+  manifest.swept = sweep::summary_of(plan).is_swept;
+  manifest.product = made_by.product;
   return manifest;
 }
 

@@ -29,15 +29,16 @@ class CellLines {
     std::erase_if(worlds, [&](const Portion& portion) { return take_shared(portion.world); });
     if (worlds.empty()) return true;
     Store store{[&](const Portion& portion, const World& world, const Sum& sum) {
-                  return keep(portion.world, cell_lines(plan_, world, sum.tally, std::nullopt));
+                  return keep(portion.world, cell_lines(plan_, world, sum, std::nullopt));
                 },
                 {},
                 {},
                 {}};
     store.keep_estimated = [&](const Portion& portion, const World& world, const Sum& sum,
                                Estimated estimated) {
-      return keep(portion.world, cell_lines(plan_, world, sum.tally, std::move(estimated)));
+      return keep(portion.world, cell_lines(plan_, world, sum, std::move(estimated)));
     };
+    store.wants_recurring = true;
     // Nothing is written, so nothing can go wrong.
     return run_portions(std::span(&plan_, 1), std::move(worlds), std::move(store), options_, true)
                .value()

@@ -13,6 +13,7 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "results/counted_mark.hpp"
+#include "results/one_off_columns.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -101,7 +102,7 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
 std::vector<std::string> Estimated::one_offs(std::size_t row, const qos::Tally& tally) const {
   std::vector<std::string> faults = tripped_by_[row];
   if (tally.rows[row].causes[static_cast<std::size_t>(qos::Cause::restart)] > 0)
-    faults.emplace_back("restart");
+    faults.emplace_back(results::kRestart);
   return faults;
 }
 

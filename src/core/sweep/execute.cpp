@@ -6,6 +6,7 @@
 
 #include "flatline/sweep/strands.hpp"
 #include "sweep/executor.hpp"
+#include "sweep/one_off_split.hpp"
 #include "sweep/tables.hpp"
 #include "sweep/together.hpp"
 
@@ -51,7 +52,7 @@ Store store_in(const results::ResultsFolder& folder, const Plan& plan) {
   return {[&folder, &plan, keep_begun](const Portion& portion, const World& world, const Sum& sum) {
             if (sum.strands.size() < plan.worlds[portion.world].strands)
               return keep_begun(portion, sum);
-            return store_part(folder, plan, world, portion.world, sum.tally, std::nullopt);
+            return store_part(folder, plan, world, portion.world, sum, std::nullopt);
           },
           keep_begun,
           [&folder](const Portion& portion) { return sum_in(folder, portion); },
@@ -61,8 +62,9 @@ Store store_in(const results::ResultsFolder& folder, const Plan& plan) {
           false,
           [&folder, &plan](const Portion& portion, const World& world, const Sum& sum,
                            Estimated estimated) {
-            return store_part(folder, plan, world, portion.world, sum.tally, std::move(estimated));
-          }};
+            return store_part(folder, plan, world, portion.world, sum, std::move(estimated));
+          },
+          true};
 }
 
 }  // namespace
@@ -167,7 +169,17 @@ Result<std::monostate> keep_world(const Plan& plan, const results::ResultsFolder
   if (auto refused = refusal_of(plan)) return *std::move(refused);
   const World world = plan.world(w);
   const auto go_on = [](double) { return true; };
-  return store_part(folder, plan, world, w, tally,
+  Sum sum{{}, tally};
+  if (const std::optional<World> recurring = recurring_world(plan, world)) {
+    const Plan second = plan_of({*recurring});
+    ExecuteOptions options;
+    options.engine = suitable_engine(second);
+    const auto keep = [&](std::size_t, const World&, const qos::Tally& own) {
+      sum.recurring = own;
+    };
+    execute_in_memory(std::span(&second, 1), keep, options);
+  }
+  return store_part(folder, plan, world, w, sum,
                     world.scenario.down_to ? Estimated::of(world, go_on) : std::nullopt);
 }
 

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "flatline/sweep/timeline.hpp"
+#include "sweep/one_off_split.hpp"
 #include "sweep/strata.hpp"
 
 namespace flatline::sweep {
@@ -25,7 +26,8 @@ constexpr double kPartAtRisk = 1.0 / 16;
 struct Running {
   Portion portion;
   World world;
-  std::unique_ptr<sim::PreparedWorld> prepared;
+  std::optional<World> recurring;  // the same without one-off faults
+  std::unique_ptr<sim::PreparedWorld> prepared, prepared_recurring;
   std::vector<sim::JudgedSetting> settings;
   std::vector<sim::Block> blocks;
   Sum sum;
@@ -169,6 +171,10 @@ class Executor {
         lists_mistakes_ ? sim::mistakes_to_keep(judged_rows(world).size(), plan.worlds.size()) : 0;
     running->prepared = std::make_unique<sim::PreparedWorld>(world.scenario, world.warm_up,
                                                              mistakes, world.times_detection);
+    if (store_.wants_recurring) running->recurring = recurring_world(plan, world);
+    if (running->recurring)
+      running->prepared_recurring = std::make_unique<sim::PreparedWorld>(
+          running->recurring->scenario, world.warm_up, 0, world.times_detection);
     for (const Cell& cell : world.cells) running->settings.push_back(cell.judged);
     if (store_.begun) running->sum = store_.begun(portion);
     running->kept = running->sum.strands.size();
@@ -195,6 +201,9 @@ class Executor {
     Running& running = *job.running;
     Sum sum;
     sum.tally = simulate(running, job.block);
+    if (running.recurring)
+      sum.recurring = run_block(options_.engine, *running.prepared_recurring, running.settings,
+                                job.block, options_.stop);
     if (stopped()) return;  // the block may be incomplete
     const Strands::Range strands = strands_in(running.world.scenario, job.block);
     sum.strands.add(strands.first, strands.last);

@@ -31,6 +31,8 @@ struct Store {
   /// estimated.
   std::function<Result<std::monostate>(const Portion&, const World&, const Sum&, Estimated)>
       keep_estimated = {};
+  /// Whether Sum::recurring is of use.
+  bool wants_recurring = false;
 };
 
 /// Runs these portions. `lists_mistakes`: whether what is kept names them one by one.

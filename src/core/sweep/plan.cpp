@@ -6,6 +6,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/results/edition.hpp"
 #include "flatline/results/sha256.hpp"
+#include "scenario/places.hpp"
 #include "sweep/planner.hpp"
 
 namespace flatline::sweep {
@@ -56,27 +57,34 @@ bool shows_trust(const Plan& plan, const DetectorEntry& entry) {
 }
 
 // Parameter columns of one detector: its label, and which columns it has.
-std::vector<std::string> columns_of(const Plan& plan, const DetectorEntry& entry) {
-  std::vector<std::string> columns;
+std::vector<ParameterColumn> columns_of(const Plan& plan, const DetectorEntry& entry) {
+  std::vector<ParameterColumn> columns;
   if (entry.info->of_team()) return columns;
-  for (const detect::ParameterInfo& parameter : entry.info->parameters) {
-    const bool duration = parameter.type == detect::ParameterType::duration;
-    columns.push_back(entry.label + "." + parameter.name + (duration ? "_s" : ""));
-  }
-  columns.push_back(entry.label + ".dead_after_s");
-  columns.push_back(entry.label + ".check_every_s");
-  if (shows_trust(plan, entry)) columns.push_back(entry.label + ".trust_after");
-  if (shows_clock(plan, entry)) columns.push_back(entry.label + ".clock");
+  for (const detect::ParameterInfo& parameter : entry.info->parameters)
+    columns.push_back({entry.label, parameter.name,
+                       parameter.type == detect::ParameterType::duration,
+                       parameter.type == detect::ParameterType::count});
+  columns.push_back({entry.label, "dead_after", true});
+  columns.push_back({entry.label, "check_every", true});
+  if (shows_trust(plan, entry)) columns.push_back({entry.label, "trust_after", false, true});
+  if (shows_clock(plan, entry)) columns.push_back({entry.label, "clock"});
   if (shows_guard(plan, entry)) {
-    columns.push_back(entry.label + ".pause_s");
-    columns.push_back(entry.label + ".hold_s");
+    columns.push_back({entry.label, "pause", true});
+    columns.push_back({entry.label, "hold", true});
   }
   return columns;
 }
 
-// The column of a world axis.
-std::string axis_column(const Plan& plan, std::size_t i) {
-  return plan.world_axes[i] + (plan.durations[i] ? "_s" : "");
+ParameterColumn axis_column(const Plan& plan, std::size_t i) {
+  return {"", plan.world_axes[i], plan.durations[i]};
+}
+
+// The place of a detector in the file's list; beyond the list if the file has none of this label.
+std::size_t place_in_file(const scenario::Scenario& base, const std::string& label) {
+  const auto& all = base.idle_detectors.empty() ? base.detectors : base.idle_detectors;
+  std::size_t place = 0;
+  while (place < all.size() && all[place].label != label) ++place;
+  return place;
 }
 
 }  // namespace
@@ -122,19 +130,35 @@ double expected_ns(const Plan& plan) {
   return total;
 }
 
-std::vector<std::string> parameter_columns(const Plan& plan) {
-  std::vector<std::string> columns{"cell", "kind", "label", "state"};
+std::vector<ParameterColumn> parameters_of(const Plan& plan) {
+  std::vector<ParameterColumn> columns;
   for (std::size_t i = 0; i < plan.world_axes.size(); ++i) columns.push_back(axis_column(plan, i));
   for (const DetectorEntry& entry : plan.judges) {
-    for (std::string& column : columns_of(plan, entry)) columns.push_back(std::move(column));
+    for (ParameterColumn& column : columns_of(plan, entry)) columns.push_back(std::move(column));
   }
+  auto of_world = columns.begin();
+  for (const PlacedAxis& axis : axes_of(plan)) {
+    if (!axis.of_detectors) {
+      of_world->is_count = scenario::takes_count(axis.places.front());
+      (of_world++)->axis = &axis;
+    }
+    for (ParameterColumn& column : columns) {
+      if (axis.sets(place_in_file(plan.base, column.label), column.name)) column.axis = &axis;
+    }
+  }
+  return columns;
+}
+
+std::vector<std::string> parameter_columns(const Plan& plan) {
+  std::vector<std::string> columns{"cell", "kind", "label", "state"};
+  for (const ParameterColumn& column : parameters_of(plan)) columns.push_back(column.heading());
   return columns;
 }
 
 std::vector<std::string> condition_columns(const Plan& plan) {
   std::vector<std::string> columns;
   for (std::size_t i = 0; i < plan.world_axes.size(); ++i) {
-    if (!plan.settings[i]) columns.push_back(axis_column(plan, i));
+    if (!plan.settings[i]) columns.push_back(axis_column(plan, i).heading());
   }
   return columns;
 }

@@ -161,6 +161,8 @@ Result<Plan> Planner::plan(bool use_axes, std::size_t cells_at_once) {
   plan.how = [self = shared_from_this()](const Plan& of, const WorldOutline& outline) {
     return self->world(of, outline);
   };
+  plan.planner = shared_from_this();
+  summary_.is_swept = use_axes;
   cells_at_once_ = cells_at_once;
   Problems problems;
   if (use_axes || document_.watches_in_several_ways()) place_axes(use_axes, problems);
@@ -173,8 +175,7 @@ Result<Plan> Planner::plan(bool use_axes, std::size_t cells_at_once) {
   for (const PlacedAxis& axis : axes_) {
     if (axis.of_detectors) continue;
     plan.world_axes.push_back(axis.axis.name);
-    plan.settings.push_back(
-        std::all_of(axis.places.begin(), axis.places.end(), scenario::is_setting));
+    plan.settings.push_back(axis.is_setting);
   }
   plan.durations.assign(plan.world_axes.size(), true);
   hash_.update("at once " + std::to_string(cells_at_once) + "\n");
@@ -203,10 +204,34 @@ World Planner::world(const Plan& plan, const WorldOutline& outline) const {
   world.cells.reserve(outline.cells);
   Problems problems;
   for_each_cell(world, choice, outline.skipped_cells, outline.skipped_cells + outline.cells,
-                problems, [&](Cell cell) { world.cells.push_back(std::move(cell)); });
+                problems,
+                [&](Cell cell, const Values&) { world.cells.push_back(std::move(cell)); });
   FLATLINE_CHECK(problems.empty() && world.cells.size() == outline.cells,
                  "a world has the cells that were planned");
   return world;
+}
+
+std::vector<Assignment> Planner::assignments(const WorldOutline& outline, std::size_t cell) const {
+  const Choice choice = choice_of(world_sizes(), outline.combination);
+  const std::size_t number = outline.skipped_cells + cell - outline.first_cell;
+  std::vector<Assignment> out;
+  const auto take = [&](const Cell&, const Values& values) {
+    for (std::size_t i = 0; i < axes_.size(); ++i) {
+      if (values[i]) out.push_back({&axes_[i], axes_[i].axis.values[*values[i]]});
+    }
+  };
+  Problems problems;
+  for_each_cell(read(choice).value(), choice, number, number + 1, problems, take);
+  return out;
+}
+
+bool Planner::accepts(const std::string& axis) const {
+  const auto document = scenario::with_axis(with_sweep_, axis, "--axis");
+  if (!document) return false;
+  scenario::ReadOptions options = options_;
+  options.sweep = true;
+  const auto base = scenario::read_scenario(document.value(), base_folder_, options);
+  return base && make_plan(document.value(), base.value(), base_folder_, options, true);
 }
 
 void Planner::place_axes(bool all, Problems& problems) {
@@ -221,14 +246,16 @@ void Planner::place_axes(bool all, Problems& problems) {
     placed.of_detectors =
         std::all_of(placed.places.begin(), placed.places.end(),
                     [](const std::string& p) { return detector_of(p).has_value(); });
-    if (placed.places == std::vector<std::string>{"/watch/pull/timeout"}) wait_axis_ = axes_.size();
+    placed.is_setting =
+        placed.of_detectors ||
+        std::all_of(placed.places.begin(), placed.places.end(), scenario::is_setting);
+    if (placed.sets_in_pull("timeout")) wait_axis_ = axes_.size();
     axes_.push_back(std::move(placed));
   }
   if (!all || base_.sweep.where.empty()) return;
   auto condition = scenario::Condition::parse(base_.sweep.where, base_.sweep.axes);
   if (condition.ok()) {
     where_ = std::move(condition).value();
-    has_where_ = true;
   } else {
     problems.insert(problems.end(), condition.problems().begin(), condition.problems().end());
   }
@@ -258,7 +285,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
   std::int64_t samples = 0;
   std::string identity;
   const bool several = sim::has_several_monitors(world.scenario.push);
-  for_each_cell(world, choice, 0, kAll, problems, [&](const Cell& cell) {
+  for_each_cell(world, choice, 0, kAll, problems, [&](const Cell& cell, const Values&) {
     if (cells % cells_at_once_ == 0) {
       WorldOutline& outline = plan.worlds.emplace_back();
       outline.combination = combination_;
@@ -279,6 +306,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
     hash_.update(identity_of(cell));
   });
   if (plan.worlds.size() == before) return;
+  summary_.add(world.scenario);
   if (world.scenario.down_to != base_.down_to)
     plan.not_estimable = "down_to is an axis, but a sweep has one such rate";
   if (world.scenario.down_to) plan_estimate(plan, world.scenario, before);

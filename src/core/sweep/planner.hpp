@@ -11,11 +11,14 @@
 
 #include "flatline/results/sha256.hpp"
 #include "flatline/sweep/plan.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::sweep {
 
 /// "/detectors/3/..." -> 3.
 std::optional<std::size_t> detector_of(const std::string& place);
+/// "/link/loss" -> "loss".
+std::string leaf_of(const std::string& place);
 
 /// Calls use(choice) for every combination; choice[i] < sizes[i], the last index fastest.
 template <typename Use>
@@ -37,17 +40,18 @@ class Planner : public std::enable_shared_from_this<Planner> {
 
   Result<Plan> plan(bool use_axes, std::size_t cells_at_once);
   [[nodiscard]] World world(const Plan& plan, const WorldOutline& outline) const;
+  [[nodiscard]] const std::vector<PlacedAxis>& axes() const { return axes_; }
+  [[nodiscard]] const PlanSummary& summary() const { return summary_; }
+  [[nodiscard]] std::vector<Assignment> assignments(const WorldOutline& outline,
+                                                    std::size_t cell) const;
+  /// Whether the scenario can be planned with this axis, which is written as for --axis.
+  [[nodiscard]] bool accepts(const std::string& axis) const;
 
  private:
-  // An axis with the places it writes to.
-  struct PlacedAxis {
-    scenario::Axis axis;
-    std::vector<std::string> places;
-    bool of_detectors = false;
-  };
   using Choice =
       std::vector<std::size_t>;  // a value of each axis; 0 for axes that do not take part
-  using UseCell = std::function<void(Cell)>;
+  using Values = std::vector<std::optional<std::size_t>>;  // of the axes that apply to a cell
+  using UseCell = std::function<void(Cell, const Values&)>;
 
   template <typename Value, typename... Names>
   void remember(std::function<Result<Value>(const Names&...)>& read);
@@ -68,8 +72,6 @@ class Planner : public std::enable_shared_from_this<Planner> {
                          const UseCell& use) const;
   /// Whether the world can serve all values of the axis of waits.
   [[nodiscard]] static bool shares_waits(const World& world);
-  [[nodiscard]] bool holds(const Choice& world_choice, const Choice& choice,
-                           const std::vector<bool>& affects) const;
   /// Fails if a world is too long with its automatic warm-up.
   std::optional<Problem> settle_warm_up(Plan& plan);
 
@@ -81,7 +83,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   std::vector<PlacedAxis> axes_;
   std::optional<std::size_t> wait_axis_;  // the axis of the timeout of `pull`
   scenario::Condition where_;
-  bool has_where_ = false;
+  PlanSummary summary_;
 
   // While the worlds are counted.
   bool names_files_ = false;  // the scenario or an axis does

@@ -19,13 +19,13 @@ std::optional<std::size_t> detector_of(const std::string& place) {
   return static_cast<std::size_t>(index.value());
 }
 
-namespace {
-
-using scenario::DetectorEntry;
-
 std::string leaf_of(const std::string& place) {
   return place.substr(place.find_last_of('/') + 1);
 }
+
+namespace {
+
+using scenario::DetectorEntry;
 
 // "/detectors/3/guard/pause" -> "guard/pause".
 std::string below_detector(const std::string& place) {
@@ -89,17 +89,6 @@ void write(DetectorEntry& entry, std::size_t detector, const std::vector<std::st
 
 }  // namespace
 
-bool Planner::holds(const Choice& world_choice, const Choice& choice,
-                    const std::vector<bool>& affects) const {
-  if (!has_where_) return true;
-  std::vector<std::optional<std::size_t>> values(axes_.size());
-  for (std::size_t i = 0; i < axes_.size(); ++i) {
-    if (!axes_[i].of_detectors) values[i] = world_choice[i];
-    if (affects[i]) values[i] = choice[i];
-  }
-  return where_.holds(values);
-}
-
 // Over connections, the pings do not depend on how long the monitor waits for the answers.
 bool Planner::shares_waits(const World& world) {
   const std::optional<protocol::Asking>& asks = world.scenario.push.asks;
@@ -119,10 +108,11 @@ void Planner::for_each_cell(const World& world, const Choice& world_choice, std:
       problems.insert(problems.end(), with_wait.problems().begin(), with_wait.problems().end());
       return;
     }
-    for_each_own_cell(with_wait.value(), choice, number, first, last, problems, [&](Cell cell) {
-      cell.values = with_wait.value().values;
-      use(std::move(cell));
-    });
+    for_each_own_cell(with_wait.value(), choice, number, first, last, problems,
+                      [&](Cell cell, const Values& values) {
+                        cell.values = with_wait.value().values;
+                        use(std::move(cell), values);
+                      });
   }
 }
 
@@ -144,15 +134,20 @@ void Planner::for_each_own_cell(const World& world, const Choice& world_choice, 
       affects.push_back(writes_here);
       sizes.push_back(writes_here ? axis.axis.values.size() : 1);
     }
+    Values values(axes_.size());
     for_each_combination(sizes, [&](const Choice& choice) {
-      if (number >= last || !holds(world_choice, choice, affects)) return;
-      if (number++ < first) return;
+      if (number >= last) return;
+      for (std::size_t i = 0; i < axes_.size(); ++i) {
+        if (!axes_[i].of_detectors) values[i] = world_choice[i];
+        if (affects[i]) values[i] = choice[i];
+      }
+      if (!where_.holds(values) || number++ < first) return;
       DetectorEntry entry = world.scenario.detectors[d];
       for (std::size_t i = 0; i < axes_.size(); ++i) {
         if (affects[i]) write(entry, d, axes_[i].places, axes_[i].axis.values[choice[i]], problems);
       }
       const sim::JudgedSetting& judged = entry;
-      use({d, judged});
+      use({d, judged}, values);
     });
   }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "flatline/sweep/strands.hpp"
+#include "sweep/one_off_split.hpp"
 #include "sweep/strata.hpp"
 
 namespace flatline::sweep {
@@ -46,6 +47,8 @@ Slice run_slice(const Plan& plan, std::size_t w, double share, Engine engine) {
     block.last =
         std::min(push.from.size(), std::max<std::size_t>(1, kMostPairs / push.most_monitors()));
   slice.tally.merge(run_block(engine, prepared, settings, block, nullptr));
+  // The second run, without one-off faults, takes as long.
+  if (recurring_world(plan, world)) run_block(engine, prepared, settings, block, nullptr);
   slice.time = share;
   slice.pairs = static_cast<double>(block.last - block.first) /
                 static_cast<double>(push.from.size()) / world.scenario.replications;

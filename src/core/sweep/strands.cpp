@@ -15,6 +15,9 @@ namespace {
 constexpr std::size_t kBlocksPerReplication = 8;
 constexpr std::size_t kLargestBlock = 128;
 
+// Stands before the length of Sum::recurring, a line end, and its bytes.
+constexpr std::string_view kRecurringMark = "recurring ";
+
 // Strands of one replication.
 std::uint64_t strands_each(const scenario::Scenario& scenario) {
   return sim::needs_events(scenario) ? 1 : scenario.push.from.size();
@@ -175,6 +178,7 @@ void Sum::add(const Sum& other) {
   FLATLINE_CHECK(!strands.meet(other.strands), "no strand counts twice");
   strands.add(other.strands);
   tally.merge(other.tally);
+  if (!other.recurring.rows.empty()) recurring.merge(other.recurring);
 }
 
 void Sum::add(Sum&& other) {
@@ -193,7 +197,12 @@ std::string to_bytes(const Sum& sum) {
     bytes +=
         (bytes.empty() ? "" : " ") + std::to_string(range.first) + "-" + std::to_string(range.last);
   }
-  return bytes + "\n" + qos::to_bytes(sum.tally);
+  bytes += "\n";
+  if (!sum.recurring.rows.empty()) {
+    const std::string recurring = qos::to_bytes(sum.recurring);
+    bytes += std::string(kRecurringMark) + std::to_string(recurring.size()) + "\n" + recurring;
+  }
+  return bytes + qos::to_bytes(sum.tally);
 }
 
 std::optional<Strands> strands_of(std::string_view bytes) {
@@ -216,9 +225,20 @@ std::optional<Strands> strands_of(std::string_view bytes) {
 
 std::optional<Sum> sum_of(std::string_view bytes) {
   auto strands = strands_of(bytes);
-  auto tally = strands ? qos::tally_of(bytes.substr(bytes.find('\n') + 1)) : std::nullopt;
-  if (!tally) return std::nullopt;
-  return Sum{*std::move(strands), *std::move(tally)};
+  if (!strands) return std::nullopt;
+  bytes.remove_prefix(bytes.find('\n') + 1);
+  std::optional<qos::Tally> recurring = qos::Tally();
+  if (bytes.starts_with(kRecurringMark)) {
+    const std::size_t line = bytes.find('\n');
+    const auto length = parse_count(bytes.substr(0, line).substr(kRecurringMark.size()));
+    if (line == std::string_view::npos || !length) return std::nullopt;
+    const std::string_view own = bytes.substr(line + 1, static_cast<std::size_t>(length.value()));
+    recurring = qos::tally_of(own);
+    bytes.remove_prefix(line + 1 + own.size());
+  }
+  auto tally = qos::tally_of(bytes);
+  if (!tally || !recurring) return std::nullopt;
+  return Sum{*std::move(strands), *std::move(tally), *std::move(recurring)};
 }
 
 }  // namespace flatline::sweep

@@ -13,7 +13,9 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/slice.hpp"
 #include "flatline/sweep/timeline.hpp"
+#include "sweep/axes.hpp"
 #include "sweep/estimated.hpp"
+#include "sweep/one_off_split.hpp"
 #include "sweep/world_measurer.hpp"
 
 namespace flatline::sweep {
@@ -66,15 +68,7 @@ bool fits(const std::string& header, const std::string& rows) {
   return results::read_csv(header + rows.substr(0, rows.find('\n') + 1)).ok();
 }
 
-// The first lines of the tables.
-results::TablePiece headers(const Plan& plan) {
-  return {results::write_csv({cell_columns(plan), {}}), std::string(kDetectionHeader) + "\n",
-          std::string(kMistakesHeader) + "\n"};
-}
-
-}  // namespace
-
-std::vector<std::string> cell_columns(const Plan& plan) {
+std::vector<std::string> columns_of_cells(const Plan& plan, bool with_one_offs) {
   std::vector<std::string> columns = parameter_columns(plan);
   for (const qos::MeasureInfo& measure : qos::measures()) {
     columns.emplace_back(measure.name);
@@ -86,10 +80,17 @@ std::vector<std::string> cell_columns(const Plan& plan) {
   if (plan.base.down_to) {
     for (std::string& column : estimate_columns()) columns.push_back(std::move(column));
   }
+  if (!with_one_offs) return columns;
+  if (!plan.base.down_to) columns.emplace_back("tripped_by");
+  for (std::string& column : one_off_columns()) columns.push_back(std::move(column));
   return columns;
 }
 
-namespace {
+// The first lines of the tables.
+results::TablePiece headers(const std::vector<std::string>& columns) {
+  return {results::write_csv({columns, {}}), std::string(kDetectionHeader) + "\n",
+          std::string(kMistakesHeader) + "\n"};
+}
 
 // Whether the record behind the scenario can speak of so rare a rate; empty without a record.
 std::string evidence_of(const World& world, const qos::Estimate& rate) {
@@ -195,8 +196,12 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
 
 // The rows of one world in the tables.
 results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Tally& tally,
-                             const std::optional<Estimated>& estimated = std::nullopt) {
+                             const std::optional<Estimated>& estimated = std::nullopt,
+                             const qos::Tally* recurring = nullptr) {
   const WorldMeasurer measurer(world, tally);
+  std::optional<OneOffSplit> split;
+  if (recurring != nullptr && summary_of(plan).has_one_offs)
+    split.emplace(plan, world, tally, *recurring);
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
   const scenario::Scenario& scenario = world.scenario;
   const std::size_t columns = cell_columns(plan).size();
@@ -213,6 +218,7 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
     const qos::MeasuredRow measured =
         measurer.measure(tallied, plan.with_detection ? kDetectionPoints : 0, estimated);
     add_measures(row, measured.measures, world, tally, tallied, estimated);
+    if (split) split->add_cells(tallied, measured.measures, estimated, row);
     row.resize(columns);
     results::append_csv_row(cells, row);
     append_detection(detection, keys.emplace_back(row_key(row)), measured.distribution);
@@ -223,9 +229,13 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
 
 }  // namespace
 
-std::string cell_lines(const Plan& plan, const World& world, const qos::Tally& tally,
+std::vector<std::string> cell_columns(const Plan& plan) {
+  return columns_of_cells(plan, summary_of(plan).has_one_offs);
+}
+
+std::string cell_lines(const Plan& plan, const World& world, const Sum& sum,
                        const std::optional<Estimated>& estimated) {
-  return piece_of(plan, world, tally, estimated).front();
+  return piece_of(plan, world, sum.tally, estimated, &sum.recurring).front();
 }
 
 results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
@@ -247,7 +257,7 @@ results::FinishedFiles files_of(const Plan& plan, const World& world, const qos:
   files.tables = [&plan, &world, &tally,
                   next = 0]() mutable -> Result<std::optional<results::TablePiece>> {
     ++next;
-    if (next == 1) return std::optional(headers(plan));
+    if (next == 1) return std::optional(headers(cell_columns(plan)));
     if (next == 2) return std::optional(piece_of(plan, world, tally));
     return std::optional<results::TablePiece>();
   };
@@ -257,10 +267,13 @@ results::FinishedFiles files_of(const Plan& plan, const World& world, const qos:
   return files;
 }
 
-results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFolder& folder,
-                                     const std::vector<std::size_t>& missing) {
+namespace {
+
+results::FinishedFiles files_of_parts(const Plan& plan, const results::ResultsFolder& folder,
+                                      const std::vector<std::size_t>& missing,
+                                      const std::vector<std::string>& columns) {
   results::FinishedFiles files;
-  files.tables = [&plan, &folder, missing, begun = false, header = headers(plan),
+  files.tables = [&plan, &folder, missing, begun = false, header = headers(columns),
                   next = std::size_t{0}]() mutable -> Result<std::optional<results::TablePiece>> {
     if (!begun) {
       begun = true;
@@ -282,9 +295,18 @@ results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFol
   return files;
 }
 
+}  // namespace
+
+results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFolder& folder,
+                                     const std::vector<std::size_t>& missing) {
+  // Up to edition 5, one-off faults had no columns.
+  static_assert(results::kEdition == 6);
+  return files_of_parts(plan, folder, missing, columns_of_cells(plan, false));
+}
+
 results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFolder& folder,
                                     const std::vector<std::size_t>& missing) {
-  results::FinishedFiles files = earlier_files(plan, folder, missing);
+  results::FinishedFiles files = files_of_parts(plan, folder, missing, cell_columns(plan));
   files.timeline = simulated_timeline(plan);
   return files;
 }
@@ -292,7 +314,7 @@ results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFold
 results::FinishedFiles executed_files(const Plan& plan, const results::ResultsFolder& folder,
                                       const Executed& executed) {
   if (!executed.timeline) return stored_files(plan, folder);
-  results::FinishedFiles files = earlier_files(plan, folder, {});
+  results::FinishedFiles files = files_of_parts(plan, folder, {}, cell_columns(plan));
   files.timeline = *executed.timeline;
   return files;
 }
@@ -312,10 +334,10 @@ bool lacks_detection(const Plan& plan, const results::ResultsFolder& folder) {
 }
 
 Result<std::monostate> store_part(const results::ResultsFolder& folder, const Plan& plan,
-                                  const World& world, std::size_t w, const qos::Tally& tally,
+                                  const World& world, std::size_t w, const Sum& sum,
                                   const std::optional<Estimated>& estimated) {
   return folder.write_part(plan.with_detection ? w : kWithoutDetection + w,
-                           pack(piece_of(plan, world, tally, estimated)));
+                           pack(piece_of(plan, world, sum.tally, estimated, &sum.recurring)));
 }
 
 void tabulate(const Plan& plan, const Slice& slice) {

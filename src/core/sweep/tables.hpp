@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "flatline/qos/tally.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/sweep/plan.hpp"
+#include "flatline/sweep/strands.hpp"
 #include "sweep/estimated.hpp"
 
 namespace flatline::sweep {
@@ -18,13 +18,13 @@ std::optional<std::uint64_t> stored_part(const results::ResultsFolder& folder, c
                                          std::size_t w);
 
 /// The lines of one world in cells.csv.
-std::string cell_lines(const Plan& plan, const World& world, const qos::Tally& tally,
+std::string cell_lines(const Plan& plan, const World& world, const Sum& sum,
                        const std::optional<Estimated>& estimated);
 
 /// Measures the rows of world `w` and keeps them. REQUIRES: `world` is number `w`, or was made from
 /// it.
 Result<std::monostate> store_part(const results::ResultsFolder& folder, const Plan& plan,
-                                  const World& world, std::size_t w, const qos::Tally& tally,
+                                  const World& world, std::size_t w, const Sum& sum,
                                   const std::optional<Estimated>& estimated);
 
 }  // namespace flatline::sweep

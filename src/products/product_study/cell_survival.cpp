@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <sstream>
 #include <utility>
 
 #include "detect/program.hpp"
@@ -12,20 +11,17 @@
 #include "flatline/study/product.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "flatline/study/survival.hpp"
+#include "study/older_folder.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::study {
 
 std::optional<systems::System> product_of(const report::Source& source) {
-  std::istringstream words(source.command);
-  for (std::string word; words >> word;) {
-    try {
-      if (word.starts_with('-') || !is_system(word)) continue;
-      if (systems::System system = system_named(word); system.name() == source.name) return system;
-    } catch (const Failure&) {
-      continue;  // The word names something else.
-    }
-  }
-  return std::nullopt;
+  const std::string name = product_in(source);
+  if (name.empty()) return std::nullopt;
+  auto system = systems::System::find(name);
+  if (!system || (!source.product && system.value().name() != source.name)) return std::nullopt;
+  return std::move(system).value();
 }
 
 std::shared_ptr<CellSurvival> CellSurvival::of(const std::string& folder) {
@@ -49,10 +45,7 @@ const CellSurvival::Survived& CellSurvival::survived(std::int64_t cell) {
   const auto [entry, is_new] = known_.try_emplace(cell);
   const auto number = static_cast<std::size_t>(cell);
   if (!is_new || number >= plan_.cells) return entry->second;
-  const auto next = std::partition_point(plan_.worlds.begin(), plan_.worlds.end(),
-                                         [&](const auto& one) { return one.first_cell <= number; });
-  sweep::World world = plan_.world(static_cast<std::size_t>(next - plan_.worlds.begin()) - 1);
-  world.cells = {world.cells[number - world.first_cell]};
+  sweep::World world = sweep::world_of_cell(plan_, number);
   if (detect::is_program(*world.cells.front().judged.info)) return entry->second;
   std::vector<std::string> states;
   for (const sim::JudgedRow& row : sweep::judged_rows(world))

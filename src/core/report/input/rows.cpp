@@ -8,8 +8,10 @@
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/judged_state.hpp"
+#include "report/input/recurring.hpp"
 #include "report/input/situation.hpp"
 #include "results/counted_mark.hpp"
+#include "results/one_off_columns.hpp"
 
 namespace flatline::report {
 namespace {
@@ -84,11 +86,32 @@ struct MeasurePlace {
 struct FurtherPlaces {
   int targets = -1, evidence = -1, estimated = -1, tripped_by = -1;
   std::vector<int> causes, shares;
+  int one_off_mistakes = -1, recurring_targets = -1;
+  std::vector<std::pair<Measure, MeasurePlace>> recurring = {};
+  std::vector<int> recurring_causes = {};
 };
 
 int index_of(const std::vector<std::string>& columns, const std::string& name) {
   const auto at = std::find(columns.begin(), columns.end(), name);
   return at == columns.end() ? -1 : static_cast<int>(at - columns.begin());
+}
+
+MeasurePlace place_of(const std::vector<std::string>& columns, const std::string& name) {
+  return {index_of(columns, name), index_of(columns, name + "_lo"),
+          index_of(columns, name + "_hi")};
+}
+
+void place_recurring(const std::vector<std::string>& columns,
+                     const std::vector<std::string>& causes, FurtherPlaces& more) {
+  using results::recurring_column;
+  more.one_off_mistakes = index_of(columns, results::kOneOffMistakes);
+  if (more.one_off_mistakes < 0) return;
+  more.recurring_targets = index_of(columns, kRecurringTargets);
+  more.recurring.emplace_back(Measure::mistakes, place_of(columns, recurring_column("mistakes")));
+  for (const std::string_view name : results::kRecurringMeasures)
+    more.recurring.emplace_back(measure_named(name), place_of(columns, recurring_column(name)));
+  for (const std::string& cause : causes)
+    more.recurring_causes.push_back(index_of(columns, recurring_column(kCausePrefix) + cause));
 }
 
 Problems check_header(const std::vector<std::string>& columns) {
@@ -218,19 +241,26 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
   for (std::size_t i = kLeading.size(); i < first_measure; ++i) {
     row.parameters.push_back(results::cell_text(fields[i]));
   }
-  for (std::size_t m = 0; m < places.size(); ++m) {
-    row.measures[m] = {read_measure(fields, places[m].mean, line, table.columns, problems),
-                       read_measure(fields, places[m].lo, line, table.columns, problems),
-                       read_measure(fields, places[m].hi, line, table.columns, problems)};
-  }
-  for (const int column : more.causes)
-    row.causes.push_back(read_measure(fields, column, line, table.columns, problems));
-  for (const int column : more.shares)
-    row.shares.push_back(read_measure(fields, column, line, table.columns, problems));
-  if (!problems.empty()) return problems;
+  const auto number_at = [&](int column) {
+    return read_measure(fields, column, line, table.columns, problems);
+  };
+  const auto measure_at = [&](const MeasurePlace& place) {
+    return Estimate{number_at(place.mean), number_at(place.lo), number_at(place.hi)};
+  };
   const auto text_at = [&](int column) {
     return column < 0 ? "" : results::cell_text(fields[static_cast<std::size_t>(column)]);
   };
+  for (std::size_t m = 0; m < places.size(); ++m) row.measures[m] = measure_at(places[m]);
+  for (const int column : more.causes) row.causes.push_back(number_at(column));
+  for (const int column : more.shares) row.shares.push_back(number_at(column));
+  if (const double count = number_at(more.one_off_mistakes); count >= 0) {
+    Recurring own{count, {}, {}, text_at(more.recurring_targets)};
+    for (const auto& [measure, place] : more.recurring)
+      own.measures.emplace_back(measure, measure_at(place));
+    for (const int column : more.recurring_causes) own.causes.push_back(number_at(column));
+    row.recurring = std::make_shared<const Recurring>(std::move(own));
+  }
+  if (!problems.empty()) return problems;
   row.targets = text_at(more.targets);
   row.has_record = !text_at(more.evidence).empty();
   row.assumed = text_at(more.evidence) == "assumed";
@@ -296,11 +326,8 @@ Result<std::monostate> RowsReader::add(const results::Table& lot) {
   columns_.assign(lot.columns.begin() + kLeading.size(),
                   lot.columns.begin() + static_cast<std::ptrdiff_t>(first_measure));
   std::array<MeasurePlace, kMeasureColumns.size()> places;
-  for (std::size_t m = 0; m < places.size(); ++m) {
-    const std::string name(kMeasureColumns[m]);
-    places[m] = {index_of(lot.columns, name), index_of(lot.columns, name + "_lo"),
-                 index_of(lot.columns, name + "_hi")};
-  }
+  for (std::size_t m = 0; m < places.size(); ++m)
+    places[m] = place_of(lot.columns, std::string(kMeasureColumns[m]));
   FurtherPlaces more{index_of(lot.columns, "targets"),
                      index_of(lot.columns, "evidence"),
                      index_of(lot.columns, "estimated"),
@@ -315,6 +342,7 @@ Result<std::monostate> RowsReader::add(const results::Table& lot) {
     if (more.estimated >= 0)
       more.shares.push_back(index_of(lot.columns, "share_by_" + rows_.causes.back()));
   }
+  place_recurring(lot.columns, rows_.causes, more);
   if (rows_.rows.empty()) rows_.rows.reserve(lot.rows.size());
   for (std::size_t i = 0; i < lot.rows.size(); ++i) {
     Result<Row> row = read_row(lot, i, static_cast<int>(++lines_), first_measure, places, more);

@@ -27,7 +27,7 @@ struct Pulling {
   bool is_counter_idle = false;
 };
 
-struct Situation {
+struct Facts {
   std::optional<Pulling> pull;  ///< Empty unless all rows are of one `pull`.
   bool names_pull = false;      ///< One of the scenario's detectors has the label "pull".
   bool disconnects = false;     ///< A false alarm closes the connection, so it has no length.
@@ -38,6 +38,8 @@ struct Situation {
   /// `text` with "disconnect" in place of "false alarm", if that is what happens.
   [[nodiscard]] std::string worded(std::string text) const;
 };
+
+using Situation = Facts;
 
 /// Of the scenario in a results folder, and the parameters of its table. Any other text gives the
 /// default.

@@ -123,6 +123,7 @@ Result<Source> read_source(const results::Manifest& manifest, const std::string&
   out.scenario = scenario_text;
   out.replayed = manifest.engine == "replay";
   out.conditions = manifest.conditions;
+  out.product = manifest.product;
   read_world(scenario, out);
   out.facts = {{"flatline version", manifest.version}};
   if (!out.replayed) out.facts.emplace_back("Seed", out.seed);

@@ -6,6 +6,7 @@
 #include "flatline/report/rates.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/conclusion_notes.hpp"
+#include "report/text/traffic_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -19,17 +20,6 @@ std::string daily_count(double per_second, Round round) {
   if (!(count > 0)) return "0";
   const double step = std::pow(10, std::floor(std::log10(count)) + 1 - kFleetDigits);
   return plain_number(round(count / step) * step);
-}
-
-// "520 kB"
-std::string bytes_said(double bytes) {
-  constexpr double kKilo = 1000;
-  double count = in_digits(bytes, kFleetDigits);
-  for (const char* unit : {" bytes", " kB", " MB"}) {
-    if (count < kKilo) return plain_number(count) + unit;
-    count /= kKilo;
-  }
-  return plain_number(count) + " GB";
 }
 
 }  // namespace
@@ -66,7 +56,7 @@ std::string fleet_figures(const Conclusion& c, const GridPoint& point) {
     out = " " + capitalised(fleet_rate_said(point)) + ".";
   if (point.messages > 0)
     out += " Its traffic is " + messages_cell(point) + " messages" +
-           (point.bytes > 0 ? " and " + bytes_said(point.bytes) : "") + " a second.";
+           (point.bytes > 0 ? " and " + format_bytes(point.bytes) : "") + " a second.";
   return out;
 }
 

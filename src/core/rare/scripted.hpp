@@ -1,0 +1,36 @@
+// The faults of a scenario that happen exactly once and can cause a false alarm. A gray failure
+// cannot, and nor can a crash from which the node does not return.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "flatline/qos/cause.hpp"
+#include "flatline/scenario/scenario.hpp"
+#include "flatline/world/fault_list.hpp"
+
+namespace flatline::rare {
+
+/// Such faults of one kind.
+struct ScriptedFaults {
+  world::FaultKind kind = world::FaultKind::crash;
+  std::string name;  ///< For the column "tripped_by": "stall at 10m", "3 scripted stalls".
+  std::vector<qos::Cause> causes;                ///< Of their false alarms.
+  std::vector<std::pair<double, double>> spans;  ///< Start and latest end, in seconds.
+};
+
+bool has_one_offs(const scenario::Scenario& scenario);
+std::vector<ScriptedFaults> one_offs_in(const scenario::Scenario& scenario);
+/// All other faults keep their random streams.
+scenario::Scenario without_one_offs(scenario::Scenario scenario);
+
+/// For each row of a tally, whether these faults cause a false alarm in a short run without any
+/// other fault. Empty if they reach no watched node. REQUIRES: no setting is a program.
+std::vector<bool> rows_tripped_by(const ScriptedFaults& faults, scenario::Scenario scenario,
+                                  const std::vector<scenario::JudgedSetting>& settings,
+                                  Duration warm_up);
+
+/// "stalls", "crashes"
+std::string plural_name(world::FaultKind kind);
+
+}  // namespace flatline::rare

@@ -1,0 +1,28 @@
+// Words for the traffic of heartbeats, and for its transport.
+#pragma once
+
+#include <string>
+
+#include "flatline/report/units.hpp"
+
+namespace flatline::report {
+
+/// "520 kB"
+inline std::string format_bytes(double bytes) {
+  constexpr double kKilo = 1000;
+  double count = in_digits(bytes, 2);
+  for (const char* unit : {" bytes", " kB", " MB", " GB"}) {
+    if (count < kKilo) return plain_number(count) + unit;
+    count /= kKilo;
+  }
+  return plain_number(count) + " TB";
+}
+
+/// Empty if neither is known.
+inline std::string transport_sentence(bool has_tcp, bool has_udp) {
+  if (has_tcp && has_udp) return R"(The links use TCP or UDP, as "link" and "links" say.)";
+  if (has_tcp) return "The links use TCP, which sends lost messages again.";
+  return has_udp ? "The links use UDP. For TCP, simulate with --set transport=tcp." : "";
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,23 @@
+// The columns that cells.csv has if some fault happens only once.
+#pragma once
+
+#include <array>
+#include <string>
+#include <string_view>
+
+namespace flatline::results {
+
+inline constexpr const char* kOneOffMistakes = "one_off_mistakes";
+/// These measures, "mistakes" and its causes stand a second time, from a run without such faults.
+inline constexpr std::array<std::string_view, 5> kRecurringMeasures{
+    "mistake_rate_per_hour", "false_alarms_per_node_month", "false_alarms_per_cluster_week",
+    "mistakes_per_heartbeat", "query_accuracy"};
+
+inline std::string recurring_column(std::string_view measure) {
+  return "recurring_" + std::string(measure);
+}
+
+/// The entry of "tripped_by" for false alarms after a crashed node has returned.
+inline constexpr const char* kRestart = "restart";
+
+}  // namespace flatline::results

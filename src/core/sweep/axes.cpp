@@ -1,0 +1,112 @@
+#include "sweep/axes.hpp"
+
+#include <algorithm>
+
+#include "flatline/base/holds.hpp"
+#include "rare/scripted.hpp"
+#include "scenario/connected.hpp"
+#include "scenario/node_sample.hpp"
+#include "sweep/planner.hpp"
+#include "world/link_rules.hpp"
+
+namespace flatline::sweep {
+
+namespace {
+
+const WorldOutline& outline_of_cell(const Plan& plan, std::size_t cell) {
+  return *std::partition_point(
+      plan.worlds.begin(), plan.worlds.end(),
+      [&](const WorldOutline& one) { return one.first_cell + one.cells <= cell; });
+}
+
+bool loses_messages(const world::LinkRule& rule) {
+  return (rule.loss && (rule.loss->bursts || rule.loss->probability > 0)) ||
+         (rule.queue && rule.queue->buffer_bytes > 0);
+}
+
+}  // namespace
+
+std::string PlacedAxis::key() const {
+  return leaf_of(places.front());
+}
+
+bool PlacedAxis::sets(std::size_t detector, std::string_view name) const {
+  return std::any_of(places.begin(), places.end(), [&](const std::string& place) {
+    return detector_of(place) == detector && leaf_of(place) == name;
+  });
+}
+
+bool PlacedAxis::sets_in_pull(const std::string& name) const {
+  return holds(places, "/watch/pull/" + name);
+}
+
+void PlanSummary::add(const scenario::Scenario& world) {
+  const world::Model& model = world.world;
+  const auto* pull = std::get_if<protocol::PullSettings>(&world.watch);
+  const bool is_all_tcp = scenario::is_connected({world.push.to, world.push.from}, model);
+  has_one_offs = has_one_offs || rare::has_one_offs(world);
+  has_tcp = has_tcp || world::has_tcp(model);
+  has_udp = has_udp || !is_all_tcp;
+  loses_or_cuts = loses_or_cuts || world::any_link_rule(model, loses_messages) ||
+                  !model.faults.scheduled_partitions.empty() ||
+                  !model.faults.random_partitions.empty();
+  has_only_pings = has_only_pings && pull != nullptr && pull->fall == 1;
+  has_only_connections = has_only_connections && pull != nullptr && is_all_tcp;
+  const scenario::NodeSample* sample = world.node_sample.get();
+  std::uint64_t size = 0;
+  for (const world::NodeGroup& group : sample != nullptr ? sample->groups : model.cluster.groups())
+    size += group.count;
+  nodes.insert(size);
+  samples.emplace(world.push.from.size(),
+                  sample != nullptr ? sample->watched : world.push.from.size());
+}
+
+const std::vector<PlacedAxis>& axes_of(const Plan& plan) {
+  static const std::vector<PlacedAxis> kNone;
+  return plan.planner ? plan.planner->axes() : kNone;
+}
+
+const PlanSummary& summary_of(const Plan& plan) {
+  static const PlanSummary kNone;
+  return plan.planner ? plan.planner->summary() : kNone;
+}
+
+std::vector<Assignment> assignments_of(const Plan& plan, std::size_t cell) {
+  if (!plan.planner) return {};
+  return plan.planner->assignments(outline_of_cell(plan, cell), cell);
+}
+
+World world_of_cell(const Plan& plan, std::size_t cell) {
+  World world = plan.how(plan, outline_of_cell(plan, cell));
+  world.cells = {world.cells[cell - world.first_cell]};
+  return world;
+}
+
+bool accepts(const Plan& plan, const PlacedAxis& axis, const std::string& value) {
+  return plan.planner->accepts(axis.axis.name + "=" + value);
+}
+
+std::optional<protocol::PullSettings> only_pull(const Plan& plan) {
+  for (const PlacedAxis& axis : axes_of(plan)) {
+    const std::string& place = axis.places.front();
+    if (axis.axis.values.size() > 1 && (place == "/watch" || place == "/watch/pull"))
+      return std::nullopt;
+  }
+  const World first = plan.world(0);
+  const auto* pull = std::get_if<protocol::PullSettings>(&first.scenario.watch);
+  return pull == nullptr ? std::nullopt : std::optional(*pull);
+}
+
+bool is_counter_idle(const Plan& plan) {
+  for (const PlacedAxis& axis : axes_of(plan)) {
+    if (axis.sets_in_pull("timeout") || axis.sets_in_pull("fall") || axis.sets_in_pull("rise"))
+      return false;
+  }
+  const std::optional<protocol::PullSettings> pull = only_pull(plan);
+  const protocol::PullSettings usual;
+  return pull && pull->fall == usual.fall && pull->rise == usual.rise &&
+         std::any_of(plan.judges.begin(), plan.judges.end(),
+                     [](const scenario::DetectorEntry& judge) { return !judge.by_protocol; });
+}
+
+}  // namespace flatline::sweep

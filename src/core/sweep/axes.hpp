@@ -1,0 +1,79 @@
+// What a plan knows of its axes and its worlds. Nothing here depends on how an axis is spelled.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "flatline/sweep/plan.hpp"
+
+namespace flatline::sweep {
+
+struct PlacedAxis {
+  scenario::Axis axis;
+  std::vector<std::string> places;  ///< The JSON pointers that it writes to.
+  bool of_detectors = false;        ///< Otherwise it is one of Plan::world_axes.
+  bool is_setting = false;          ///< An operator sets it. Otherwise it is a condition.
+
+  /// The scenario's key at its places: "timeout".
+  [[nodiscard]] std::string key() const;
+  /// Whether it sets this key of the detector with this place in the scenario's list.
+  [[nodiscard]] bool sets(std::size_t detector, std::string_view name) const;
+  /// Whether it sets this key of `pull`.
+  [[nodiscard]] bool sets_in_pull(const std::string& name) const;
+};
+
+/// What all worlds of a plan have together.
+struct PlanSummary {
+  bool is_swept = false;  ///< The plan uses the scenario's axes.
+  bool has_one_offs = false;
+  bool has_tcp = false, has_udp = false;
+  bool loses_or_cuts = false;
+  bool has_only_pings = true;        ///< All worlds have `pull` with `fall` 1.
+  bool has_only_connections = true;  ///< All worlds have `pull` over TCP.
+  std::set<std::uint64_t> nodes;     ///< The sizes of the clusters.
+  /// The watched nodes that are simulated, and those that they stand for.
+  std::set<std::pair<std::uint64_t, std::uint64_t>> samples;
+
+  void add(const scenario::Scenario& world);
+};
+
+/// Both are empty for a plan of worlds that were made elsewhere.
+const std::vector<PlacedAxis>& axes_of(const Plan& plan);
+const PlanSummary& summary_of(const Plan& plan);
+
+struct Assignment {
+  const PlacedAxis* axis = nullptr;
+  std::string value;  ///< Exact, as --set takes it.
+};
+/// The value of each axis that applies to a cell, in the order of the axes.
+/// REQUIRES: cell < plan.cells.
+std::vector<Assignment> assignments_of(const Plan& plan, std::size_t cell);
+/// The world of a cell, with that cell alone. REQUIRES: the same.
+World world_of_cell(const Plan& plan, std::size_t cell);
+
+/// Whether the plan stays valid with this one value in place of those of the axis.
+bool accepts(const Plan& plan, const PlacedAxis& axis, const std::string& value);
+
+/// The settings of `pull` in the first world, if all worlds have the same way to watch.
+std::optional<protocol::PullSettings> only_pull(const Plan& plan);
+/// Whether the scenario names detectors, and sets nothing for the counter that `pull` brings along.
+/// The counter then has rows, but is never chosen.
+bool is_counter_idle(const Plan& plan);
+
+/// A column of cells.csv between "state" and the measures.
+struct ParameterColumn {
+  std::string label;  ///< Of its detector; empty for an axis of the world.
+  std::string name;   ///< Of the parameter, or of the axis.
+  bool is_time = false, is_count = false;
+  const PlacedAxis* axis = nullptr;  ///< Null if no axis sets it.
+
+  [[nodiscard]] std::string heading() const {
+    return (label.empty() ? "" : label + ".") + name + (is_time ? "_s" : "");
+  }
+};
+std::vector<ParameterColumn> parameters_of(const Plan& plan);
+
+}  // namespace flatline::sweep

@@ -1,0 +1,43 @@
+// Tells the false alarms of one-off faults from the others. A world with such faults is simulated a
+// second time without them, with the same random streams.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/sweep/plan.hpp"
+#include "rare/scripted.hpp"
+#include "sweep/world_measurer.hpp"
+
+namespace flatline::sweep {
+
+/// The world of the second run. Empty if the plan's tables need none.
+std::optional<World> recurring_world(const Plan& plan, const World& world);
+
+/// The last columns of a plan with one-off faults, after "tripped_by".
+std::vector<std::string> one_off_columns();
+
+class OneOffSplit {
+ public:
+  /// `with` and `without` are the tallies of both runs. REQUIRES: all arguments outlive this.
+  OneOffSplit(const Plan& plan, const World& world, const qos::Tally& with,
+              const qos::Tally& without);
+
+  /// Adds the cells of one_off_columns() for a row that has these measures. Without an estimate it
+  /// adds "tripped_by" first.
+  void add_cells(std::size_t row, const std::vector<qos::Estimate>& measures,
+                 const std::optional<Estimated>& estimated, std::vector<results::Cell>& cells);
+
+ private:
+  bool trips(std::size_t faults, std::size_t row);
+
+  const World& world_;
+  const qos::Tally &with_, &without_;
+  std::optional<World> recurring_;
+  std::optional<WorldMeasurer> measurer_;  // of the second run
+  std::vector<rare::ScriptedFaults> faults_;
+  std::vector<std::optional<std::vector<bool>>> trials_;  // by faults, once they are needed
+};
+
+}  // namespace flatline::sweep
