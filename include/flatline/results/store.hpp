@@ -83,9 +83,10 @@ struct Manifest {
   std::string commit = {};           ///< Of flatline; empty if an earlier one did not say.
   /// The SHA-256 of each trace and other file that was read, and of each plug-in, by name.
   std::map<std::string, std::string> inputs = {}, plugins = {};
-  // Up to edition 5, a manifest has neither of these.
+  // Up to edition 5, a manifest has none of these.
   std::optional<bool> swept = {};           ///< Whether the scenario's axes were used.
   std::optional<std::string> product = {};  ///< The product that was run; "" for a scenario.
+  std::optional<std::vector<std::string>> set = {}, axes = {};  ///< A product's --set and --axis.
 
   [[nodiscard]] bool has_detection() const { return !detection_sha256.empty(); }
   bool operator==(const Manifest&) const = default;

@@ -124,7 +124,9 @@ study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
           {},
           digests_of(plan.base, request.simulation.plugins),
           {},
-          request.product};
+          request.product,
+          request.simulation.overrides.set,
+          request.simulation.overrides.axes};
 }
 
 void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::Engine engine) {
@@ -321,7 +323,8 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
   value_or_fail(results::note_begun(
                     folder.path(),
                     {plan.worlds.size(), command_to_go_on(request, folder.path()), FLATLINE_VERSION,
-                     name_of(engine), results::kEdition, plan.with_detection, request.product}),
+                     name_of(engine), results::kEdition, plan.with_detection, request.product,
+                     request.simulation.overrides.set, request.simulation.overrides.axes}),
                 kInputOutput);
   keep_programs(folder, request.programs);
   if (const std::string earlier = study::earlier_rows(folder.path());

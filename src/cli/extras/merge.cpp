@@ -116,10 +116,16 @@ int merge_command(const Command& command, const Arguments& arguments) {
   if (!missing.empty() && (!values.contains("partial") || missing.size() == plan.worlds.size()))
     fail(kIncomplete, incomplete(path, missing.size(), plan.worlds.size()));
   combine(plan, folder, missing, quiet);
-  const int code = finish_folder(
-      folder, plan, sweep::stored_files(plan, folder, missing),
-      {begun->engine, begun->command, missing, digests_of(plan.base, plugins), {}, begun->product},
-      view);
+  const int code = finish_folder(folder, plan, sweep::stored_files(plan, folder, missing),
+                                 {begun->engine,
+                                  begun->command,
+                                  missing,
+                                  digests_of(plan.base, plugins),
+                                  {},
+                                  begun->product,
+                                  begun->set,
+                                  begun->axes},
+                                 view);
   if (!quiet && was_left_out && !values.contains(kNoDetection))
     print_remark("there is no detection.csv: the work was done with --" +
                  std::string(kNoDetection));

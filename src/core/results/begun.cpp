@@ -69,7 +69,8 @@ Result<std::monostate> note_begun(const std::string& folder, const Begun& begun)
       {"worlds", begun.worlds},   {"command", begun.command},
       {"version", begun.version}, {"engine", begun.engine},
       {"edition", begun.edition}, {"with_detection", begun.with_detection},
-      {"product", begun.product}, {kWritten, digests_noted(folder)}};
+      {"product", begun.product}, {"set", begun.set},
+      {"axes", begun.axes},       {kWritten, digests_noted(folder)}};
   return keep_note(folder, note);
 }
 
@@ -111,6 +112,12 @@ std::optional<Begun> read_begun(const std::string& folder) {
   const auto detection = note.find("with_detection");
   begun.with_detection = detection == note.end() || *detection != false;
   if (note.contains("product") && note["product"].is_string()) begun.product = note["product"];
+  for (const auto& [name, list] : {std::pair("set", &begun.set), std::pair("axes", &begun.axes)}) {
+    if (!note.contains(name)) continue;
+    for (const auto& text : note[name]) {
+      if (text.is_string()) list->push_back(text);
+    }
+  }
   return begun;
 }
 

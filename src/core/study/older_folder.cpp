@@ -9,7 +9,6 @@
 #include "flatline/results/own_files.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "study/add_ons.hpp"
@@ -117,7 +116,7 @@ std::string product_in(const report::Source& source) {
   if (source.product) return *source.product;
   std::istringstream words(source.command);
   for (std::string before, word; words >> word; before = word) {
-    if (before != "--out" && add_on::is_product_name(word) && !is_file(word)) return word;
+    if (before != "--out" && add_on::is_product_name(word)) return word;
   }
   return "";
 }

@@ -141,6 +141,10 @@ results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by) {
   manifest.inputs = made_by.inputs;
   manifest.swept = sweep::summary_of(plan).is_swept;
   manifest.product = made_by.product;
+  if (made_by.product && !made_by.product->empty()) {
+    manifest.set = made_by.set;
+    manifest.axes = made_by.axes;
+  }
   return manifest;
 }
 
