@@ -7,6 +7,7 @@
 #include "flatline/base/check.hpp"
 #include "flatline/base/draws.hpp"
 #include "flatline/base/lanes.hpp"
+#include "protocol/timer_jitter.hpp"
 
 namespace flatline::protocol {
 namespace {
@@ -143,7 +144,7 @@ BeatSchedule::BeatSchedule(const PushSettings& settings, LocalInstant start, boo
                            std::uint64_t phase_bits)
     : interval_(settings.interval.ns), jitter_of_(settings.jitter_of) {
   if (jitter_of_ != JitterOf::none) {
-    reach_ = static_cast<std::int64_t>(settings.jitter_ratio * static_cast<double>(interval_));
+    reach_ = jitter_reach(settings.jitter_ratio, settings.interval).ns;
   }
   Duration offset{};
   if (!restarted && settings.phase == Phase::spread) {
@@ -158,9 +159,7 @@ BeatSchedule::BeatSchedule(const PushSettings& settings, LocalInstant start, boo
 }
 
 std::int64_t BeatSchedule::stray(std::uint64_t bits) const {
-  return static_cast<std::int64_t>(
-             uniform_below(bits, 2 * static_cast<std::uint64_t>(reach_) + 1)) -
-         reach_;
+  return jitter_offset(Duration{reach_}, bits).ns;
 }
 
 void BeatSchedule::begin(std::uint64_t bits) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "flatline/base/draws.hpp"
+#include "protocol/timer_jitter.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -179,11 +179,8 @@ std::uint64_t PingPair::jitter_bits() const {
 }
 
 Duration PingPair::wait_after_reply() const {
-  const auto reach =
-      static_cast<std::int64_t>(push_->jitter_ratio * static_cast<double>(push_->interval.ns));
-  const std::uint64_t drawn =
-      uniform_below(jitter_bits(), 2 * static_cast<std::uint64_t>(reach) + 1);
-  return push_->interval + Duration{static_cast<std::int64_t>(drawn) - reach};
+  const Duration reach = protocol::jitter_reach(push_->jitter_ratio, push_->interval);
+  return push_->interval + protocol::jitter_offset(reach, jitter_bits());
 }
 
 SimInstant PingPair::awake_from(Host& host, SimInstant t) {

@@ -71,7 +71,8 @@ OWNERS = {
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusion/doubts.hpp",
           "conclusion/lot_judge.hpp", "config/switches.hpp", "config/word_kinds.hpp", "detect/given_family.hpp",
-          "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp", "rare/scripted.hpp",
+          "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp",
+          "protocol/timer_jitter.hpp", "rare/scripted.hpp",
           "rare/vouched.hpp", "recordings/alarm_setting.hpp", "recordings/left_out.hpp", "report/choice/grid_gap.hpp",
           "report/input/recurring.hpp", "report/input/situation.hpp", "report/text/traffic_words.hpp",
           "results/counted_mark.hpp", "results/one_off_columns.hpp", "results/outside_kind.hpp",

@@ -189,14 +189,39 @@ void StreamPair::take_in(const Arrival& arrival) {
   account_->observe(clock_, observation);
 }
 
+void enter_node_fault(PairAccount& account, NodeFaults::Kind kind, SimInstant now, bool is_stalled,
+                      world::TimelineView& host_stalls) {
+  using Kind = NodeFaults::Kind;
+  if (kind == Kind::crash) account.monitored_crashed(now);
+  if (kind == Kind::gray) account.service_died(now);
+  if (kind == Kind::mend) account.service_mended(now);
+  if (kind != Kind::recover) return;
+  account.monitored_recovered(now);
+  if (is_stalled) account.beat_held(now, host_stalls.covers(now));
+}
+
+void enter_monitor_fault(PairAccount& account, NodeFaults::Kind kind, SimInstant now,
+                         world::TimelineView& stalls) {
+  using Kind = NodeFaults::Kind;
+  if (kind == Kind::crash) account.monitor_crashed(now);
+  if (kind == Kind::recover) account.monitor_recovered(now);
+  if (kind != Kind::stall) return;
+  account.monitor_stalled(now);
+  stalls.forget_before(now);
+}
+
 void StreamPair::handle_fault(Process& process) {
   const bool is_sender = &process == &sender_;
   const NodeFaults::Kind kind = process.faults.kind();
   const world::OnWake on_wake = process.faults.interval().on_wake;
   process.faults.advance();
+  if (is_sender) {
+    enter_node_fault(*account_, kind, clock_, process.stalled, process.host_stalls);
+  } else {
+    enter_monitor_fault(*account_, kind, clock_, monitor_stalls_);
+  }
   switch (kind) {
     case NodeFaults::Kind::crash:
-      is_sender ? account_->monitored_crashed(clock_) : account_->monitor_crashed(clock_);
       process.up = false;
       if (is_sender) {
         overdue_ = false;
@@ -208,30 +233,18 @@ void StreamPair::handle_fault(Process& process) {
     case NodeFaults::Kind::recover:
       process.up = true;
       ++process.incarnation.value;
-      is_sender ? account_->monitored_recovered(clock_) : account_->monitor_recovered(clock_);
       process.must_start = true;
-      if (!process.stalled) {
-        start(process);
-      } else if (is_sender) {
-        account_->beat_held(clock_, process.host_stalls.covers(clock_));
-      }
+      if (!process.stalled) start(process);
       break;
     case NodeFaults::Kind::stall:
       process.stalled = true;
-      if (!is_sender) {
-        account_->monitor_stalled(clock_);
-        monitor_stalls_.forget_before(clock_);
-      }
       break;
     case NodeFaults::Kind::wake:
       process.stalled = false;
       if (process.up) wake(process, on_wake);
       break;
     case NodeFaults::Kind::gray:
-      if (is_sender) account_->service_died(clock_);
-      break;
     case NodeFaults::Kind::mend:
-      if (is_sender) account_->service_mended(clock_);
       break;
   }
 }

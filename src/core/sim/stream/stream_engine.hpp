@@ -50,6 +50,14 @@ class NodeFaults {
   std::size_t next_ = 0;
 };
 
+/// Enters a fault of the watched node in the account.
+void enter_node_fault(PairAccount& account, NodeFaults::Kind kind, SimInstant now, bool is_stalled,
+                      world::TimelineView& host_stalls);
+/// Enters a fault of the monitor. The caller enters a wake-up, since a start may have to precede
+/// it.
+void enter_monitor_fault(PairAccount& account, NodeFaults::Kind kind, SimInstant now,
+                         world::TimelineView& stalls);
+
 /// One pair.
 class StreamPair {
  public:
@@ -163,7 +171,7 @@ class StreamPair {
   int pause_ = 0, next_pause_ = 0;  // events until many are tried again
   CalmFinder* calm_finder_;         // null: every heartbeat is simulated
   std::int64_t longest_block_ = block_of(stage_->world->scenario());
-  std::int64_t to_simulate_ = 0;    // heartbeats until calm time is looked for again
+  std::int64_t to_simulate_ = 0;  // heartbeats until calm time is looked for again
   std::int64_t calm_wait_ = 1;
 
   std::int64_t sent_ = 0, arrived_ = 0;  // measured

@@ -52,12 +52,7 @@ void StreamPings::handle_fault_of_node() {
   const Kind kind = node_faults_.kind();
   node_faults_.advance();
   if (kind == Kind::stall || kind == Kind::wake) is_node_stalled_ = kind == Kind::stall;
-  if (kind == Kind::crash) account_->monitored_crashed(now);
-  if (kind == Kind::gray) account_->service_died(now);
-  if (kind == Kind::mend) account_->service_mended(now);
-  if (kind != Kind::recover) return;
-  account_->monitored_recovered(now);
-  if (is_node_stalled_) account_->beat_held(now, host_stalls_.covers(now));
+  enter_node_fault(*account_, kind, now, is_node_stalled_, host_stalls_);
 }
 
 void StreamPings::handle_fault_of_monitor() {
@@ -66,12 +61,8 @@ void StreamPings::handle_fault_of_monitor() {
   const Kind kind = monitor_faults_.kind();
   monitor_faults_.advance();
   if (kind == Kind::crash || kind == Kind::recover) is_monitor_up_ = kind == Kind::recover;
-  if (kind == Kind::crash) account_->monitor_crashed(now);
-  if (kind == Kind::recover) account_->monitor_recovered(now);
+  enter_monitor_fault(*account_, kind, now, monitor_stalls_);
   if (kind == Kind::wake && is_monitor_up_) account_->monitor_woke(now);
-  if (kind != Kind::stall) return;
-  account_->monitor_stalled(now);
-  monitor_stalls_.forget_before(now);
 }
 
 void StreamPings::finish() {
