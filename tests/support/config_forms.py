@@ -132,6 +132,10 @@ CLUSTER = "akka.cluster.roles = [a]\n"
 
 # As FORMS, for a product that is named.
 READ = [
+    ("options.yaml", "etcd", {"election-timeout": "4000"}, "- Value: 4000\n  OptionName: ETCD_ELECTION_TIMEOUT\n"),
+    ("vars.yml", "patroni", {"ttl": "70"}, "vars:\n- key: patroni_ttl\n  value: 70\n"),
+    ("list.yaml", "kube-vip", {"vip_leaseduration": "40", "vip_renewdeadline": "20"},
+     "- key: vip_leaseduration\n  value: 40\n- key: vip_renewdeadline\n  value: 20\n"),
     ("merge.yml", "patroni", {"ttl": "60", "loop_wait": "7"},
      "x-a: &a {ttl: 60, loop_wait: 5}\nx-b: &b {ttl: 90}\nbootstrap:\n  dcs:\n    loop_wait: 7\n    <<: [*a, *b]\n"),
     ("alias.yml", "patroni", {"ttl": "64"}, "long: &t 64\nscope: a\nbootstrap:\n  dcs: {\"ttl\": *t}\n"),
@@ -203,6 +207,7 @@ ABSENT = [
 
 # The name of the file, the product, and a text in which a setting is unknown.
 HIDDEN = [
+    ("vars.yml", "etcd", "etcd_name: a\nvars:\n- key: etcd_raft_election_timeout\n  value: 5000\n"),
     ("tag.yml", "patroni", "bootstrap:\n  dcs:\n    ttl: !vault |\n      1234\n"),
     ("block.yml", "patroni", 'restapi: {listen: a}\nbootstrap:\n  dcs: "{{ dcs }}"\n'),
     ("merge.yml.j2", "patroni", "x: &a\n  ttl: 99\nscope: {{ s }}\nbootstrap:\n  dcs:\n    <<: *a\n    loop_wait: 5\n"),

@@ -94,6 +94,8 @@ struct Given {
   std::string why_unknown = {};
   /// What the product expects in place of this line, if it would refuse the line.
   std::string refusal = {};
+  bool may_hide_others = false;  ///< What hides this value, such as an include, may set others too.
+  bool is_other_mode = false;    ///< The line chooses a mode that is not simulated.
 };
 
 /// Names of traits that `check` knows: the only kind of failure that the block's checks can notice,

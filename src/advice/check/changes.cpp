@@ -145,8 +145,7 @@ class ProductVersion {
     const config::Scope& block = text.scopes()[words[at].scope];
     for (auto [one, end] = unknown_.equal_range(text.file()); one != end; ++one) {
       const config::Given& given = *one->second;
-      const bool is_beside_mode = given.name == "<<" && given.value.ends_with("not simulated") &&
-                                  words[at].scope != 0 && !block.is_file &&
+      const bool is_beside_mode = given.is_other_mode && words[at].scope != 0 && !block.is_file &&
                                   words[block.first].line <= given.line &&
                                   given.line <= words[block.end - 1].line;
       // A setting that is only missing has no line of its own.

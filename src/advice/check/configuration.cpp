@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "config/switches.hpp"
-#include "config/word_kinds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
@@ -92,7 +91,7 @@ class SetupMaker {
   // An include makes only the main setting unknown. Once --set gives that, it may hide the others.
   void doubt_neighbours(config::Block& block) const {
     const auto hiding = std::ranges::find_if(block.settings, [&](const config::Given& given) {
-      return is_set(given.name) && config::may_hide_others(given.why_unknown);
+      return is_set(given.name) && given.may_hide_others;
     });
     if (hiding == block.settings.end() || reading_.way.by_line) return;
     config::Given doubt = *hiding;

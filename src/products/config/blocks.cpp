@@ -97,9 +97,7 @@ void mark_not_simulated(const Text& text, const Way& way, std::size_t scope, Blo
   for (const auto& [key, most] : way.not_simulated) {
     for (std::size_t i = text.scopes()[scope].first; i + 1 < text.scopes()[scope].end; ++i) {
       if (words[i].scope == scope && words[i].name == key && is_above(words[i + 1].text, most))
-        block.set(unknown_block(
-            text, words[i].line,
-            std::string(key).append(" above ").append(most).append(" is not simulated")));
+        block.set(other_mode(text, words[i].line, std::string(key).append(" above ").append(most)));
     }
   }
 }

@@ -112,8 +112,7 @@ std::string place_of(const Text& text, std::size_t scope) {
 // belong to one program.
 bool is_in_bare_list(const Text& text, const Hit& hit) {
   const std::vector<Word>& words = text.words();
-  const bool is_item = words[hit.word].text.starts_with("--") ||
-                       (hit.word > 0 && words[hit.word - 1].name == "name");
+  const bool is_item = words[hit.word].text.starts_with("--") || is_name_of_entry(words, hit.word);
   return is_item && text.is_yaml() && named_around(text, hit.outer) == 0;
 }
 

@@ -125,10 +125,27 @@ void add_odd_layout(const Text& text, const Way& way, std::vector<Given>& out) {
   }
 }
 
+// The value of the key at this word, unless it is one of the simulated words of `choice`.
+// `takes_none`: no value of the key is simulated.
+std::optional<Given> unsimulated_value(const Text& text, std::size_t key, const Wanted& choice,
+                                       bool takes_none) {
+  if (const std::optional<Given> given = value_behind(text, key, choice).given)
+    return takes_none || given->is_variable ? given : std::nullopt;
+  // A key without a value, such as "wsrep_on", switches on.
+  const KeyValue any = value_behind(text, key, {choice.name});
+  return takes_none || (text.words()[key].begins && !any.is_vague) ? any.given : std::nullopt;
+}
+
 }  // namespace
 
 Given unknown_block(const Text& text, int line, const std::string& why) {
   return {"<<", why, text.file(), line, true};
+}
+
+Given other_mode(const Text& text, int line, const std::string& mode) {
+  Given out = unknown_block(text, line, mode + " is not simulated");
+  out.is_other_mode = true;
+  return out;
 }
 
 std::optional<Given> filled_in(const Text& text, std::size_t key) {
@@ -158,8 +175,9 @@ void fill(Block& block, const Given& given) {
 void HiddenSettings::add_main(const Text& text, const Word& word, const std::string& why,
                               std::vector<Given>& out) const {
   for (const Wanted& setting : wanted_) {
-    if (setting.is_main)
-      out.push_back({setting.name, word.text, text.file(), word.line, true, 0, false, why});
+    if (!setting.is_main) continue;
+    out.push_back({setting.name, word.text, text.file(), word.line, true, 0, false, why});
+    out.back().may_hide_others = true;
   }
 }
 
@@ -249,17 +267,8 @@ void HiddenSettings::add_not_simulated(const Text& text, std::vector<Given>& out
       if (other == key) choice.words.push_back(value);
     }
     for (const std::size_t word : words_of_key(text, key)) {
-      std::optional<Given> given = value_behind(text, word, choice).given;
-      if (given && pair.second.empty()) given->is_variable = true;
-      if (!given && (pair.second.empty() || text.words()[word].begins)) {
-        // A key without a value, such as "wsrep_on", switches on.
-        const KeyValue other = value_behind(text, word, {choice.name});
-        if (pair.second.empty() || !other.is_vague) given = other.given;
-        if (given) given->is_variable = true;
-      }
-      if (given && given->is_variable)
-        out.push_back(unknown_block(text, given->line,
-                                    choice.name + " " + given->value + " is not simulated"));
+      if (const auto mode = unsimulated_value(text, word, choice, pair.second.empty()))
+        out.push_back(other_mode(text, mode->line, choice.name + " " + mode->value));
     }
   }
 }

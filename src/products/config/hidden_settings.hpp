@@ -15,6 +15,9 @@ namespace flatline::config {
 /// The Given that makes a whole block unknown.
 Given unknown_block(const Text& text, int line, const std::string& why);
 
+/// An unknown_block() for a line that chooses a mode that is not simulated.
+Given other_mode(const Text& text, int line, const std::string& mode);
+
 /// An unknown_block() if the key at this word is set to a variable instead of a block.
 std::optional<Given> filled_in(const Text& text, std::size_t key);
 

@@ -227,8 +227,7 @@ class Finder {
       const Word& word = words_[at];
       const auto begins_it = [&](const std::string& role) { return word.name.starts_with(role); };
       const bool has_role = std::any_of(way_.roles.begin(), way_.roles.end(), begins_it);
-      const bool sets =
-          word.assigns || word.text.starts_with('-') || (at > 0 && words_[at - 1].name == "name");
+      const bool sets = word.assigns || word.text.starts_with('-') || is_name_of_entry(words_, at);
       const bool may_hide =
           word.text.find_first_of("</$") != std::string::npos && !word.is_directive;
       if ((!is_near && !has_role) || !(sets || may_hide) || word.is_prose || taken_.contains(at))

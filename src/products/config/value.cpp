@@ -141,11 +141,9 @@ std::optional<std::size_t> value_beside(const Text& text, std::size_t key) {
   constexpr std::size_t kNear = 32;
   const std::vector<Word>& words = text.words();
   const std::size_t around = words[key].scope;
-  if (key == 0 || around == 0 || words[key].assigns) return std::nullopt;
-  const Word& before = words[key - 1];
-  if (before.name != "name" && before.name != "key" && before.name != "option") return std::nullopt;
+  if (!is_name_of_entry(words, key) || around == 0 || words[key].assigns) return std::nullopt;
   const Scope& scope = text.scopes()[around];
-  if (!scope.name.empty() && !before.assigns) return std::nullopt;
+  if (!scope.name.empty() && !words[key - 1].assigns) return std::nullopt;
   for (std::size_t i = scope.first; i < std::min(scope.end, scope.first + kNear); ++i) {
     if (words[i].scope == around && (words[i].name == "valuefrom" || words[i].name == "value"))
       return i;

@@ -87,10 +87,6 @@ std::string letters_of(std::string_view name) {
   return out;
 }
 
-bool may_hide_others(std::string_view why_unknown) {
-  return why_unknown.starts_with("may stand in") || why_unknown.starts_with("may be among");
-}
-
 bool is_name_of_entry(const std::vector<Word>& words, std::size_t at) {
   return at > 0 && at < words.size() &&
          is_one_of(words[at - 1].name,

@@ -39,10 +39,6 @@ bool is_name_of_entry(const std::vector<Word>& words, std::size_t at);
 /// Whether a template or a shell fills in a part of the word.
 bool has_variable(std::string_view word);
 
-/// Whether a setting is unknown for a reason that may hide its neighbours too, such as an include.
-/// Such a reason begins with "may stand in" or "may be among".
-bool may_hide_others(std::string_view why_unknown);
-
 /// Whether the word is common in English sentences, and does not occur in configurations.
 bool is_english(const Word& word);
 
