@@ -64,7 +64,8 @@ struct Observations {
   std::vector<Kind> kinds;
   /// Doubts about all files together. Those about one kind are stored with that kind.
   std::vector<Doubt> doubts;
-  std::vector<TakenLine> lines;  ///< By file and line.
+  std::vector<TakenLine> lines;                  ///< By file and line.
+  std::vector<std::string> not_understood = {};  ///< Files that `doubts` names as left out.
 
   [[nodiscard]] Kind kind() const { return kinds.front(); }
   /// Every doubt about one kind: those of all files, then those of the kind.

@@ -135,11 +135,8 @@ void tell_of_files(const Observed& observed, trace::Kind used, std::vector<std::
   }
   std::vector<std::string> names;
   for (const TraceInput& file : observed.files()) {
-    const auto is_doubted = [&](const trace::Doubt& one) {
-      return one.text.starts_with(file.path);
-    };
     if (!read.contains(file.path) && !is_empty_file(file.path) &&
-        std::ranges::none_of(observed.found().doubts, is_doubted))
+        std::ranges::count(observed.found().not_understood, file.path) == 0)
       names.push_back(file.path);
   }
   if (names.empty()) return;

@@ -136,6 +136,7 @@ std::optional<Problem> judge_the_rest(const std::vector<FileRead>& files, Observ
       return problem;
     } else if (!file.has_stamps) {
       out.doubts.push_back({file.path + " is not understood, and is left out.", true, false});
+      out.not_understood.push_back(file.path);
     }
   }
   return std::nullopt;
