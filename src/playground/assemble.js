@@ -55,10 +55,19 @@ async function productOptions() {
     `${system === FIRST_QUESTION.product ? " selected" : ""}>${escaped(title)}</option>`).join("\n");
 }
 
+/**
+ * The silences that have a length, from groups of any name and depth.
+ * @param {Record<string, any>} group
+ * @returns {{name: string, length: string, what: string}[]}
+ */
+function silencesIn(group) {
+  return Object.entries(group).filter(([, one]) => typeof one === "object")
+    .flatMap(([name, one]) => "length" in one ? [{ name, length: one.length, what: one.what }] : silencesIn(one));
+}
+
 function silenceOptions() {
   const text = read(here, "../../scenarios/troubles/silences.json").replace(/^\s*\/\/.*/gm, "");
-  const { stops, cuts, of_clients: ofClients } = JSON.parse(text);
-  return Object.entries(Object.assign(stops, cuts, ...Object.values(ofClients))).map(([name, { length, what }]) =>
+  return silencesIn(JSON.parse(text)).map(({ name, length, what }) =>
     `<option value="${escaped(name)}">${escaped(`${length}: ${what}`)}</option>`).join("\n");
 }
 
