@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "rare/fault_sources.hpp"
-#include "rare/meeting.hpp"
+#include "rare/joint_failure.hpp"
 #include "rare/trouble_chain.hpp"
 
 namespace flatline::rare {

@@ -1,4 +1,4 @@
-#include "rare/meeting.hpp"
+#include "rare/joint_failure.hpp"
 
 #include <algorithm>
 
