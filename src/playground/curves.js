@@ -78,11 +78,11 @@ async function sweep() {
   }
   tell("working", "Simulating");
   /** @type {string[]} */
-  const said = [];
+  const stepTexts = [];
   const files = [{ path: SCENARIO, content: new Blob([editor.text]) }];
   try {
     const done = await run({ arguments: SWEEP_IN_PAGE, files, wanted: [PAGE, TABLE] }, signal, ({ step, share }) => {
-      if (step) said.push(step);
+      if (step) stepTexts.push(step);
       if (share === undefined) return;
       progress.value = share;
       if (share === 1) setText(status, "Drawing");
@@ -92,7 +92,7 @@ async function sweep() {
     offer(savePage, done.files[PAGE]);
     offer(saveData, done.files[TABLE]);
     showCurves(contentOf(done.files[PAGE]));
-    setList(remarks, [...said, ...done.remarks]);
+    setList(remarks, [...stepTexts, ...done.remarks]);
   } catch (error) {
     tell("failed", /** @type {Error} */ (error).message);
   }

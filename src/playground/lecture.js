@@ -8,7 +8,7 @@ import { run } from "./program.js";
 import { commandOf } from "./question.js";
 
 /** @type {Record<string, string>} */
-const TOLD = {
+const CAPTIONS = {
   stall: "The node pauses.",
   wake: "The pause is over.",
   crash: "The node stops.",
@@ -44,9 +44,9 @@ function showLog() {
   const stops = lessons.spansOf(happenings, "crash", "recover");
   const isMoot = (/** @type {lessons.Happening} */ { at, event }) =>
     event === "wake" && stops.some(([begin, end]) => begin <= at && at < end);
-  const told = happenings.filter(one => one.at <= now && TOLD[one.event] && !isMoot(one));
-  const lines = told.map(({ at, label, event }) =>
-    `${at.toFixed(3)} s: ${label === lessons.FIXED ? "The fixed timeout " : label && "Phi "}${TOLD[event]}`);
+  const captioned = happenings.filter(one => one.at <= now && CAPTIONS[one.event] && !isMoot(one));
+  const lines = captioned.map(({ at, label, event }) =>
+    `${at.toFixed(3)} s: ${label === lessons.FIXED ? "The fixed timeout " : label && "Phi "}${CAPTIONS[event]}`);
   // A screen reader reads only the lines that are added.
   while (log.lastElementChild && log.lastElementChild.textContent !== lines[log.children.length - 1])
     log.lastElementChild.remove();

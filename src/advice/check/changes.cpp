@@ -1,4 +1,4 @@
-// With --against: finds the changed lines that may bear on a setting, and that were not understood.
+// With --against: finds the changed lines that may affect a setting, and that were not understood.
 // Such a line rules out "no worse than before".
 
 #include <fmt/format.h>
@@ -53,15 +53,15 @@ std::vector<FileChange> changed_files(const WalkedFiles& before, const WalkedFil
   return out;
 }
 
-// A statement that may bear on a setting.
-struct Bearing {
+// A statement that may affect a setting.
+struct RelevantStatement {
   std::string setting;  // empty if it is not known which
   std::string text;
   int line = 1;
   bool is_understood = false;
 };
 // By name and place. Their order matters, because the last one may win.
-using Bearings = std::map<std::string, std::vector<Bearing>>;
+using RelevantStatements = std::map<std::string, std::vector<RelevantStatement>>;
 
 // What one version of the files shows of one product.
 class ProductVersion {
@@ -94,12 +94,13 @@ class ProductVersion {
   [[nodiscard]] bool has_unknown(const std::string& file) const { return unknown_.contains(file); }
 
   // `is_strict`: an unknown value of this product is about to pass as no worse.
-  [[nodiscard]] Bearings bearings_in(const config::Text& text, const VariableNames& variables,
-                                     bool is_strict) const {
+  [[nodiscard]] RelevantStatements relevant_in(const config::Text& text,
+                                               const VariableNames& variables,
+                                               bool is_strict) const {
     const Statements statements(text);
     const config::Switches switches(text);
     const bool is_near_unknown = is_strict && has_unknown(text.file());
-    Bearings out;
+    RelevantStatements out;
     const auto add = [&](std::size_t at, const std::string& name, const std::string& setting,
                          bool may_be_read) {
       const Statement one = statements.around(at);
@@ -221,21 +222,25 @@ VariableNames variables_of(const ProductVersion& version, const WalkedFiles& fil
 }
 
 // The first statement of `these` that is not understood, and that `others` lack at its position.
-const Bearing* first_unclear(const Bearings& these, const Bearings& others, bool is_removal) {
-  const auto unclear_of = [](const std::vector<Bearing>& all) {
-    std::vector<const Bearing*> out;
-    for (const Bearing& one : all) {
+const RelevantStatement* first_unclear(const RelevantStatements& these,
+                                       const RelevantStatements& others, bool is_removal) {
+  const auto unclear_of = [](const std::vector<RelevantStatement>& all) {
+    std::vector<const RelevantStatement*> out;
+    for (const RelevantStatement& one : all) {
       if (!one.is_understood) out.push_back(&one);
     }
     return out;
   };
-  const std::vector<Bearing> none;
+  const std::vector<RelevantStatement> none;
   for (const auto& [key, own] : these) {
-    const std::vector<Bearing>& theirs = others.contains(key) ? others.at(key) : none;
-    if (std::ranges::equal(own, theirs, {}, &Bearing::text, &Bearing::text)) continue;
+    const std::vector<RelevantStatement>& theirs = others.contains(key) ? others.at(key) : none;
+    if (std::ranges::equal(own, theirs, {}, &RelevantStatement::text, &RelevantStatement::text))
+      continue;
     if (is_removal && theirs.size() >= own.size()) continue;
-    const std::vector<const Bearing*> mine = unclear_of(own), old = unclear_of(theirs);
-    const auto is_same = [](const Bearing* a, const Bearing* b) { return a->text == b->text; };
+    const std::vector<const RelevantStatement*> mine = unclear_of(own), old = unclear_of(theirs);
+    const auto is_same = [](const RelevantStatement* a, const RelevantStatement* b) {
+      return a->text == b->text;
+    };
     const auto differs =
         std::mismatch(mine.begin(), mine.end(), old.begin(), old.end(), is_same).first;
     if (differs != mine.end()) return *differs;
@@ -282,13 +287,15 @@ void doubt_changes_of(std::size_t p, const std::vector<FileChange>& changes, Gat
   };
   for (const FileChange& change : changes) {
     const auto old_text = text_of(change.before), text = text_of(change.now);
-    Bearings was = old_text ? before.bearings_in(*old_text, variables, is_strict) : Bearings();
-    Bearings is = text ? now.bearings_in(*text, variables, is_strict) : Bearings();
+    RelevantStatements was =
+        old_text ? before.relevant_in(*old_text, variables, is_strict) : RelevantStatements();
+    RelevantStatements is =
+        text ? now.relevant_in(*text, variables, is_strict) : RelevantStatements();
     std::erase_if(was, is_replaced);
     std::erase_if(is, is_replaced);
-    const Bearing* const added = first_unclear(is, was, false);
+    const RelevantStatement* const added = first_unclear(is, was, false);
     // What is left after a removal was judged, unless it only passes as no worse.
-    const Bearing* const one =
+    const RelevantStatement* const one =
         added == nullptr && (is_excused || is_strict) ? first_unclear(was, is, true) : added;
     if (one == nullptr) continue;
     const std::string& file = (change.now != nullptr ? change.now : change.before)->name;

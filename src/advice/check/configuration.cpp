@@ -298,8 +298,8 @@ Configuration configuration_of(const DetectedProduct& detected, const std::vecto
   for (Setup& setup : out.setups) {
     if (out.setups.size() > 1) name_by_client(setup);
   }
-  std::set<std::string> said;
-  std::erase_if(out.notes, [&](const std::string& note) { return !said.insert(note).second; });
+  std::set<std::string> seen;
+  std::erase_if(out.notes, [&](const std::string& note) { return !seen.insert(note).second; });
   return out;
 }
 

@@ -25,13 +25,13 @@ CheckJson settings_json(const CheckRequest& request, const Setup& setup) {
 
 CheckJson evidence_json(const Record& record, const Count& counted) {
   const AlarmExtent& extent = record.extent();
-  const bool is_told = record.kind() != trace::Kind::alarms || counts_leaders(record) ||
-                       tells_fates(record.observed().alarms());
+  const bool has_count = record.kind() != trace::Kind::alarms || counts_leaders(record) ||
+                         tells_fates(record.observed().alarms());
   return {
       {"form", record.form()},
       {"record_s", extent.seconds},
       {"nodes", extent.knows_nodes ? CheckJson(extent.nodes) : CheckJson(nullptr)},
-      {"false_alarms", is_told ? CheckJson(std::llround(counted.expected)) : CheckJson(nullptr)},
+      {"false_alarms", has_count ? CheckJson(std::llround(counted.expected)) : CheckJson(nullptr)},
       {"at_most", std::llround(counted.most)},
       {"kind", trace::name_of(record.observed().kind())},
       {"files", record.observed().files().size()}};

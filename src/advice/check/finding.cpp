@@ -298,9 +298,9 @@ std::vector<std::string> differences(const Setup& a, const Setup& b) {
       return other.name == one.name && other.asked == one.asked;
     };
     // Other values only follow from these.
-    const bool is_told = one.is_setting || one.name == a.system.dial().name ||
-                         a.block.find(one.name) != nullptr || b.block.find(one.name) != nullptr;
-    if (is_told && std::none_of(theirs.begin(), theirs.end(), is_same)) add(one.name);
+    const bool is_listed = one.is_setting || one.name == a.system.dial().name ||
+                           a.block.find(one.name) != nullptr || b.block.find(one.name) != nullptr;
+    if (is_listed && std::none_of(theirs.begin(), theirs.end(), is_same)) add(one.name);
   }
   for (const auto& [one, other] : {std::pair(&a, &b), std::pair(&b, &a)}) {
     // Beside an unknown value, the product may not have taken the known ones.

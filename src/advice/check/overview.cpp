@@ -182,10 +182,10 @@ class Overview {
   }
 
   void collect(const std::vector<std::vector<std::string>>& sentences) {
-    // The first line has told its conflict, also where several folders have the same one.
-    const JudgedConflict* const told = rulings_.front().conflict;
+    // The first line names its conflict, also where several folders have the same one.
+    const JudgedConflict* const in_headline = rulings_.front().conflict;
     for (const JudgedConflict& one : gate_.conflicts) {
-      if (told == nullptr || one.conflict.text != told->conflict.text)
+      if (in_headline == nullptr || one.conflict.text != in_headline->conflict.text)
         conflicts_.push_back(conflict_sentence(one));
     }
     for (std::size_t r = 1; r < rulings_.size(); ++r) {

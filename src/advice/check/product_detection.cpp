@@ -156,7 +156,7 @@ struct Fingerprint {
 class ProductDetector {
  public:
   ProductDetector(const std::optional<System>& product, const std::vector<std::string>& set)
-      : set_(set), is_told_(product.has_value()) {
+      : set_(set), is_product_given_(product.has_value()) {
     if (product) searches_.push_back(search_for(*product, set, false));
     for (std::size_t i = 0; !product && i < System::names().size(); ++i) {
       const System one = System::find(System::names()[i]).value();
@@ -180,7 +180,7 @@ class ProductDetector {
       config::Paths notes;
       for (std::size_t p = 0; p < searches_.size(); ++p) {
         const std::optional<FileMatch> match =
-            match_of(alone, file, searches_[p], names_, is_told_, &notes);
+            match_of(alone, file, searches_[p], names_, is_product_given_, &notes);
         if (!match) continue;
         matches_[p].push_back(*match);
         best_[file] = std::max(best_[file], match->confidence);
@@ -240,7 +240,8 @@ class ProductDetector {
     for (std::size_t file = 0; file < beside_->size(); ++file) {
       const config::Text& text = (*beside_)[file];
       config::Block block{"", text.file(), 1, {}};
-      for (const config::Given& given : one.names.misspelt_in(text, !is_told_ || !are_named_)) {
+      for (const config::Given& given :
+           one.names.misspelt_in(text, !is_product_given_ || !are_named_)) {
         if (!is_taken(one.product, given)) block.set(given);
       }
       if (block.settings.empty()) continue;
@@ -270,7 +271,7 @@ class ProductDetector {
   }
 
   [[nodiscard]] bool shows_product(const FileMatch& match) const {
-    if (is_told_ && are_named_) return true;
+    if (is_product_given_ && are_named_) return true;
     // A weak sign counts only in a file that was named, and that shows nothing better.
     if (match.confidence == Confidence::weak_sign)
       return are_named_ && best_[match.file] == Confidence::weak_sign;
@@ -283,7 +284,7 @@ class ProductDetector {
     const auto is_along = [](const ProductSearch::ConfigForm& form) {
       return form.way.guessed == config::Guessed::along;
     };
-    if (is_told_ || std::ranges::none_of(one.forms, is_along)) return matches;
+    if (is_product_given_ || std::ranges::none_of(one.forms, is_along)) return matches;
     for (std::size_t file = 0; file < beside_->size(); ++file) {
       const std::optional<FileMatch> match = match_of({(*beside_)[file]}, file, one, names_, true);
       if (!match || !is_along(one.forms[match->form])) continue;
@@ -300,7 +301,7 @@ class ProductDetector {
   // A product that is derived from this one, if the files have its signs.
   [[nodiscard]] std::optional<System> relative_of(const System& product,
                                                   const std::vector<FileMatch>& matches) const {
-    for (std::size_t i = 0; !is_told_ && i < System::names().size(); ++i) {
+    for (std::size_t i = 0; !is_product_given_ && i < System::names().size(); ++i) {
       System other = System::find(System::names()[i]).value();
       const auto shows_it = [&](const FileMatch& match) {
         return config::is_marked((*beside_)[match.file], other.known_by());
@@ -418,7 +419,7 @@ class ProductDetector {
   }
 
   const std::vector<std::string>& set_;
-  bool is_told_;
+  bool is_product_given_;
   std::vector<ProductSearch> searches_;
   std::vector<Ranked> ranked_;
   Survey out_;

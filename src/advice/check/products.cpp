@@ -188,12 +188,12 @@ void judge_with_evidence(JudgedProduct& one) {
   const EvidenceInput& evidence = one.request.evidence;
   const systems::System& product = one.now.product;
   const std::shared_ptr<const Observed> observed = observed_evidence(evidence, product);
-  const SaidExtent said{evidence.time, evidence.nodes, nodes_as_set(one.request.set)};
-  one.record = std::make_shared<const Record>(observed, product, said);
+  const SaidExtent extent{evidence.time, evidence.nodes, nodes_as_set(one.request.set)};
+  one.record = std::make_shared<const Record>(observed, product, extent);
   const bool has_alarms = observed->kind() == trace::Kind::alarms;
   const bool names_dial = has_alarms && !observed->alarms().dials.empty();
   const auto written_by = [&](const systems::System& ran) {
-    return names_dial ? std::make_shared<const Record>(observed, product, said, std::vector{ran})
+    return names_dial ? std::make_shared<const Record>(observed, product, extent, std::vector{ran})
                       : one.record;
   };
   one.findings = findings_of(one.request, one.now, one.before, {written_by, has_alarms});
@@ -233,15 +233,15 @@ void share_evidence(const EvidenceInput& all, Gate& gate) {
   const std::size_t otherwise = known == writers.end() ? 0 : **known;
   for (std::size_t p = 0; p < gate.products.size(); ++p) {
     const Configuration& own = gate.products[p].now;
-    AlarmInput told = all.alarms;
-    told.system = own.product;
+    AlarmInput alarm_input = all.alarms;
+    alarm_input.system = own.product;
     // A controller manager logs both nodes and its lease. A standby logs no nodes.
     const bool reads_hosts = stands_beside(own.product) && own.product.like().empty();
     std::vector<TraceInput>& files = gate.products[p].request.evidence.files;
     files.clear();
     for (std::size_t f = 0; f < writers.size(); ++f) {
       const bool is_shared = is_host(writers[f])
-                                 ? reads_hosts && writer_of(all.files[f], told, gate) == p
+                                 ? reads_hosts && writer_of(all.files[f], alarm_input, gate) == p
                                  : host != writers.end() && **host == p;
       if (writers[f].value_or(otherwise) == p || is_shared) files.push_back(all.files[f]);
     }

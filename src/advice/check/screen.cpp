@@ -102,15 +102,15 @@ class Screen {
               "It takes {}. The slower case counts for crashes, and the quicker one for pauses.",
               joined(cases, ", and ")),
           Need::much, true);
-    const bool has_told = finding_.reason == Reason::margin ||
-                          (finding_.reason == Reason::figure &&
-                           (finding_.promise != Promise::held || finding_.is_excused));
+    const bool is_in_headline = finding_.reason == Reason::margin ||
+                                (finding_.reason == Reason::figure &&
+                                 (finding_.promise != Promise::held || finding_.is_excused));
     for (std::size_t t = 0; t < one.targets.size(); ++t) {
       const bool is_met = one.targets[t].standing == Standing::met;
       const bool is_among_facts = t < advice.targets.size()
                                       ? advice.targets[t].measure == "detection_time_p99_s"
                                       : !advice.survives[t - advice.targets.size()].is_cut;
-      if (!(has_told && t == finding_.target) && !(is_met && is_among_facts))
+      if (!(is_in_headline && t == finding_.target) && !(is_met && is_among_facts))
         say(capital(clause_of(advice, t)) + ".", is_met ? Need::some : Need::always, true);
     }
     if (advice.given_up_silence && advice.basis == Basis::recording &&

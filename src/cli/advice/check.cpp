@@ -105,9 +105,9 @@ study::EvidenceInput evidence_of(const po::variables_map& values,
   names.insert(names.end(), out.misplaced.begin(), out.misplaced.end());
   out.arguments = evidence_arguments(values, names);
   out.alarms = alarms_of(values);
-  const study::SaidExtent said = extent_of(values);
-  out.time = said.time;
-  out.nodes = said.nodes;
+  const study::SaidExtent extent = extent_of(values);
+  out.time = extent.time;
+  out.nodes = extent.nodes;
   if (out.files.empty() && (out.time || out.nodes))
     fail(kUsage, "--in and --on tell of a log; expected --evidence FILE with them");
   if (out.files.empty() && out.alarms.kind)

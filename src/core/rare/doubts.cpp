@@ -68,7 +68,7 @@ std::string doubt_about_setting(const scenario::Scenario& steady, Duration patie
 }
 
 // A fault at a set time has a random phase in each episode, whatever the hour is.
-std::string doubt_about_meetings(const scenario::Scenario& steady) {
+std::string doubt_about_joint_failures(const scenario::Scenario& steady) {
   const std::vector<AnyFault> faults = list_of(steady.world.faults);
   for (const AnyFault& varying : faults) {
     if (varying.at || !varying.variation->diurnal) continue;

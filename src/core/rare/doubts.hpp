@@ -18,6 +18,6 @@ std::string doubt_about_setting(const scenario::Scenario& steady, Duration patie
                                 double tolerated);
 
 /// A doubt about a row whose false alarms often need several troubles at once.
-std::string doubt_about_meetings(const scenario::Scenario& steady);
+std::string doubt_about_joint_failures(const scenario::Scenario& steady);
 
 }  // namespace flatline::rare

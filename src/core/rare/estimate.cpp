@@ -49,9 +49,10 @@ std::optional<std::vector<VouchedRate>> estimate_with_doubts(
     const double tolerated =
         std::max(kLowest * down_to, kMayBeMissed * rate.monthly.mean.value_or(0));
     if (doubt.empty()) doubt = doubt_about_setting(steady, patience[row.setting], tolerated);
-    const bool needs_meetings = row.state == State::majority || row.state == State::all ||
-                                rate.shares[index_of(qos::Cause::combination)] > kMayBeMissed;
-    if (doubt.empty() && rate.monthly.mean && needs_meetings) doubt = doubt_about_meetings(steady);
+    const bool needs_joint_failures = row.state == State::majority || row.state == State::all ||
+                                      rate.shares[index_of(qos::Cause::combination)] > kMayBeMissed;
+    if (doubt.empty() && rate.monthly.mean && needs_joint_failures)
+      doubt = doubt_about_joint_failures(steady);
   }
   return rates;
 }

@@ -140,7 +140,7 @@ void share_out(std::vector<FaultSources::RecurringFault>& troubles) {
 Probe::Probe(const scenario::Scenario& steady, scenario::JudgedSetting any_setting)
     : scenario(probe_of(steady)), world(scenario, {}, 0, false), setting(std::move(any_setting)) {}
 
-struct FaultSources::Making {
+struct FaultSources::BuildContext {
   const Probe& probe;
   const Group& group;
   double rarest;
@@ -154,7 +154,7 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
                  probe.scenario.push.monitors_of(sender).size() > 1}),
       probe_(&probe),
       wait_(group.wait) {
-  const Making making{probe, group, rarest};
+  const BuildContext context{probe, group, rarest};
   const protocol::PushSettings& push = probe.scenario.push;
   const NodeId node = push.from[sender];
   SourceRecorder recorder;
@@ -173,11 +173,11 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
            (pairs.size() > 1 && pairs_struck[stream].size() == pairs.size());
   };
   for (const auto& [stream, trouble] : recorder.troubles) {
-    add_trouble(making, stream, trouble.entry, *trouble.process, Placement::window,
+    add_trouble(context, stream, trouble.entry, *trouble.process, Placement::window,
                 is_common(stream));
   }
   for (const auto& [from, to] : recorder.links) {
-    add_link(making, from, to, push.asks ? recorder.links.size() : pairs.size());
+    add_link(context, from, to, push.asks ? recorder.links.size() : pairs.size());
     links.back().acknowledges = !push.asks && from != node;
   }
   share_out(troubles);
@@ -189,7 +189,7 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
   for (Pair& pair : pairs) pair.struck_briefly = share_struck_briefly(pair.monitor);
   // The hidden chain of a link is all that a single monitor of heartbeats needs.
   if (!push.asks && pairs.size() == 1) return;
-  for (Pair& pair : pairs) add_attempts(making, pair);
+  for (Pair& pair : pairs) add_attempts(context, pair);
 }
 
 BeatGrid FaultSources::beats_in(std::uint32_t replication) const {
@@ -200,8 +200,9 @@ BeatGrid FaultSources::beats_in(std::uint32_t replication) const {
   return {push.interval, wait_, sends.instants()};
 }
 
-void FaultSources::add_trouble(const Making& making, const std::string& stream, const void* entry,
-                               const world::Process& process, Placement placement, bool is_common) {
+void FaultSources::add_trouble(const BuildContext& context, const std::string& stream,
+                               const void* entry, const world::Process& process,
+                               Placement placement, bool is_common) {
   const std::tuple key(entry, placement, is_common);
   const auto known = std::find_if(forced_troubles_.begin(), forced_troubles_.end(),
                                   [&](const auto& one) { return one.first == key; });
@@ -209,14 +210,15 @@ void FaultSources::add_trouble(const Making& making, const std::string& stream, 
       known != forced_troubles_.end()
           ? known->second
           : forced_troubles_
-                .emplace_back(key, ForcedTrouble(process, placement, making.group.episodes,
-                                                 making.rarest, proposals.troubles))
+                .emplace_back(key, ForcedTrouble(process, placement, context.group.episodes,
+                                                 context.rarest, proposals.troubles))
                 .second;
   troubles.push_back({stream, &forced, 1});
 }
 
-void FaultSources::add_link(const Making& making, NodeId from, NodeId to, std::size_t all_links) {
-  const world::LinkLaw law = making.probe.world.links().law(from, to);
+void FaultSources::add_link(const BuildContext& context, NodeId from, NodeId to,
+                            std::size_t all_links) {
+  const world::LinkLaw law = context.probe.world.links().law(from, to);
   const auto known = std::find_if(forced_links_.begin(), forced_links_.end(), [&](const auto& one) {
     return is_steered_alike(one.first, law);
   });
@@ -224,16 +226,17 @@ void FaultSources::add_link(const Making& making, NodeId from, NodeId to, std::s
       known != forced_links_.end()
           ? known->second
           : forced_links_
-                .emplace_back(law, ForcedLink(law, all_links, making.group.episodes, making.rarest))
+                .emplace_back(law,
+                              ForcedLink(law, all_links, context.group.episodes, context.rarest))
                 .second;
   Link& link = links.emplace_back(Link{from, to, &forced, {}});
   if (!law.bursts) return;
-  const std::string stream = stream_of_bursts(making.probe, from, to);
+  const std::string stream = stream_of_bursts(context.probe, from, to);
   const auto same = std::find_if(troubles.begin(), troubles.end(),
                                  [&](const RecurringFault& one) { return one.stream == stream; });
   link.bursts = static_cast<std::size_t>(same - troubles.begin());
   if (same != troubles.end()) return;
-  add_trouble(making, stream, &forced, bursts_of(*law.bursts),
+  add_trouble(context, stream, &forced, bursts_of(*law.bursts),
               forced.chain ? Placement::window_begin : Placement::window, false);
 }
 
@@ -266,25 +269,25 @@ double FaultSources::share_struck_briefly(NodeId monitor) const {
   return of_check;
 }
 
-void FaultSources::add_attempts(const Making& making, Pair& pair) {
+void FaultSources::add_attempts(const BuildContext& context, Pair& pair) {
   const auto link_of = [&](NodeId from, NodeId to) -> std::optional<std::size_t> {
     for (std::size_t l = 0; l < links.size(); ++l) {
       if (links[l].from == from && links[l].to == to) return l;
     }
     return std::nullopt;
   };
-  const protocol::PushSettings& push = making.probe.scenario.push;
+  const protocol::PushSettings& push = context.probe.scenario.push;
   const NodeId node = push.from[sender];
   pair.opens = push.asks ? link_of(pair.monitor, node) : link_of(node, pair.monitor);
   if (push.asks && pair.opens) pair.closes = link_of(node, pair.monitor);
   if (!pair.closes) return;
-  const world::LinkLaw request = making.probe.world.links().law(pair.monitor, node);
-  const world::LinkLaw reply = making.probe.world.links().law(node, pair.monitor);
+  const world::LinkLaw request = context.probe.world.links().law(pair.monitor, node);
+  const world::LinkLaw reply = context.probe.world.links().law(node, pair.monitor);
   const std::tuple<const void*, const void*, Duration> key(
       links[*pair.opens].forced, links[*pair.closes].forced, request.shift + reply.shift);
   const auto known = std::find_if(latenesses_.begin(), latenesses_.end(),
                                   [&](const auto& one) { return one.first == key; });
-  const double negligible = making.rarest * push.interval.seconds() / units::kSecondsPerMonth;
+  const double negligible = context.rarest * push.interval.seconds() / units::kSecondsPerMonth;
   pair.lateness =
       known != latenesses_.end()
           ? &known->second

@@ -69,12 +69,12 @@ class FaultSources {
   Proposals proposals;
 
  private:
-  struct Making;
-  void add_trouble(const Making& making, const std::string& stream, const void* entry,
+  struct BuildContext;
+  void add_trouble(const BuildContext& context, const std::string& stream, const void* entry,
                    const world::Process& process, Placement placement, bool is_common);
-  void add_link(const Making& making, NodeId from, NodeId to, std::size_t all_links);
+  void add_link(const BuildContext& context, NodeId from, NodeId to, std::size_t all_links);
   [[nodiscard]] double share_struck_briefly(NodeId monitor) const;
-  void add_attempts(const Making& making, Pair& pair);
+  void add_attempts(const BuildContext& context, Pair& pair);
 
   const Probe* probe_;
   Duration wait_;

@@ -5,29 +5,30 @@
 namespace flatline::rare {
 namespace {
 
-// By way: the chance that a pair is struck, which suits a majority or all. Then the chance that a
-// run of failed attempts strikes it without a trouble.
-constexpr std::array<double, kMeetings> kStruck{0.58, 0.58, 0.94, 0.94};
-constexpr std::array<double, kMeetings> kRunAlone{0.05, 0.95, 0.05, 0.95};
+// By variant: the chance that a pair is struck, which suits a majority or all. Then the chance that
+// a run of failed attempts strikes it without a trouble.
+constexpr std::array<double, kJointVariants> kStruck{0.58, 0.58, 0.94, 0.94};
+constexpr std::array<double, kJointVariants> kRunAlone{0.05, 0.95, 0.05, 0.95};
 // A burst of loss may let heartbeats through, so a trouble often needs a run beside it.
 constexpr double kRunBeside = 0.35;
-// The last pair to fall silent does so at the meeting, and the others earlier.
-constexpr double kBeginsAtMeeting = 0.55;
+// The last pair to fall silent does so at the joint failure, and the others earlier.
+constexpr double kBeginsAtJointFailure = 0.55;
 
-// A trouble that begins at the meeting does so up to this much before it.
+// A fault that begins at the joint failure does so up to this much before it.
 Duration nearness(const Episodes& episodes) {
-  return std::max(episodes.interval, episodes.window() / std::int64_t{Meeting::kInstants});
+  return std::max(episodes.interval,
+                  episodes.window() / std::int64_t{JointFailureProposal::kInstants});
 }
 
 }  // namespace
 
-SimInstant start_for_meeting(SimInstant at, Duration length, const Episodes& episodes,
-                             SequentialDraws& draws) {
-  return at - draws.within(draws.hits(kBeginsAtMeeting) ? nearness(episodes) : length);
+SimInstant start_for_joint_failure(SimInstant at, Duration length, const Episodes& episodes,
+                                   SequentialDraws& draws) {
+  return at - draws.within(draws.hits(kBeginsAtJointFailure) ? nearness(episodes) : length);
 }
 
-Meeting::Meeting(const FaultSources& sources, const Episodes& episodes,
-                 std::span<const double> weights)
+JointFailureProposal::JointFailureProposal(const FaultSources& sources, const Episodes& episodes,
+                                           std::span<const double> weights)
     : sources_(&sources), episodes_(&episodes), weights_(weights) {
   for (const FaultSources::Pair& source : sources.pairs) {
     Pair& pair = pairs_.emplace_back();
@@ -44,25 +45,26 @@ Meeting::Meeting(const FaultSources& sources, const Episodes& episodes,
   }
 }
 
-SimInstant Meeting::instant(std::size_t number, std::size_t episode) const {
+SimInstant JointFailureProposal::instant(std::size_t number, std::size_t episode) const {
   return episodes_->window_begin(episode) + episodes_->window() / std::int64_t{2 * kInstants} *
                                                 static_cast<std::int64_t>(2 * number + 1);
 }
 
-double Meeting::chance_of_run_alone(const Pair& pair, std::size_t way) {
+double JointFailureProposal::chance_of_run_alone(const Pair& pair, std::size_t variant) {
   if (pair.weight == 0) return 1;
-  return pair.can_fail ? kRunAlone[way] : 0;
+  return pair.can_fail ? kRunAlone[variant] : 0;
 }
 
-MeetingPlan Meeting::plan(std::size_t way, std::size_t episode, SequentialDraws& draws) const {
-  MeetingPlan out{instant(draws.below(kInstants), episode), {}, {}};
+JointFailurePlan JointFailureProposal::plan(std::size_t variant, std::size_t episode,
+                                            SequentialDraws& draws) const {
+  JointFailurePlan out{instant(draws.below(kInstants), episode), {}, {}};
   out.runs.assign(pairs_.size(), SimInstant::never());
   for (std::size_t p = 0; p < pairs_.size(); ++p) {
     const Pair& pair = pairs_[p];
-    if (!draws.hits(kStruck[way])) continue;
-    const bool is_alone = draws.hits(chance_of_run_alone(pair, way));
+    if (!draws.hits(kStruck[variant])) continue;
+    const bool is_alone = draws.hits(chance_of_run_alone(pair, variant));
     if (is_alone || draws.hits(kRunBeside))
-      out.runs[p] = draws.hits(kBeginsAtMeeting) ? out.at : out.at - draws.within(pair.spread);
+      out.runs[p] = draws.hits(kBeginsAtJointFailure) ? out.at : out.at - draws.within(pair.spread);
     if (is_alone) continue;
     const std::vector<std::size_t>& troubles = sources_->pairs[p].troubles;
     std::vector<double> chances;
@@ -73,7 +75,7 @@ MeetingPlan Meeting::plan(std::size_t way, std::size_t episode, SequentialDraws&
   return out;
 }
 
-void Meeting::weigh(std::size_t episode, std::span<const MeetingTrouble> troubles) {
+void JointFailureProposal::weigh(std::size_t episode, std::span<const PairFault> troubles) {
   for (std::size_t i = 0; i < kInstants; ++i) instants_[i] = instant(i, episode);
   for (Pair& pair : pairs_) {
     pair.of_troubles = pair.in_run = pair.ended = {};
@@ -89,21 +91,23 @@ void Meeting::weigh(std::size_t episode, std::span<const MeetingTrouble> trouble
         density = density_at_begin(occurrence, episodes_->window_begin(episode));
       } else if (before.ns >= 0) {
         density =
-            (before < near ? kBeginsAtMeeting / near.seconds() : 0) +
-            (before < occurrence.length ? (1 - kBeginsAtMeeting) / occurrence.length.seconds() : 0);
+            (before < near ? kBeginsAtJointFailure / near.seconds() : 0) +
+            (before < occurrence.length ? (1 - kBeginsAtJointFailure) / occurrence.length.seconds()
+                                        : 0);
       }
       pair.of_troubles[i] += density * ratio / pair.weight;
     }
   }
 }
 
-void Meeting::add(SimInstant sent, const AttemptStep& step) {
+void JointFailureProposal::add(SimInstant sent, const AttemptStep& step) {
   Pair& pair = pairs_[step.pair];
   const double per_ns = 1 / static_cast<double>(pair.spread.ns);
   for (std::size_t i = 0; i < kInstants && step.begins; ++i) {
     const auto left = static_cast<double>((instants_[i] - sent).ns);
-    const double later =
-        left > 0 ? kBeginsAtMeeting + (1 - kBeginsAtMeeting) * std::min(1.0, left * per_ns) : 0;
+    const double later = left > 0 ? kBeginsAtJointFailure +
+                                        (1 - kBeginsAtJointFailure) * std::min(1.0, left * per_ns)
+                                  : 0;
     pair.ended[i] += pair.in_run[i] * (1 - step.goes_on);
     pair.in_run[i] = pair.in_run[i] * step.goes_on + std::max(0.0, pair.not_begun[i] - later);
     pair.not_begun[i] = std::min(pair.not_begun[i], later);
@@ -111,18 +115,18 @@ void Meeting::add(SimInstant sent, const AttemptStep& step) {
   for (double& ratio : pair.in_run) ratio *= step.ratio;
 }
 
-double Meeting::likelihood_ratio() const {
+double JointFailureProposal::likelihood_ratio() const {
   double sum = 0;
-  for (std::size_t way = 0; way < kMeetings; ++way) {
+  for (std::size_t variant = 0; variant < kJointVariants; ++variant) {
     ByInstant product;
-    product.fill(sources_->proposals.meetings.chance_of(way) / kInstants);
+    product.fill(sources_->proposals.joint_failures.chance_of(variant) / kInstants);
     for (const Pair& pair : pairs_) {
-      const double alone = chance_of_run_alone(pair, way);
+      const double alone = chance_of_run_alone(pair, variant);
       for (std::size_t i = 0; i < kInstants; ++i) {
         const double run = pair.not_begun[i] + pair.in_run[i] + pair.ended[i];
         const double struck =
             alone * run + (1 - alone) * pair.of_troubles[i] * (1 - kRunBeside + kRunBeside * run);
-        product[i] *= 1 - kStruck[way] + kStruck[way] * struck;
+        product[i] *= 1 - kStruck[variant] + kStruck[variant] * struck;
       }
     }
     for (const double ratio : product) sum += ratio;

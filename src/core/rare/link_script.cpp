@@ -134,7 +134,7 @@ std::optional<world::Transmission> LinkScript::announce(SimInstant sent, double 
   AttemptScript::Forcing forcing;
   if (run_->forcing[episode_] == LinkForcing::failed_checks)
     forcing.chance = link_->start_for_one_link;
-  if (const std::vector<SimInstant>& runs = run_->meeting_runs[episode_]; !runs.empty())
+  if (const std::vector<SimInstant>& runs = run_->joint_runs[episode_]; !runs.empty())
     forcing.from = runs[attempts_->pair()];
   attempts_->begin(episode_, forcing);
   if (carries_replies_) return attempts_->close(loss);

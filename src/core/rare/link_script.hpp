@@ -61,8 +61,9 @@ class LinkScript final : public world::LinkSteering {
   struct Run {
     const Episodes* episodes = nullptr;
     std::vector<LinkForcing> forcing;  ///< By episode.
-    /// By episode and pair: when a meeting begins a run of failed attempts. Empty: it does not.
-    std::vector<std::vector<SimInstant>> meeting_runs;
+    /// By episode and pair: when a joint failure begins a run of failed attempts. Empty: it does
+    /// not.
+    std::vector<std::vector<SimInstant>> joint_runs;
     bool may_force_all_links = false;
     std::vector<Step> steps;  ///< The transmissions of all links.
   };

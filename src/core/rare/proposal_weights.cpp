@@ -7,8 +7,8 @@
 namespace flatline::rare {
 namespace {
 
-// The share of its first weight that a proposal keeps. Chains and meetings keep more, because they
-// find false alarms seldom and may be the only way to them.
+// The share of its first weight that a proposal keeps. Chains and joint failures keep more, because
+// they find false alarms seldom and may be the only way to them.
 constexpr double kKept = 0.2, kKeptOfSeldom = 0.5;
 constexpr double kLent = 0.55;  // the least weight of a tail, relative to the next within it
 
@@ -54,18 +54,18 @@ void ProposalWeights::learn() {
 }
 
 Proposals::Proposals(const Needs& needs)
-    : troubles(kKept), shapes(kKeptOfSeldom), forcing(kKept), meetings(kKeptOfSeldom) {
+    : troubles(kKept), shapes(kKeptOfSeldom), forcing(kKept), joint_failures(kKeptOfSeldom) {
   troubles.add(1, 1.5);
   for (const double weight : {1., 0.1, 0.25, needs.has_memory ? 0.3 : 0}) shapes.add(1, weight);
   for (const double weight :
        {1., 1.5, needs.has_several_monitors ? 1. : 0, needs.has_checks ? 1. : 0})
     forcing.add(1, weight);
-  meetings.add(kMeetings, needs.has_several_monitors ? 0.5 : 0);
-  meetings.add(1, 1);
+  joint_failures.add(kJointVariants, needs.has_several_monitors ? 0.5 : 0);
+  joint_failures.add(1, 1);
 }
 
 void Proposals::learn() {
-  for (ProposalWeights* weights : {&troubles, &shapes, &forcing, &meetings}) weights->learn();
+  for (ProposalWeights* weights : {&troubles, &shapes, &forcing, &joint_failures}) weights->learn();
 }
 
 }  // namespace flatline::rare

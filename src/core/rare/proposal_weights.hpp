@@ -60,15 +60,16 @@ enum class LinkForcing : std::uint8_t {
 };
 inline constexpr std::size_t kLinkForcings = 4;
 
-/// The ways to force a meeting, in which several monitors lose the node at the same time.
-inline constexpr std::size_t kMeetings = 4;
+/// The variants of a joint failure, in which several monitors lose the node at the same time.
+inline constexpr std::size_t kJointVariants = 4;
 
 template <typename Enum>
 constexpr std::size_t index_of(Enum value) {
   return static_cast<std::size_t>(value);
 }
 
-/// An episode either forces a meeting, or chooses a trouble, a shape and a forcing of the links.
+/// An episode either forces a joint failure, or chooses a trouble, a shape and a forcing of the
+/// links.
 struct Proposals {
   /// What the world has, so that no episode is spent on a proposal that changes nothing.
   struct Needs {
@@ -78,11 +79,11 @@ struct Proposals {
 
   void learn();
 
-  static constexpr std::size_t kNoTrouble = 0, kNoMeeting = kMeetings;
-  ProposalWeights troubles;  ///< kNoTrouble, or one tail of the lengths of one trouble.
-  ProposalWeights shapes;    ///< Indexed by Shape.
-  ProposalWeights forcing;   ///< Indexed by LinkForcing.
-  ProposalWeights meetings;  ///< One of the kMeetings ways, or kNoMeeting.
+  static constexpr std::size_t kNoTrouble = 0, kNoJointFailure = kJointVariants;
+  ProposalWeights troubles;        ///< kNoTrouble, or one tail of the lengths of one trouble.
+  ProposalWeights shapes;          ///< Indexed by Shape.
+  ProposalWeights forcing;         ///< Indexed by LinkForcing.
+  ProposalWeights joint_failures;  ///< One of the kJointVariants, or kNoJointFailure.
 };
 
 }  // namespace flatline::rare

@@ -13,7 +13,7 @@ namespace {
 
 // The weight of a false alarm is the unforced probability of its history, divided by the
 // probability under the mixture of all proposals (the balance heuristic of Veach and Guibas, 1995).
-// Outside meetings, troubles and links are steered independently.
+// Outside joint failures, troubles and links are steered independently.
 class SteeredRun final : public world::Steering {
  public:
   SteeredRun(FaultSources& sources, const Episodes& episodes, BeatGrid beats,
@@ -21,8 +21,9 @@ class SteeredRun final : public world::Steering {
       : sources_(&sources),
         beats_(std::move(beats)),
         troubles_(sources, episodes, beats_, streams),
-        meeting_(sources, episodes, troubles_.weights()),
-        chance_of_no_meeting_(sources.proposals.meetings.chance_of(Proposals::kNoMeeting)) {
+        joint_proposal_(sources, episodes, troubles_.weights()),
+        chance_of_no_joint_failure_(
+            sources.proposals.joint_failures.chance_of(Proposals::kNoJointFailure)) {
     run_.episodes = &episodes;
     for (std::size_t w = 0; w < kLinkForcings; ++w)
       forcing_chances_[w] = sources.proposals.forcing.chance_of(w);
@@ -58,37 +59,39 @@ class SteeredRun final : public world::Steering {
     }
   }
 
-  // The weight of what has happened up to `t`, if meetings do not count. Messages that were sent
-  // later do not affect it.
+  // The weight of what has happened up to `t`, if joint failures do not count. Messages that were
+  // sent later do not affect it.
   [[nodiscard]] double weight_at(SimInstant t) const {
     const Episode& episode = episodes_[run_.episodes->at(t)];
-    return episode.meeting == Proposals::kNoMeeting ? inverse(t, outside_meetings(t)) : 0;
+    return episode.joint_variant == Proposals::kNoJointFailure
+               ? inverse(t, outside_joint_failures(t))
+               : 0;
   }
 
   // The same if they count. REQUIRES: `t` never goes back.
-  double weight_with_meetings_at(SimInstant t) {
+  double weight_with_joint_failures_at(SimInstant t) {
     const std::size_t episode = run_.episodes->at(t);
-    if (chance_of_no_meeting_ == 1 || !counts(t)) return weight_at(t);
+    if (chance_of_no_joint_failure_ == 1 || !counts(t)) return weight_at(t);
     bool is_new = std::exchange(weighed_episode_, episode) != episode;
     if (is_new) {
-      meeting_.weigh(episode, episodes_[episode].meeting_troubles);
+      joint_proposal_.weigh(episode, episodes_[episode].pair_faults);
       weighed_steps_ = steps_before(run_.episodes->window_begin(episode));
     }
     for (; weighed_steps_ < run_.steps.size() && run_.steps[weighed_steps_].sent < t;
          ++weighed_steps_) {
-      meeting_.add(run_.steps[weighed_steps_].sent, run_.steps[weighed_steps_].attempt);
+      joint_proposal_.add(run_.steps[weighed_steps_].sent, run_.steps[weighed_steps_].attempt);
       is_new = true;
     }
-    if (is_new) ratio_of_meetings_ = meeting_.likelihood_ratio();
-    return inverse(t, outside_meetings(t) + ratio_of_meetings_);
+    if (is_new) ratio_of_joint_failures_ = joint_proposal_.likelihood_ratio();
+    return inverse(t, outside_joint_failures(t) + ratio_of_joint_failures_);
   }
 
   void add_variance(SimInstant t, double variance) {
     const std::size_t number = run_.episodes->at(t);
     const Episode& episode = episodes_[number];
     Proposals& proposals = sources_->proposals;
-    proposals.meetings.add_variance(episode.meeting, variance);
-    if (episode.meeting != Proposals::kNoMeeting) return;
+    proposals.joint_failures.add_variance(episode.joint_variant, variance);
+    if (episode.joint_variant != Proposals::kNoJointFailure) return;
     proposals.troubles.add_variance(episode.troubles.proposal, variance);
     if (episode.troubles.shape)
       proposals.shapes.add_variance(index_of(*episode.troubles.shape), variance);
@@ -97,28 +100,30 @@ class SteeredRun final : public world::Steering {
 
  private:
   struct Episode {
-    std::size_t meeting = Proposals::kNoMeeting;
+    std::size_t joint_variant = Proposals::kNoJointFailure;
     TroubleScript::Steered troubles;
-    std::vector<MeetingTrouble> meeting_troubles;
+    std::vector<PairFault> pair_faults;
   };
 
   void add_episode(SequentialDraws& draws) {
-    const ProposalWeights& meetings = sources_->proposals.meetings;
-    std::array<double, kMeetings + 1> chances{};
-    for (std::size_t way = 0; way < chances.size(); ++way) chances[way] = meetings.chance_of(way);
+    const ProposalWeights& joint_failures = sources_->proposals.joint_failures;
+    std::array<double, kJointVariants + 1> chances{};
+    for (std::size_t variant = 0; variant < chances.size(); ++variant)
+      chances[variant] = joint_failures.chance_of(variant);
     Episode& episode = episodes_.emplace_back();
-    episode.meeting = draws.pick(chances);
-    if (episode.meeting == Proposals::kNoMeeting) {
+    episode.joint_variant = draws.pick(chances);
+    if (episode.joint_variant == Proposals::kNoJointFailure) {
       episode.troubles = troubles_.add_episode();
       run_.forcing.push_back(static_cast<LinkForcing>(draws.pick(forcing_chances_)));
-      run_.meeting_runs.emplace_back();
+      run_.joint_runs.emplace_back();
     } else {
-      MeetingPlan plan = meeting_.plan(episode.meeting, episodes_.size() - 1, draws);
-      episode.troubles = troubles_.add_meeting(plan);
+      JointFailurePlan plan =
+          joint_proposal_.plan(episode.joint_variant, episodes_.size() - 1, draws);
+      episode.troubles = troubles_.add_joint_failure(plan);
       run_.forcing.push_back(LinkForcing::none);
-      run_.meeting_runs.push_back(std::move(plan.runs));
+      run_.joint_runs.push_back(std::move(plan.runs));
     }
-    if (chance_of_no_meeting_ < 1) episode.meeting_troubles = troubles_.meeting_troubles();
+    if (chance_of_no_joint_failure_ < 1) episode.pair_faults = troubles_.pair_faults();
   }
 
   void add_links(const random::StreamFactory& streams) {
@@ -165,8 +170,8 @@ class SteeredRun final : public world::Steering {
     return counts(t) && std::isfinite(ratio) ? 1 / ratio : 0;
   }
 
-  // The likelihood ratio of all proposals but the meetings, each times its chance.
-  [[nodiscard]] double outside_meetings(SimInstant t) const {
+  // The likelihood ratio of all proposals but the joint failures, each times its chance.
+  [[nodiscard]] double outside_joint_failures(SimInstant t) const {
     if (!counts(t)) return 0;
     const std::size_t episode = run_.episodes->at(t), steps = steps_before(t);
     const bool has_steps =
@@ -177,22 +182,22 @@ class SteeredRun final : public world::Steering {
     double links = 0;
     for (std::size_t w = 0; w < kLinkForcings; ++w)
       links += forcing_chances_[w] > 0 ? forcing_chances_[w] * ratios[w] : 0;
-    return chance_of_no_meeting_ * *episodes_[episode].troubles.likelihood_ratio * links;
+    return chance_of_no_joint_failure_ * *episodes_[episode].troubles.likelihood_ratio * links;
   }
 
   FaultSources* sources_;
   BeatGrid beats_;
   TroubleScript troubles_;
-  Meeting meeting_;
-  double chance_of_no_meeting_;
+  JointFailureProposal joint_proposal_;
+  double chance_of_no_joint_failure_;
   std::array<double, kLinkForcings> forcing_chances_{};
   std::vector<Episode> episodes_;
   LinkScript::Run run_;
   std::deque<LinkScript> links_;
   std::deque<AttemptScript> attempts_;
-  // How far the meeting has been weighed.
+  // How far the joint failure has been weighed.
   std::size_t weighed_episode_ = SIZE_MAX, weighed_steps_ = 0;
-  double ratio_of_meetings_ = 0;
+  double ratio_of_joint_failures_ = 0;
 };
 
 // Adds a false alarm to its pair: its weight, and the part of it that lies in slots.
@@ -246,7 +251,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
     if (monthly > 0 && row < urgency.size())
       run.add_variance(alarm.start, monthly * monthly * urgency[row]);
   };
-  std::vector<std::pair<qos::Mistake, std::size_t>> of_meetings;  // with their rows
+  std::vector<std::pair<qos::Mistake, std::size_t>> of_joint_failures;  // with their rows
   const bool several = sim::has_several_monitors(world.scenario().push);
   for (const auto& [setting, state, row] : sim::rows_of(settings, several)) {
     // In whole runs of a pair. Rounding drops the moments before a first heartbeat.
@@ -259,14 +264,14 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
       out.suspicions[row] = suspicions_of(run, episodes, sources, alarms);
     for (const qos::Mistake& alarm : alarms) {
       if (state == State::majority || state == State::all)
-        of_meetings.emplace_back(alarm, row);
+        of_joint_failures.emplace_back(alarm, row);
       else
         add(row, alarm, run.weight_at(alarm.start));
     }
   }
-  std::sort(of_meetings.begin(), of_meetings.end());
-  for (const auto& [alarm, row] : of_meetings)
-    add(row, alarm, run.weight_with_meetings_at(alarm.start));
+  std::sort(of_joint_failures.begin(), of_joint_failures.end());
+  for (const auto& [alarm, row] : of_joint_failures)
+    add(row, alarm, run.weight_with_joint_failures_at(alarm.start));
   return out;
 }
 

@@ -103,7 +103,7 @@ TroubleScript::Steered TroubleScript::add_episode() {
   return out;
 }
 
-TroubleScript::Steered TroubleScript::add_meeting(const MeetingPlan& plan) {
+TroubleScript::Steered TroubleScript::add_joint_failure(const JointFailurePlan& plan) {
   begin_episode();
   for (const std::size_t trouble : plan.troubles) {
     const Forced forced = pick(trouble);
@@ -114,7 +114,7 @@ TroubleScript::Steered TroubleScript::add_meeting(const MeetingPlan& plan) {
       continue;
     }
     histories_[trouble].draw_around(
-        span_, {start_for_meeting(plan.at, length, *episodes_, draws_), length});
+        span_, {start_for_joint_failure(plan.at, length, *episodes_, draws_), length});
     is_drawn_[trouble] = true;
   }
   draw_others();
@@ -122,8 +122,8 @@ TroubleScript::Steered TroubleScript::add_meeting(const MeetingPlan& plan) {
   return {likelihood_ratio(), Proposals::kNoTrouble, {}};
 }
 
-std::vector<MeetingTrouble> TroubleScript::meeting_troubles() const {
-  std::vector<MeetingTrouble> out;
+std::vector<PairFault> TroubleScript::pair_faults() const {
+  std::vector<PairFault> out;
   for (std::size_t p = 0; p < sources_->pairs.size(); ++p) {
     for (const std::size_t t : sources_->pairs[p].troubles) {
       for (const Occurrence& one : histories_[t].occurrences()) {

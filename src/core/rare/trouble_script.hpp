@@ -31,9 +31,9 @@ class TroubleScript {
   /// Adds the next episode, steered by one of the proposals.
   Steered add_episode();
   /// Adds the next episode, with the troubles that `plan` forces.
-  Steered add_meeting(const MeetingPlan& plan);
-  /// What a meeting needs to weigh the episode that was added last.
-  [[nodiscard]] std::vector<MeetingTrouble> meeting_troubles() const;
+  Steered add_joint_failure(const JointFailurePlan& plan);
+  /// What a joint failure needs to weigh the episode that was added last.
+  [[nodiscard]] std::vector<PairFault> pair_faults() const;
 
   [[nodiscard]] const std::vector<world::Interval>& intervals(std::size_t trouble) const {
     return intervals_[trouble];

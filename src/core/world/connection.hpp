@@ -39,9 +39,9 @@ class Connection {
                     std::min(ends_[0].timer, ends_[1].timer));
   }
   struct Step {
-    std::size_t end = 0;        ///< Where it happened.
-    std::int64_t messages = 0;  ///< So many can now be read there.
-    SimInstant left{};          ///< When the packet left that brought them.
+    std::size_t end = 0;        ///< The endpoint of the event.
+    std::int64_t messages = 0;  ///< Messages that became readable at this endpoint.
+    SimInstant left{};          ///< When their packet was sent.
     bool gave_up = false;       ///< The retransmissions are used up. Call restart().
   };
   /// Does what happens at next(). The reader may then write an answer, which carries the
@@ -76,13 +76,13 @@ class Connection {
   [[nodiscard]] bool is_recovering() const { return is_recovering_; }
   /// When the last recovery first met a partition; never() if it met none.
   [[nodiscard]] SimInstant first_cut() const { return first_cut_; }
-  /// What a packet met that kept a message waiting, since the last call. `delivered`: nothing.
+  /// The packet fate that delayed a message since the last call. `delivered`: nothing.
   [[nodiscard]] Fate take_setback() { return std::exchange(setback_, Fate::delivered); }
 
   /// What an end knows of its own messages, and what only the simulation knows.
   struct Sending {
     std::int64_t written = 0, sent = 0, acknowledged = 0;
-    std::int64_t through = 0;  ///< So many are on their way for sure, or have arrived.
+    std::int64_t through = 0;                      ///< Messages that have arrived or are sure to.
     SimInstant through_left{}, through_arrival{};  ///< Of the packet that brings the last of them.
     SimInstant formed{};                           ///< When `sent` last grew.
     std::int64_t retransmissions = 0;              ///< Since the last acknowledgement.

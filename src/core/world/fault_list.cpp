@@ -6,7 +6,7 @@ namespace flatline::world {
 namespace {
 
 template <typename Of, typename Fault>
-void point_at_whom(FaultIn<Of>& out, Fault& fault) {
+void bind_targets(FaultIn<Of>& out, Fault& fault) {
   if constexpr (requires { fault.node; }) out.node = &fault.node;
   if constexpr (requires { fault.nodes; }) out.together = &fault.nodes;
   if constexpr (requires { fault.target; }) out.target = &fault.target;
@@ -15,7 +15,7 @@ void point_at_whom(FaultIn<Of>& out, Fault& fault) {
 
 // `timing` is a fault, or its Strikes.
 template <typename Of, typename Timing>
-void point_at_times(FaultIn<Of>& out, Timing& timing) {
+void bind_times(FaultIn<Of>& out, Timing& timing) {
   if constexpr (requires { timing.at; }) {
     out.at = timing.at;
     out.repeat = &timing.repeat;
@@ -41,11 +41,11 @@ void add_all(std::vector<FaultIn<Of>>& list, FaultKind kind, Kept& kept) {
   for (auto& fault : kept) {
     FaultIn<Of>& out = list.emplace_back();
     out.kind = kind;
-    point_at_whom(out, fault);
+    bind_targets(out, fault);
     if constexpr (requires { fault.strikes; }) {
-      point_at_times(out, fault.strikes);
+      bind_times(out, fault.strikes);
     } else {
-      point_at_times(out, fault);
+      bind_times(out, fault);
     }
     if constexpr (!std::is_const_v<Of>)
       out.remove = [&kept, at = &fault - kept.data()] { kept.erase(kept.begin() + at); };

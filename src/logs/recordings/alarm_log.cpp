@@ -26,10 +26,10 @@ trace::SignPattern checked(trace::Sign sign, const std::string& text, const std:
 trace::LogWords words_of(const systems::System& system) {
   trace::LogWords out{system.name(), {}};
   const std::string whose = system.name() + ": log";
-  for (const std::vector<systems::LogLine>& told : system.log()) {
+  for (const std::vector<systems::LogLine>& patterns : system.log()) {
     trace::Telling& telling = out.tellings.emplace_back();
     trace::TellingLimits& limits = out.limits.emplace_back();
-    for (const systems::LogLine& line : told) {
+    for (const systems::LogLine& line : patterns) {
       if (line.says == "without_witness") {
         limits.without_witness = line.pattern;
       } else if (line.says == "other_setting") {

@@ -87,13 +87,13 @@ std::int64_t changes_of_leader(const trace::AlarmLog& log) {
 }
 
 nlohmann::ordered_json numbers_of_alarms(const trace::AlarmLog& log) {
-  const auto told = [](bool is_known, Json value) {
+  const auto if_known = [](bool is_known, Json value) {
     return is_known ? std::move(value) : Json(nullptr);
   };
   Json lengths = Json::array();
   for (const trace::Alarm& alarm : log.alarms) {
     if (alarm.fate == trace::Fate::alive)
-      lengths.push_back(told(alarm.has_length, static_cast<double>(alarm.length_ns) / 1e9));
+      lengths.push_back(if_known(alarm.has_length, static_cast<double>(alarm.length_ns) / 1e9));
   }
   Json remaining;
   for (const int longer : {10, 20, 30, 60})
@@ -101,14 +101,14 @@ nlohmann::ordered_json numbers_of_alarms(const trace::AlarmLog& log) {
         std::llround(count_beyond(log, seconds(longer)).expected);
   const bool has_fates = tells_fates(log);
   const bool has_a_length = lengths.empty() || !log.false_alarm_lengths().empty();
-  Json out{{"false_alarms", told(has_fates, log.count(trace::Fate::alive))},
-           {"crashes", told(has_fates, log.count(trace::Fate::crashed))},
-           {"lengths_s", told(has_fates && has_a_length, std::move(lengths))},
-           {"nodes", told(!log.names_sessions, log.nodes)},
-           {"remaining_if_longer", told(tells_lengths(log), std::move(remaining))},
+  Json out{{"false_alarms", if_known(has_fates, log.count(trace::Fate::alive))},
+           {"crashes", if_known(has_fates, log.count(trace::Fate::crashed))},
+           {"lengths_s", if_known(has_fates && has_a_length, std::move(lengths))},
+           {"nodes", if_known(!log.names_sessions, log.nodes)},
+           {"remaining_if_longer", if_known(tells_lengths(log), std::move(remaining))},
            {"planned", log.count(trace::Fate::planned)},
            {"alarms", alarms_in(log)},
-           {"open", told(has_fates, log.count(trace::Fate::open))},
+           {"open", if_known(has_fates, log.count(trace::Fate::open))},
            {"beyond_timeout", beyond_timeout_in(log)}};
   if (log.is_of_leader || log.leader_changes) out["leader_changes"] = changes_of_leader(log);
   return out;

@@ -139,15 +139,15 @@ std::string bad_days_text(const AlarmTally& tally) {
 }  // namespace
 
 struct Record::Parts {
-  void take_alarms(const systems::System& product, const SaidExtent& said) {
+  void take_alarms(const systems::System& product, const SaidExtent& given) {
     const trace::AlarmLog& log = observed->alarms();
-    if (log.span_ns == 0 && log.alarms.empty() && log.product.empty() && !said.time)
+    if (log.span_ns == 0 && log.alarms.empty() && log.product.empty() && !given.time)
       fail(kInvalid, observed->files().front().path +
                          ": no node stands in it; expected a row for each time that a node was "
                          "down, or --in with the time in which there was no alarm");
     form = log.form;
     days = days_of(log);
-    extent = extent_of(log, product, said);
+    extent = extent_of(log, product, given);
     cluster = extent.nodes;
     for (const std::string& remark : remarks_on(log))
       notes.push_back(capital(remark) + (remark.ends_with('.') ? "" : "."));
@@ -165,22 +165,23 @@ struct Record::Parts {
       notes.push_back(fmt::format("The log names {}; if you have more, say so with --on.",
                                   so_many(log.nodes, "node")));
     }
-    if (!said.time)
+    if (!given.time)
       notes.emplace_back(
           "Time counts from the log's first line to its last; if you watched longer, say so with "
           "--in.");
   }
 
-  void take_silences(bool watches_leader, const SaidExtent& said) {
+  void take_silences(bool watches_leader, const SaidExtent& given) {
     const Silences& read = silences.emplace(*observed);
     form = read.form();
     days = read.days();
     extent.nodes = std::ssize(read.nodes());
     for (const Silences::Node& node : read.nodes()) extent.seconds += node.watched.seconds();
     extent.seconds /= static_cast<double>(std::max<std::int64_t>(1, extent.nodes));
-    require_extent(said, extent.seconds, extent.nodes);
-    cluster =
-        watches_leader ? 1 : std::max(extent.nodes, said.nodes.value_or(said.cluster.value_or(1)));
+    require_extent(given, extent.seconds, extent.nodes);
+    cluster = watches_leader
+                  ? 1
+                  : std::max(extent.nodes, given.nodes.value_or(given.cluster.value_or(1)));
     if (observed->kind() == trace::Kind::pauses)
       notes.emplace_back(
           "A log of pauses knows nothing of the network, which can cause false alarms too.");
@@ -193,7 +194,7 @@ struct Record::Parts {
       notes.emplace_back(
           "Only the leader is watched, so each node counts as if it had led all the time.");
     // Time and nodes that were not recorded cannot count as calm.
-    if (said.time || said.nodes)
+    if (given.time || given.nodes)
       notes.emplace_back(
           "--in and --on are for logs of alarms; a recording shows itself how much was watched.");
   }

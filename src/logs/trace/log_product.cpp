@@ -42,12 +42,12 @@ std::optional<ProductMatch> likeliest(const std::vector<ProductMatch>& matches,
 
 std::optional<Problem> verdict_without_time(const std::vector<ScannedLog>& logs) {
   for (const ScannedLog& log : logs) {
-    for (const auto& [which, told] : log.told) {
-      if (told.without_time == 0) continue;
+    for (const auto& [which, matches] : log.matches) {
+      if (matches.without_time == 0) continue;
       Problem problem = file_problem(log.path, "a line tells of a node, but not when",
                                      "a log with time stamps: kubectl logs --timestamps, "
                                      "docker logs -t, journalctl -o short-iso-precise");
-      problem.line = static_cast<int>(told.first_without_time);
+      problem.line = static_cast<int>(matches.first_without_time);
       return problem;
     }
   }
@@ -81,7 +81,7 @@ std::optional<Doubt> doubt_on_unread(const std::vector<ScannedLog>& logs, std::i
   const ScannedLog* first = nullptr;
   for (const ScannedLog& log : logs) {
     std::int64_t read = 0;
-    for (const auto& [which, told] : log.told) read = std::max(read, told.failures);
+    for (const auto& [which, matches] : log.matches) read = std::max(read, matches.failures);
     unread += log.failures - read;
     if (first == nullptr && log.failures > read) first = &log;
   }
@@ -138,10 +138,10 @@ bool is_guessed(const FilesRead& read, const ProductMatch& match) {
 Doubt doubt_on_guess(const std::vector<ScannedLog>& logs, const ProductMatch& match) {
   const std::pair which(match.product, match.telling);
   const auto log = std::ranges::find_if(logs, [&](const ScannedLog& one) {
-    return one.told.contains(which) && one.told.at(which).verdicts > 0;
+    return one.matches.contains(which) && one.matches.at(which).verdicts > 0;
   });
   return {"The alarms are guessed from lines such as " + log->path + ":" +
-          log->told.at(which).first_verdict +
+          log->matches.at(which).first_verdict +
           ". If that is no alarm, name the right lines with --down and --up."};
 }
 

@@ -205,9 +205,9 @@ std::optional<Problem> ReadingPass::read_text(Opened opened, bool is_known, File
   Result<ScannedLog> log = scanner_->end();
   if (!log) return log.problems().front();
   bool has_verdicts = false;
-  for (const auto& [which, told] : log.value().told) {
-    has_verdicts = has_verdicts || told.verdicts > 0;
-    file.is_marked = file.is_marked || told.marks > 0;
+  for (const auto& [which, matches] : log.value().matches) {
+    has_verdicts = has_verdicts || matches.verdicts > 0;
+    file.is_marked = file.is_marked || matches.marks > 0;
     file.has_product = true;
   }
   has_verdicts_ = has_verdicts_ || has_verdicts;

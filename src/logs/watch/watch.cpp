@@ -192,10 +192,10 @@ class Watcher {
     take_notes(reader);
     if (!has_heartbeats()) return arrival.at + minutes(1);
     const std::int64_t minute = (arrival.at - board_->first()).ns / minutes(1).ns;
-    if (minute > minutes_told_ && request_.output != WatchOutput::screen) {
+    if (minute > minutes_reported_ && request_.output != WatchOutput::screen) {
       request_.print(request_.output == WatchOutput::json ? watch_json(*board_, context_)
                                                           : watch_line(*board_, context_));
-      minutes_told_ = minute;
+      minutes_reported_ = minute;
     }
     return board_->first() + minutes(minute + 1);
   }
@@ -212,17 +212,17 @@ class Watcher {
     if (unreadable_ > 0)
       warn("lines that cannot be read are left out (" + std::to_string(unreadable_) + "), first " +
                first_unreadable_,
-           has_told_unreadable_);
+           warned_of_unreadable_);
     if (const trace::OtherWords& cut = log_.long_lines(); cut.count > 0)
       warn("lines longer than 1 MiB are cut (" + std::to_string(cut.count) + "), first line " +
                std::to_string(cut.first_line),
-           has_told_long_lines_);
-    if (facts.other_words.count > 0) warn(remark_on(facts.other_words), has_told_other_words_);
+           warned_of_long_lines_);
+    if (facts.other_words.count > 0) warn(remark_on(facts.other_words), warned_of_other_words_);
   }
 
-  void warn(const std::string& text, bool& is_told) {
+  void warn(const std::string& text, bool& has_warned) {
     context_.notes.push_back(text);
-    if (!std::exchange(is_told, true)) request_.remark(text);
+    if (!std::exchange(has_warned, true)) request_.remark(text);
   }
 
   const WatchRequest& request_;
@@ -234,10 +234,10 @@ class Watcher {
   WatchContext context_;
   std::optional<trace::Format> format_;
   bool may_follow_ = true, is_changed_ = false;
-  bool has_waited_ = false, has_told_unreadable_ = false, has_told_other_words_ = false;
-  bool has_told_long_lines_ = false;
+  bool has_waited_ = false, warned_of_unreadable_ = false, warned_of_other_words_ = false;
+  bool warned_of_long_lines_ = false;
   LocalInstant minute_ends_{};
-  std::int64_t minutes_told_ = 0, draw_at_ = 0, unreadable_ = 0;
+  std::int64_t minutes_reported_ = 0, draw_at_ = 0, unreadable_ = 0;
   std::string first_unreadable_;
 };
 

@@ -104,26 +104,26 @@ std::string watch_table(const Scoreboard& board, const WatchContext& context, st
   const WatchSummary summary = summary_of(board);
   const std::string began = time_in_log(board, context, board.first());
   report::ChartPage page;
-  std::vector<std::string>& said = page.summary;
-  said.push_back(report::plural(static_cast<std::uint64_t>(summary.arrived), "heartbeat") + " of " +
-                 report::plural(board.senders().size(), "sender") + " in " +
-                 rough_duration(board.now() - board.first() - board.time_off()) +
-                 (began.starts_with('+') ? "." : ", since " + began + "."));
-  said.push_back("The " + silence_text(summary) + ".");
-  if (board.times_off() > 0) said.push_back(off_text(board));
-  if (!summary.silent_now.empty()) said.push_back(silent_text(board, summary));
+  std::vector<std::string>& sentences = page.summary;
+  sentences.push_back(report::plural(static_cast<std::uint64_t>(summary.arrived), "heartbeat") +
+                      " of " + report::plural(board.senders().size(), "sender") + " in " +
+                      rough_duration(board.now() - board.first() - board.time_off()) +
+                      (began.starts_with('+') ? "." : ", since " + began + "."));
+  sentences.push_back("The " + silence_text(summary) + ".");
+  if (board.times_off() > 0) sentences.push_back(off_text(board));
+  if (!summary.silent_now.empty()) sentences.push_back(silent_text(board, summary));
   if (summary.cold > 0)
-    said.push_back("Not judged until the detectors have seen enough heartbeats: " +
-                   report::plural(summary.cold, "sender") + ".");
+    sentences.push_back("Not judged until the detectors have seen enough heartbeats: " +
+                        report::plural(summary.cold, "sender") + ".");
   if (summary.best) {
-    said.push_back(promise_text(board, summary));
-    said.push_back("Trouble that hits all senders at once, less often than every " +
-                   long_time(summary.longest_s) + ", may not have shown yet.");
+    sentences.push_back(promise_text(board, summary));
+    sentences.push_back("Trouble that hits all senders at once, less often than every " +
+                        long_time(summary.longest_s) + ", may not have shown yet.");
   }
   if (!summary.has_limit)
-    said.emplace_back(
+    sentences.emplace_back(
         "Add --at-most 1/month to learn when a setting can promise so few false alarms.");
-  for (const std::string& note : context.notes) said.push_back(harmless(capital(note)) + ".");
+  for (const std::string& note : context.notes) sentences.push_back(harmless(capital(note)) + ".");
   page.tables.push_back(table_of(board, summary));
   return report::plain_text(page, width);
 }

@@ -300,10 +300,11 @@ std::optional<Silence> System::own_silence() const {
 
 std::string System::assumed() const {
   const Settings settings(*product_, release_, values_);
-  std::vector<std::string> told;
-  const auto said = [&](const std::string& word) -> Piece {
+  std::vector<std::string> mentioned;
+  const auto format_parameter = [&](const std::string& word) -> Piece {
     const bool is_frequency = word == "pause_often";
-    const auto place = product_->place_of(told.emplace_back(is_frequency ? "pause_every" : word));
+    const auto place =
+        product_->place_of(mentioned.emplace_back(is_frequency ? "pause_every" : word));
     if (!place) return {"{" + word + "}", false, false};
     const Fact& fact = product_->facts[*place];
     if (const Place* range = range_of(fact, world_)) return {spoken_range(*range), true, true};
@@ -313,20 +314,22 @@ std::string System::assumed() const {
                                       : format_amount(fact, amount),
             true, true};
   };
-  std::string out = fill(product_->assumed, said).text;
+  std::string out = fill(product_->assumed, format_parameter).text;
   if (product_->machines) {
     // A file that is "like" a product may describe pauses that the machines have replaced.
-    if (std::ranges::count(told, "pause_every") + std::ranges::count(told, "pause_length") > 0)
+    if (std::ranges::count(mentioned, "pause_every") +
+            std::ranges::count(mentioned, "pause_length") >
+        0)
       out.clear();
     out =
         assumed_stops(*product_, settings, own_silence(), world_) + (out.empty() ? "" : " ") + out;
-    told = {"pause_every", "pause_length"};
+    mentioned = {"pause_every", "pause_length"};
   }
   for (const char* name : {"pause_every", "pause_length", "pause_nodes"}) {
     const auto place = product_->place_of(name);
-    if (!place || std::ranges::count(told, name) > 0) continue;
+    if (!place || std::ranges::count(mentioned, name) > 0) continue;
     if (!settings.is_usual(*place) || range_of(product_->facts[*place], world_) != nullptr)
-      out += fmt::format(" You set {} to {}.", name, said(name).text);
+      out += fmt::format(" You set {} to {}.", name, format_parameter(name).text);
   }
   if (const auto few = product_->place_of("pause_nodes"); few && !settings.is_usual(*few)) {
     out += fmt::format(

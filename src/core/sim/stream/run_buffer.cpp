@@ -143,7 +143,7 @@ void RunBuffer::make_room(std::size_t n) {
 std::size_t RunBuffer::sort_out(std::int64_t first, std::size_t n) {
   for (const world::Incidents::Copy& copy : incidents.copies) {
     SimInstant& fate = fates[copy.message];
-    twice.push_back({{first + static_cast<std::int64_t>(copy.message)}, fate, copy.arrival});
+    duplicated.push_back({{first + static_cast<std::int64_t>(copy.message)}, fate, copy.arrival});
     fate = std::min(fate, copy.arrival);
   }
   incidents.copies.clear();
@@ -169,12 +169,13 @@ const SimInstant* RunBuffer::first_arrivals() {
 }
 
 std::size_t RunBuffer::in_order(const SimInstant* first_arrivals, std::size_t begin,
-                                SimInstant limit, SeqNo next_twice) const {
+                                SimInstant limit, SeqNo next_duplicated) const {
   std::size_t end = count;
-  if (next_twice <= seq[end - 1]) {
+  if (next_duplicated <= seq[end - 1]) {
     // The duplicated heartbeat has this index, or a lower one if heartbeats before it were lost.
-    end = std::min(end, begin + 1 + static_cast<std::size_t>(next_twice.value - seq[begin].value));
-    while (seq[end - 1] > next_twice) --end;
+    end = std::min(end,
+                   begin + 1 + static_cast<std::size_t>(next_duplicated.value - seq[begin].value));
+    while (seq[end - 1] > next_duplicated) --end;
   }
   if (first_arrivals != at.data()) {
     std::size_t overtaken = begin;

@@ -26,7 +26,7 @@ class StreamPings {
 
   SimInstant end_;
   Books* books_;
-  Duration slice_;  // so long it runs before it looks at the stop flag
+  Duration slice_;  // simulated time between checks of the stop flag
   bool node_goes_first_;
   NodeFaults node_faults_, monitor_faults_;
   bool is_node_stalled_ = false, is_monitor_up_ = true;

@@ -18,14 +18,16 @@ constexpr std::size_t kWorthIt = 16;
 constexpr int kLongestPause = 512;
 
 // If heartbeat i of the buffer comes twice, its entry is number `next`, which then moves on.
-const RunBuffer::Twice* take_twice(const RunBuffer& buffer, std::size_t& next, std::size_t i) {
-  if (next == buffer.twice.size() || buffer.twice[next].seq != buffer.seq[i]) return nullptr;
-  return &buffer.twice[next++];
+const RunBuffer::DuplicatedHeartbeat* take_twice(const RunBuffer& buffer, std::size_t& next,
+                                                 std::size_t i) {
+  if (next == buffer.duplicated.size() || buffer.duplicated[next].seq != buffer.seq[i])
+    return nullptr;
+  return &buffer.duplicated[next++];
 }
 
 // A run ends with a heartbeat that comes twice, and before one that was sent again.
 SeqNo last_of_run(const RunBuffer& buffer, std::size_t twice, std::size_t resent) {
-  if (twice < buffer.twice.size()) return buffer.twice[twice].seq;
+  if (twice < buffer.duplicated.size()) return buffer.duplicated[twice].seq;
   return {resent < buffer.resent.size() ? buffer.resent[resent].seq.value - 1 : INT64_MAX};
 }
 
@@ -63,7 +65,7 @@ bool StreamPair::run_many(SimInstant last, const std::atomic<bool>* stop) {
       stopped = is_set(stop);
     }
     for (Cursor cursor; cursor.next < buffer.count;) fly_next(buffer, cursor);
-    buffer.twice.clear();
+    buffer.duplicated.clear();
     buffer.resent.clear();
   }
   next_pause_ = taken >= kWorthIt ? 0 : std::min(2 * next_pause_ + 1, kLongestPause);
@@ -154,8 +156,8 @@ std::size_t StreamPair::take_arrivals(RunBuffer& buffer, SimInstant before) {
     }
   }
   buffer.drop(cursor.next);
-  buffer.twice.erase(buffer.twice.begin(),
-                     buffer.twice.begin() + static_cast<std::ptrdiff_t>(cursor.twice));
+  buffer.duplicated.erase(buffer.duplicated.begin(),
+                          buffer.duplicated.begin() + static_cast<std::ptrdiff_t>(cursor.twice));
   buffer.resent.erase(buffer.resent.begin(),
                       buffer.resent.begin() + static_cast<std::ptrdiff_t>(cursor.resent));
   return taken;
@@ -169,7 +171,8 @@ void StreamPair::take_run(RunBuffer& buffer, Cursor& cursor, std::size_t end) {
                          std::span(buffer.seq).subspan(begin, n), stamp(buffer, sent)});
   stage_->in_runs += static_cast<std::int64_t>(n);
   if (clock_.ns >= 0) arrived_ += static_cast<std::int64_t>(n);
-  if (const RunBuffer::Twice* const twice = take_twice(buffer, cursor.twice, end - 1)) {
+  if (const RunBuffer::DuplicatedHeartbeat* const twice =
+          take_twice(buffer, cursor.twice, end - 1)) {
     fly({sent.back(), sender_clock(sent.back()), std::max(twice->original, twice->copy), twice->seq,
          sender_.incarnation, twice->copy >= twice->original});
   }
@@ -181,7 +184,7 @@ void StreamPair::fly_next(const RunBuffer& buffer, Cursor& cursor) {
   const SimInstant sent = buffer.sent[i];
   const LocalInstant stamp = sender_clock(sent);
   if (!sender_clock_.perfect()) sender_clock_.forget_before(sent);
-  const RunBuffer::Twice* const twice = take_twice(buffer, cursor.twice, i);
+  const RunBuffer::DuplicatedHeartbeat* const twice = take_twice(buffer, cursor.twice, i);
   const bool is_resent =
       cursor.resent < buffer.resent.size() && buffer.resent[cursor.resent].seq == buffer.seq[i];
   const Duration waited = is_resent ? buffer.resent[cursor.resent++].waited : Duration{};

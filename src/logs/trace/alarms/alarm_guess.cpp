@@ -231,11 +231,11 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
   const std::vector<std::string_view> turned = oldest_first(lines);
   if (!turned.empty()) lines = turned;
   Sentences downs, ups;
-  std::size_t told = 0, heartbeats = 0;
+  std::size_t state_lines = 0, heartbeats = 0;
   std::string buffer;
   std::vector<double> times;
   std::optional<double> last;
-  for (std::size_t i = 0; i < lines.size() && told < kMostLines; ++i) {
+  for (std::size_t i = 0; i < lines.size() && state_lines < kMostLines; ++i) {
     const std::string_view line = with_plain_blanks(lines[i], buffer);
     const auto stamp = find_log_stamp(line);
     const std::optional<double> now = stamp ? static_cast<double>(stamp->stamp.ns) : last;
@@ -247,10 +247,10 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
       heartbeats += tells_of_heartbeat(line) ? 1U : 0U;
       continue;
     }
-    ++told;
+    ++state_lines;
     add_sentences(line, i, tokens, *state, state->sign == Sign::down ? downs : ups);
   }
-  if (told < 4 || heartbeats > told) return std::nullopt;
+  if (state_lines < 4 || heartbeats > state_lines) return std::nullopt;
   std::optional<Alternation> best;
   LogWords out;
   const auto all_ups = frequent(ups);

@@ -259,9 +259,9 @@ SignCollector KubernetesReader::finish() {
   log_.form = events_ > 0 ? "events of Kubernetes" : "nodes of Kubernetes";
   log_.product = "kubernetes";
   doubt_record();
-  ReportFindings told;
+  ReportFindings findings;
   for (auto& [node, reports] : reports_)
-    add_report_signs(node, std::move(reports), files_, signs_, told);
+    add_report_signs(node, std::move(reports), files_, signs_, findings);
   reports_.clear();
   const std::int64_t alarms = signs_.count(Sign::down) + signs_.count(Sign::flapped);
   if (alarms > 1 && events_ == not_ready_events_ && node_objects_ == 0) {
@@ -270,22 +270,22 @@ SignCollector KubernetesReader::finish() {
         {"All events have the reason NodeNotReady, so no alarm has an end. Ask for all events of "
          "nodes: --field-selector involvedObject.kind=Node.",
          false, true});
-  } else if (told.hides_restarts) {
+  } else if (findings.hides_restarts) {
     log_.doubts.push_back(
         {"Kubernetes counts some restarts or cordons without their times. They may be the cause of "
          "alarms that count as false.",
          false, true});
   }
-  if (told.early_returns > 0)
+  if (findings.early_returns > 0)
     log_.doubts.push_back(
         {"A node is ready again some seconds before it is given up, so its clock is behind. The "
          "lengths of its alarms are too short or not known.",
          false, false});
-  if (told.without_length > 0)
-    log_.repairs.push_back({"alarms whose end the events do not tell", told.without_length, 0});
-  if (told.own_words > 0)
+  if (findings.without_length > 0)
+    log_.repairs.push_back({"alarms whose end the events do not tell", findings.without_length, 0});
+  if (findings.own_words > 0)
     log_.repairs.push_back({"words of a node itself that it is not ready, which no timeout changes",
-                            told.own_words, 0});
+                            findings.own_words, 0});
   return std::move(signs_);
 }
 

@@ -92,6 +92,6 @@ struct ReportFindings {
 /// Adds the signs of one node to `out` (alarm_node_reports.cpp).
 void add_report_signs(const std::string& node, std::vector<NodeReport> reports,
                       const std::vector<std::string>& files, SignCollector& out,
-                      ReportFindings& told);
+                      ReportFindings& findings);
 
 }  // namespace flatline::trace

@@ -80,7 +80,7 @@ class LeaderTracker {
   }
 
   // The same change of the leader, if an earlier line has reported it; else null.
-  Change* told(const NodeSign& sign) {
+  Change* reported_change(const NodeSign& sign) {
     const auto found =
         last_to_.find(sign.id != 0 ? std::pair(0U, sign.id) : std::pair(sign.node, 0U));
     if (found == last_to_.end()) return nullptr;
@@ -101,7 +101,7 @@ class LeaderTracker {
     const bool is_new = (sign.node == 0 && sign.id == 0) ||
                         (view.is_known && (is_other_node || view.term != sign.id));
     const bool is_news = is_new || !view.is_known;
-    if (Change* const change = is_news || view.node == 0 ? told(sign) : nullptr) {
+    if (Change* const change = is_news || view.node == 0 ? reported_change(sign) : nullptr) {
       if (change->to == 0) change->to = sign.node;
       if (change == &changes_.back() && sign.node != 0) leader_ = sign.node;
       if (change->down.observer != sign.observer && sign.at_ns - change->down.at_ns <= kTogetherNs)

@@ -87,15 +87,15 @@ class Terms {
         sign.at_ns - term->end_ns <= (term->end == Term::End::stopped ? kOneEventNs : kTogetherNs))
       return;
     // The log lacks the beginning of this term, but the successor's term may be known already.
-    Term& untold = add(sign);
-    finish(untold, Term::End::gave_up, sign);
+    Term& unreported = add(sign);
+    finish(unreported, Term::End::gave_up, sign);
     const auto holder = holders_.find(sign.id);
     if (holder == holders_.end()) return;
     Term& next = all_[holder->second];
     if (next.has_predecessor || next.observer == sign.observer || next.end != Term::End::none ||
         sign.at_ns - next.begin_ns.value_or(0) > kLongestAbsence.ns)
       return;
-    untold.taken_ns = next.begin_ns;
+    unreported.taken_ns = next.begin_ns;
     next.has_predecessor = true;
   }
 

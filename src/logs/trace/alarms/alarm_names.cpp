@@ -128,11 +128,12 @@ void name_holders(Signs& signs, std::vector<SeenAlarm>& alarms) {
   }
   for (SeenAlarm& alarm : alarms) {
     const auto next = holders.lower_bound({alarm.node, alarm.end - kTogetherNs});
-    const bool is_told = next != holders.end() && next->first.first == alarm.node &&
-                         next->first.second <= alarm.end + kNearStartNs;
+    const bool has_holder = next != holders.end() && next->first.first == alarm.node &&
+                            next->first.second <= alarm.end + kNearStartNs;
     alarm.node =
-        is_told ? next->second
-                : signs.names.place_of(std::string("holder of ").append(signs.names[alarm.node]));
+        has_holder
+            ? next->second
+            : signs.names.place_of(std::string("holder of ").append(signs.names[alarm.node]));
   }
 }
 

@@ -54,11 +54,12 @@ std::vector<CountedReport> counted_once(std::vector<NodeReport> reports) {
 class NodeSignBuilder {
  public:
   NodeSignBuilder(const std::string& node, std::vector<CountedReport> reports,
-                  const std::vector<std::string>& files, SignCollector& out, ReportFindings& told)
-      : node_(node), reports_(std::move(reports)), files_(files), out_(out), told_(told) {}
+                  const std::vector<std::string>& files, SignCollector& out,
+                  ReportFindings& findings)
+      : node_(node), reports_(std::move(reports)), files_(files), out_(out), findings_(findings) {}
 
   void tell() {
-    const std::int64_t without_length = told_.without_length;
+    const std::int64_t without_length = findings_.without_length;
     bool has_unseen_causes = false;
     for (std::size_t i = 0; i < reports_.size(); ++i) {
       const CountedReport& report = reports_[i];
@@ -74,8 +75,8 @@ class NodeSignBuilder {
                                                       report.news == NodeEvent::restarted));
       take_other(report);
     }
-    told_.hides_restarts =
-        told_.hides_restarts || (has_unseen_causes && told_.without_length > without_length);
+    findings_.hides_restarts = findings_.hides_restarts ||
+                               (has_unseen_causes && findings_.without_length > without_length);
   }
 
  private:
@@ -85,7 +86,7 @@ class NodeSignBuilder {
       out_.at_line(report.line);
     }
     out_.knew(at_ns.value_or(report.at_ns), sign, node_, report.boot_id);
-    if (sign == Sign::flapped) ++told_.without_length;
+    if (sign == Sign::flapped) ++findings_.without_length;
   }
 
   void take_other(const CountedReport& report) {
@@ -110,7 +111,7 @@ class NodeSignBuilder {
         return;
       case NodeEvent::not_ready:
       case NodeEvent::ready:
-        if (report.news == NodeEvent::not_ready) told_.own_words += 1 + report.unseen;
+        if (report.news == NodeEvent::not_ready) findings_.own_words += 1 + report.unseen;
         if (report.news == NodeEvent::ready) is_leaving_ = false;
         heard_ = is_down_ ? nullptr : &report;
         is_down_ = false;
@@ -136,7 +137,7 @@ class NodeSignBuilder {
     const bool is_echo = is_just_heard && heard_->news == NodeEvent::not_ready;
     const bool is_early = is_just_heard && !is_echo && !is_back;
     heard_ = nullptr;
-    if (is_early) ++told_.early_returns;
+    if (is_early) ++findings_.early_returns;
     if (!is_echo) {
       if (is_cordoned_ || is_leaving_ || report.is_planned) say(report, Sign::leaves);
       is_down_ = has_end || (!is_followed && !is_early);
@@ -153,7 +154,7 @@ class NodeSignBuilder {
   std::vector<CountedReport> reports_;
   const std::vector<std::string>& files_;
   SignCollector& out_;
-  ReportFindings& told_;
+  ReportFindings& findings_;
   bool is_down_ = false, is_cordoned_ = false, is_leaving_ = false;
   const NodeReport* heard_ = nullptr;  // the last report of readiness, unless it ended an alarm
   std::int64_t unseen_returns_until_ns_ = INT64_MIN;
@@ -163,8 +164,8 @@ class NodeSignBuilder {
 
 void add_report_signs(const std::string& node, std::vector<NodeReport> reports,
                       const std::vector<std::string>& files, SignCollector& out,
-                      ReportFindings& told) {
-  NodeSignBuilder(node, counted_once(std::move(reports)), files, out, told).tell();
+                      ReportFindings& findings) {
+  NodeSignBuilder(node, counted_once(std::move(reports)), files, out, findings).tell();
 }
 
 }  // namespace flatline::trace

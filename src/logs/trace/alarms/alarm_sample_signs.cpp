@@ -61,7 +61,7 @@ class SampleSignBuilder {
     tell_node(node);
     if (!leaders.empty()) tell_leaders(leaders);
     doubt();
-    return told_ <= kMostSigns;
+    return sign_count_ <= kMostSigns;
   }
 
  private:
@@ -72,7 +72,7 @@ class SampleSignBuilder {
   };
 
   void say(const SeriesKey& key, const SampleRun& run, std::int64_t at_ms, Sign sign) {
-    if (++told_ > kMostSigns) return;
+    if (++sign_count_ > kMostSigns) return;
     if (run.place != 0) {
       out_.in_file(all_.files[all_.places[run.place].file]);
       out_.at_line(all_.places[run.place].line);
@@ -113,7 +113,7 @@ class SampleSignBuilder {
     const bool is_planned = is_cordoned(at_ms);
     if (is_planned) say(key, run, at_ms, Sign::leaves);
     say(key, run, at_ms, Sign::down);
-    if (told_ <= kMostSigns) begins_.push_back(at_ms);
+    if (sign_count_ <= kMostSigns) begins_.push_back(at_ms);
     if (key.meaning == SampleMeaning::ready && !is_planned) broad_metric_ = key.metric;
     if (!is_planned) unplanned_since_ms_ = at_ms;
   }
@@ -195,7 +195,7 @@ class SampleSignBuilder {
       for (; rise > 0 && begin != begins_.end() && !all_.is_gap(*begin - runs[i].first_ms); ++begin)
         --rise;
       has_flaps_ = has_flaps_ || rise > 0;
-      for (; rise > 0 && told_ <= kMostSigns; --rise)
+      for (; rise > 0 && sign_count_ <= kMostSigns; --rise)
         say(key, runs[i], runs[i].first_ms, Sign::flapped);
     }
   }
@@ -220,7 +220,7 @@ class SampleSignBuilder {
     const auto [count, middle] = rises[(rises.size() - 1) / 2];
     const auto& [key, runs] = *members[middle];
     for (std::size_t i = 1; i < runs.size(); ++i) {
-      for (std::int64_t rise = rise_before(runs, i); rise > 0 && told_ <= kMostSigns; --rise)
+      for (std::int64_t rise = rise_before(runs, i); rise > 0 && sign_count_ <= kMostSigns; --rise)
         say(key, runs[i], runs[i].first_ms, Sign::leads);
     }
     log_.is_of_leader = queries_.empty();
@@ -281,7 +281,7 @@ class SampleSignBuilder {
   bool has_starts_ = false, may_hide_reboots_ = false;
   std::optional<std::string> broad_metric_;  // a metric whose 0 may mean other states than down
   std::uint32_t observer_ = 0;
-  std::size_t told_ = 0;
+  std::size_t sign_count_ = 0;
   std::int64_t joined_ = 0;
   // State of the current node.
   std::vector<const SampleRuns*> cordons_;

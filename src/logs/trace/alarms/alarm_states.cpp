@@ -59,10 +59,10 @@ std::optional<Problem> add_table_samples(SampleReader& samples, const FieldRows&
                                          SignsRead& out) {
   out.signs.take(samples.finish(), 0);
   if (samples.is_full()) return too_large(rows.lines().path());
-  const AlarmLog& told = samples.log();
-  out.log.step = told.step;
-  out.log.repairs.insert(out.log.repairs.end(), told.repairs.begin(), told.repairs.end());
-  out.log.doubts.insert(out.log.doubts.end(), told.doubts.begin(), told.doubts.end());
+  const AlarmLog& sampled = samples.log();
+  out.log.step = sampled.step;
+  out.log.repairs.insert(out.log.repairs.end(), sampled.repairs.begin(), sampled.repairs.end());
+  out.log.doubts.insert(out.log.doubts.end(), sampled.doubts.begin(), sampled.doubts.end());
   return std::nullopt;
 }
 

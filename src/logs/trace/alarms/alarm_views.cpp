@@ -23,7 +23,7 @@ struct NodeView {
   bool has_line = false;  // a line declared the node dead, not only a change of the leader
   std::uint32_t id = 0;
   std::int64_t rejoined_ns = kLongAgo;
-  std::int64_t said_ns = 0;                // when the observer last reported the node down
+  std::int64_t reported_ns = 0;            // when the observer last reported the node down
   std::optional<std::int64_t> others_end;  // when another observer first saw the node back
 };
 
@@ -147,11 +147,11 @@ class Views {
       return !last(view).is_change && sign.at_ns - last(view).begin <= kOneEventNs;
     if (!signs_.capabilities.is_log || (sign.sign == Sign::left && !view.has_left)) return true;
     const ObserverState& observer = observers_[sign.observer];
-    const std::int64_t since = sign.at_ns - view.said_ns;
+    const std::int64_t since = sign.at_ns - view.reported_ns;
     if (!observer.logs_returns)
       return since <= (sign.sign == Sign::still_down ? kOneEventNs : kSameLineNs);
     // An observer that restarts reports the node as down again.
-    if (sign.sign == Sign::still_down || observer.started_ns > view.said_ns)
+    if (sign.sign == Sign::still_down || observer.started_ns > view.reported_ns)
       return !view.others_end || since <= kRepeatedNs;
     return since <= (signs_.capabilities.may_repeat ? kLongestAbsence.ns : kRepeatedNs);
   }
@@ -162,9 +162,9 @@ class Views {
     // A log may report one expiry in a line, and again in an exception.
     const bool is_echo = sign.sign == Sign::flapped && !sign.is_change &&
                          signs_.capabilities.is_log && view.alarm >= 0 &&
-                         sign.at_ns - view.said_ns <= kTogetherNs;
+                         sign.at_ns - view.reported_ns <= kTogetherNs;
     const bool goes_on = is_echo || (view.is_down && is_same_alarm(sign, view, life));
-    view.said_ns = sign.at_ns;
+    view.reported_ns = sign.at_ns;
     view.has_left = (goes_on && view.has_left) || sign.sign == Sign::left;
     view.has_line = (goes_on && view.has_line) || !sign.is_change;
     const bool is_planned = life.is_leaving || life.is_stopped(sign.at_ns);

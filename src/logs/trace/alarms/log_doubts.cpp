@@ -27,9 +27,9 @@ bool has_only_returns(const std::vector<ScannedLog>& logs, const ProductMatch& m
   std::int64_t lines = 0, returns = 0;
   for (const ScannedLog& log : logs) {
     lines += log.lines;
-    const auto told = log.told.find({match.product, match.telling});
-    if (told == log.told.end()) continue;
-    for (const NodeSign& sign : told->second.signs)
+    const auto matches = log.matches.find({match.product, match.telling});
+    if (matches == log.matches.end()) continue;
+    for (const NodeSign& sign : matches->second.signs)
       returns += sign.sign == Sign::up || sign.sign == Sign::alive ? 1 : 0;
   }
   return returns > 2 && returns >= lines;
@@ -41,22 +41,22 @@ void doubt_lines(const std::vector<ScannedLog>& logs, const ProductMatch& match,
   std::int64_t in_other_words = 0;
   const ScannedLog* other = nullptr;
   for (const ScannedLog& one : logs) {
-    const auto told = one.told.find({match.product, match.telling});
-    const bool is_told = told != one.told.end();
-    for (const auto& [which, by_other] : one.told) {
+    const auto matches = one.matches.find({match.product, match.telling});
+    const bool has_matches = matches != one.matches.end();
+    for (const auto& [which, by_other] : one.matches) {
       if (which.first != match.product || by_other.verdicts == 0 ||
-          (is_told && told->second.lines > 0))
+          (has_matches && matches->second.lines > 0))
         continue;
       in_other_words += by_other.verdicts;
       other = &one;
     }
-    if (!is_told || told->second.without_time == 0) continue;
+    if (!has_matches || matches->second.without_time == 0) continue;
     const std::string text =
-        "The file " + one.path + " tells of " + std::to_string(told->second.without_time) +
-        " alarms without a time, from line " + std::to_string(told->second.first_without_time) +
+        "The file " + one.path + " tells of " + std::to_string(matches->second.without_time) +
+        " alarms without a time, from line " + std::to_string(matches->second.first_without_time) +
         " on. They are left out.";
     // A program may write its lines to stderr too, where they have no stamps.
-    if (told->second.signs.empty() && told->second.without_time <= match.verdicts) {
+    if (matches->second.signs.empty() && matches->second.without_time <= match.verdicts) {
       log.repairs.push_back({text, 0, 0});
     } else {
       log.doubts.push_back({text, true, false});
@@ -133,8 +133,8 @@ void doubt_other_files(const std::vector<ScannedLog>& logs, const ProductMatch& 
                        const std::map<std::string, Coverage>& covered, AlarmLog& log) {
   std::set<std::string> families;
   for (const ScannedLog& one : logs) {
-    const auto told = one.told.lower_bound({match.product, 0});
-    if (told != one.told.end() && told->first.first == match.product)
+    const auto matches = one.matches.lower_bound({match.product, 0});
+    if (matches != one.matches.end() && matches->first.first == match.product)
       families.insert(family_of(one.path));
   }
   Coverage own;

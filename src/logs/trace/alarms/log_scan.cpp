@@ -79,13 +79,13 @@ void LogScanner::take(std::string_view line, std::int64_t number) {
   line = with_plain_blanks(line, buffer_);
   const std::vector<SignFinder::Found>& found = finder_.find(line);
   const bool is_failure = !found.empty() && found.back().product == of_failures_;
-  std::size_t said_at = 0;
+  std::size_t message_at = 0;
   for (const SignFinder::Found& one : found) {
     if (one.product < first_guest_ && !is_addition(one.seen.front().sign))
-      said_at = std::max({said_at, one.begin, std::size_t{1}});
+      message_at = std::max({message_at, one.begin, std::size_t{1}});
   }
   const Wrapping wrapping = wrapping_of(line);
-  auto moment = log_.times.at(line, wrapping, said_at);
+  auto moment = log_.times.at(line, wrapping, message_at);
   if (const auto correction = log_.times.take_correction()) correct(*correction);
   // In a log with dates, a time of day without a date is part of the message.
   if (moment && last_ && moment->dating == Dating::clock && last_->dating != Dating::clock)
@@ -95,7 +95,7 @@ void LogScanner::take(std::string_view line, std::int64_t number) {
   if (is_failure && log_.failures++ == 0) log_.first_failure = number;
   for (const SignFinder::Found& one : found) {
     if (one.product >= first_guest_) {
-      if (said_at == 0 && is_verdict(one.seen.front().sign)) {
+      if (message_at == 0 && is_verdict(one.seen.front().sign)) {
         ++log_.of_guests[one.product - first_guest_];
         break;
       }
@@ -103,7 +103,7 @@ void LogScanner::take(std::string_view line, std::int64_t number) {
     }
     note(one, log_.writers.place_of(wrapping.writer), line, number, moment.has_value());
     if (is_failure && one.seen.front().sign != Sign::mark)
-      ++log_.told[{one.product, one.telling}].failures;
+      ++log_.matches[{one.product, one.telling}].failures;
   }
 }
 
@@ -115,11 +115,11 @@ void LogScanner::correct(const LineTimes::Correction& correction) {
   log_.coverage.at(static_cast<std::size_t>(to)).take(before, [&](std::int64_t ns) {
     return ns + shift;
   });
-  for (auto& [which, told] : log_.told) {
-    for (std::size_t i = 0; i < told.signs.size(); ++i) {
-      if (told.datings[i] != from) continue;
-      told.signs[i].at_ns += shift;
-      told.datings[i] = to;
+  for (auto& [which, matches] : log_.matches) {
+    for (std::size_t i = 0; i < matches.signs.size(); ++i) {
+      if (matches.datings[i] != from) continue;
+      matches.signs[i].at_ns += shift;
+      matches.datings[i] = to;
     }
   }
   last_.reset();
@@ -147,49 +147,49 @@ void LogScanner::note_time(const Moment& moment) {
   if (is_near(last_) || is_near(inherited_)) inherited_ = moment;
   last_ = moment;
   log_.coverage.at(static_cast<std::size_t>(moment.dating)).add_in_order(moment.ns);
-  for (const auto& [told, place] : waiting_) {
-    told->signs[place].at_ns = moment.ns;
-    told->datings[place] = moment.dating;
+  for (const auto& [matches, place] : waiting_) {
+    matches->signs[place].at_ns = moment.ns;
+    matches->datings[place] = moment.dating;
   }
   waiting_.clear();
 }
 
 void LogScanner::note(const SignFinder::Found& found, std::uint32_t writer, std::string_view line,
                       std::int64_t number, bool has_stamp) {
-  ScannedLog::Matches& told = log_.told[{found.product, found.telling}];
-  told.lines += found.seen.front().sign == Sign::mark ? 0 : 1;
+  ScannedLog::Matches& matches = log_.matches[{found.product, found.telling}];
+  matches.lines += found.seen.front().sign == Sign::mark ? 0 : 1;
   for (const SignSeen& seen : found.seen) {
     if (seen.sign == Sign::mark) {
-      ++told.marks;
+      ++matches.marks;
       continue;
     }
     if (seen.sign == Sign::dial || seen.sign == Sign::release) {
-      add_value(seen.sign == Sign::dial ? told.dials : told.releases, seen.id);
+      add_value(seen.sign == Sign::dial ? matches.dials : matches.releases, seen.id);
       continue;
     }
     if (is_of_sight(seen.sign) && last_ &&
-        std::exchange(told.sights[writer], seen.sign) == seen.sign)
+        std::exchange(matches.sights[writer], seen.sign) == seen.sign)
       continue;
-    if (is_verdict(seen.sign)) told.sights.erase(writer);
+    if (is_verdict(seen.sign)) matches.sights.erase(writer);
     // A start banner precedes the first timestamp of the new run, so it takes that timestamp.
     const bool waits = !has_stamp && (seen.sign == Sign::starts || seen.sign == Sign::self);
     if (!last_ && !waits) {
-      if (is_verdict(seen.sign) && told.without_time++ == 0) told.first_without_time = number;
+      if (is_verdict(seen.sign) && matches.without_time++ == 0) matches.first_without_time = number;
       continue;
     }
-    if (is_verdict(seen.sign) && told.verdicts++ == 0)
-      told.first_verdict = std::to_string(number) + ": " + quoted_line(line, KeptPart::end);
+    if (is_verdict(seen.sign) && matches.verdicts++ == 0)
+      matches.first_verdict = std::to_string(number) + ": " + quoted_line(line, KeptPart::end);
     if (++signs_ > kMostSigns || names_.size() > kMostNames) continue;
     const Moment moment = (has_stamp ? last_ : inherited_).value_or(Moment{});
-    if (waits) waiting_.emplace_back(&told, told.signs.size());
-    told.signs.push_back(
+    if (waits) waiting_.emplace_back(&matches, matches.signs.size());
+    matches.signs.push_back(
         {moment.ns - std::max<std::int64_t>(seen.ago_ns, 0),
          names_.place_of(seen.sign == Sign::symptom ? trimmed(seen.words) : seen.node),
          names_.place_of(seen.id), writer, file_, static_cast<std::uint32_t>(number), seen.sign,
          seen.is_self});
     if (seen.ago_ns < 0)
-      told.signs.back().for_s = static_cast<std::uint8_t>(-seen.ago_ns / seconds(1).ns);
-    told.datings.push_back(moment.dating);
+      matches.signs.back().for_s = static_cast<std::uint8_t>(-seen.ago_ns / seconds(1).ns);
+    matches.datings.push_back(moment.dating);
     if (!seen.zone.empty()) zones_[seen.node] = seen.zone;
   }
 }
@@ -202,22 +202,22 @@ Result<ScannedLog> LogScanner::end() {
   if (log_.cuts.size() > std::min(kMostCuts, static_cast<std::size_t>(log_.lines) / kFewestLines))
     log_.cuts.clear();
   if (last_) return std::move(log_);
-  for (auto& [which, told] : log_.told) told.signs.clear();
+  for (auto& [which, matches] : log_.matches) matches.signs.clear();
   return std::move(log_);
 }
 
 std::vector<ProductMatch> product_matches(const std::vector<ScannedLog>& logs) {
   std::map<std::pair<std::size_t, std::size_t>, ProductMatch> tellings;
   for (const ScannedLog& log : logs) {
-    for (const auto& [which, told] : log.told) {
+    for (const auto& [which, matches] : log.matches) {
       ProductMatch& match =
           tellings.try_emplace(which, ProductMatch{which.first, which.second}).first->second;
-      match.verdicts += told.verdicts;
-      match.marks += told.marks;
-      match.lines += told.lines;
+      match.verdicts += matches.verdicts;
+      match.marks += matches.marks;
+      match.lines += matches.lines;
       match.gives_nodes_up =
           match.gives_nodes_up ||
-          std::any_of(told.signs.begin(), told.signs.end(), [](const NodeSign& sign) {
+          std::any_of(matches.signs.begin(), matches.signs.end(), [](const NodeSign& sign) {
             return is_verdict(sign.sign) && !is_of_leader(sign.sign);
           });
     }

@@ -36,7 +36,7 @@ struct ScannedLog {
   };
 
   std::string path;
-  std::map<std::pair<std::size_t, std::size_t>, Matches> told;  ///< By product and telling.
+  std::map<std::pair<std::size_t, std::size_t>, Matches> matches;  ///< By product and telling.
   /// By guest: the lines that match a verdict of the guest and no pattern of another product.
   std::map<std::size_t, std::int64_t> of_guests;
   Names writers;
@@ -90,7 +90,7 @@ class LogScanner {
   std::optional<Moment> inherited_;  // the same, unless that line was years off
   // The time and number of the last three lines with a timestamp, the oldest first.
   std::vector<std::pair<std::int64_t, std::int64_t>> recent_;
-  // Signs that take the time of the next timestamp, as indices into `log_.told`.
+  // Signs that take the time of the next timestamp, as indices into `log_.matches`.
   std::vector<std::pair<ScannedLog::Matches*, std::size_t>> waiting_;
 };
 

@@ -60,7 +60,7 @@ std::vector<ClockMapping> clock_mappings_of(const std::vector<ScannedLog>& logs,
     ClockMapping& mapping = mappings.emplace_back(ClockMapping{&log, 1970});
     const Coverage& yearless = coverage_of(log, Dating::yearless);
     const Dating dating = dating_of(log);
-    if (coverage_of(log, dating).lines() > 0 && !log.told.empty())
+    if (coverage_of(log, dating).lines() > 0 && !log.matches.empty())
       out.is_dated = out.is_dated && dating != Dating::clock &&
                      (dating == Dating::yearless || log.times.since_1970());
     if (yearless.lines() == 0) continue;
@@ -94,7 +94,7 @@ LogCapabilities capabilities_of(const Telling& telling) {
 }
 
 // Adds the signs of one file, and gives the time that it covers.
-Coverage take_file(ScannedLog::Matches* told, const ClockMapping& mapping,
+Coverage take_file(ScannedLog::Matches* matches, const ClockMapping& mapping,
                    std::vector<NodeSign>& out) {
   const ScannedLog& log = *mapping.log;
   const Dating usual = dating_of(log);
@@ -105,18 +105,18 @@ Coverage take_file(ScannedLog::Matches* told, const ClockMapping& mapping,
     if (dating == usual || (!is_rare && dating != Dating::clock && usual != Dating::clock))
       covered.take(coverage_of(log, dating), [&](std::int64_t ns) { return mapping(ns, dating); });
   }
-  if (told == nullptr) return covered;
-  for (std::size_t i = 0; i < told->signs.size(); ++i) {
-    NodeSign& sign = told->signs[i];
-    sign.at_ns = mapping(sign.at_ns, told->datings[i]);
+  if (matches == nullptr) return covered;
+  for (std::size_t i = 0; i < matches->signs.size(); ++i) {
+    NodeSign& sign = matches->signs[i];
+    sign.at_ns = mapping(sign.at_ns, matches->datings[i]);
     if (is_verdict(sign.sign)) covered.add_sure(sign.at_ns);
   }
   if (coverage_of(log, usual).is_newest_first())
-    std::stable_sort(told->signs.begin(), told->signs.end(),
+    std::stable_sort(matches->signs.begin(), matches->signs.end(),
                      [](const NodeSign& a, const NodeSign& b) { return a.line > b.line; });
-  if (out.empty()) out.swap(told->signs);
-  out.insert(out.end(), told->signs.begin(), told->signs.end());
-  told->signs = {};
+  if (out.empty()) out.swap(matches->signs);
+  out.insert(out.end(), matches->signs.begin(), matches->signs.end());
+  matches->signs = {};
   return covered;
 }
 
@@ -152,17 +152,17 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const ProductMatch& match, cons
   for (std::size_t i = 0; i < logs.size(); ++i) {
     ScannedLog& log = logs[i];
     const std::string path = without_rotation(log.path);
-    const auto found = log.told.find({match.product, match.telling});
-    ScannedLog::Matches* const told = found == log.told.end() ? nullptr : &found->second;
+    const auto found = log.matches.find({match.product, match.telling});
+    ScannedLog::Matches* const matches = found == log.matches.end() ? nullptr : &found->second;
     const std::size_t begin = signs.all.size();
-    const Coverage covered = take_file(told, mappings[i], signs.all);
+    const Coverage covered = take_file(matches, mappings[i], signs.all);
     // A log with only times of day cannot add to the days that the other logs cover.
-    if (told != nullptr || dating_of(log) != Dating::clock || match.lines == 0)
+    if (matches != nullptr || dating_of(log) != Dating::clock || match.lines == 0)
       of_logs[path].take(covered, [](std::int64_t ns) { return ns; });
-    out.left_out += log.lines - (told == nullptr ? 0 : told->lines);
-    if (told != nullptr) {
-      for (const std::string& value : told->dials) add_value(out.dials, value);
-      for (const std::string& value : told->releases) add_value(out.releases, value);
+    out.left_out += log.lines - (matches == nullptr ? 0 : matches->lines);
+    if (matches != nullptr) {
+      for (const std::string& value : matches->dials) add_value(out.dials, value);
+      for (const std::string& value : matches->releases) add_value(out.releases, value);
     }
     auto& of_path = observers[path];
     for (std::size_t s = begin; s < signs.all.size(); ++s) {

@@ -87,8 +87,8 @@ std::string_view take_word(std::string_view& text) {
 // "eth0  In  IP ...", as tcpdump -i any prints it.
 std::size_t device_in(std::string_view text) {
   const std::string_view name = take_word(text), way = take_word(text);
-  const bool is_told = way == "In" || way == "Out" || way == "B" || way == "M" || way == "P";
-  if (!is_told) return 0;
+  const bool has_direction = way == "In" || way == "Out" || way == "B" || way == "M" || way == "P";
+  if (!has_direction) return 0;
   std::size_t device = 1;
   for (const char c : name) device = device * 131 + static_cast<unsigned char>(c);
   return device;

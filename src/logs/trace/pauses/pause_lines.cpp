@@ -15,7 +15,7 @@
 namespace flatline::trace {
 namespace {
 
-constexpr std::size_t kMostTold = 4'000'000;
+constexpr std::size_t kMostPauseLines = 4'000'000;
 constexpr std::string_view kGoTrace = "a trace of Go's garbage collector";
 
 /// "gc 12 @3.456s 0%: 0.026+0.39+0.10 ms clock, ...": the first and the last phase stop the
@@ -100,7 +100,7 @@ class PauseLines : public PauseParser {
   std::vector<LoggedPause> starts_and_stops_;
   std::vector<std::pair<GoCycle, std::optional<std::int64_t>>>
       cycles_;  // and when each was written
-  std::size_t told_ = 0;
+  std::size_t pause_count_ = 0;
   std::optional<Problem> unstamped_;  // the first line without a time
 };
 
@@ -109,7 +109,7 @@ std::optional<Problem> PauseLines::take(std::string_view line) {
     // A line without its own prefix would inherit the timestamp of the line above.
     cycles_.emplace_back(*cycle, behind_prefix(line) == 0 ? std::nullopt : out_.written());
   } else if (const auto match = match_pause_line(line); match && !match->entry->is_pause()) {
-    if (out_.written() && starts_and_stops_.size() < kMostTold)
+    if (out_.written() && starts_and_stops_.size() < kMostPauseLines)
       starts_and_stops_.push_back({match->entry, *out_.written()});
     out_.passed_over();
     return std::nullopt;
@@ -121,7 +121,7 @@ std::optional<Problem> PauseLines::take(std::string_view line) {
     out_.passed_over();
     return std::nullopt;
   }
-  if (++told_ > kMostTold)
+  if (++pause_count_ > kMostPauseLines)
     return lines_.problem("", "the log tells of too many pauses", "a part of it");
   return std::nullopt;
 }
@@ -158,8 +158,8 @@ std::optional<Problem> PauseLines::add_pauses(const std::vector<LoggedPause>& li
 }
 
 Result<std::string> PauseLines::finish() {
-  if (told_ == 0 && unstamped_) return *unstamped_;
-  if (told_ == 0) return std::string();
+  if (pause_count_ == 0 && unstamped_) return *unstamped_;
+  if (pause_count_ == 0) return std::string();
   std::string_view form = kGoTrace;
   std::size_t most = cycles_.size();
   for (const auto& [name, lines] : by_form_) {
@@ -167,8 +167,8 @@ Result<std::string> PauseLines::finish() {
     form = name;
     most = lines.size();
   }
-  if (told_ > most)
-    out_.note(std::to_string(told_ - most) +
+  if (pause_count_ > most)
+    out_.note(std::to_string(pause_count_ - most) +
               " pauses are told of in another way as well, and left out");
   if (auto problem = form == kGoTrace ? add_cycles() : add_pauses(by_form_[form]))
     return *std::move(problem);

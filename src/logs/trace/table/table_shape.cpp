@@ -223,8 +223,8 @@ struct Candidates {
   std::vector<std::string_view> texts;
   std::vector<std::size_t> numbers;  // from 1
   std::optional<std::size_t> last_comment;
-  std::optional<char> told;  // the delimiter that "sep=;" names
-  FieldStore joined;         // rows with line breaks within quotes
+  std::optional<char> declared_delimiter;  // the delimiter that "sep=;" names
+  FieldStore joined;                       // rows with line breaks within quotes
 };
 
 // The row that begins at line `at`. Moves `at` to its last line.
@@ -253,7 +253,7 @@ Candidates candidates_of(std::span<const std::string_view> lines) {
     const std::string_view text = trimmed(lines[i]);
     if (is_decoration(text)) continue;
     if (text.starts_with("sep=") && text.size() <= 5 && out.texts.empty()) {
-      out.told = text.size() == 5 ? text.back() : '\t';
+      out.declared_delimiter = text.size() == 5 ? text.back() : '\t';
     } else if (text.front() == '#' && out.texts.empty()) {
       out.last_comment = i;
     } else {
@@ -377,7 +377,7 @@ TableShape shape_of(std::span<const std::string_view> lines) {
   TableShape out;
   const Candidates all = candidates_of(lines);
   if (all.texts.empty()) return out;
-  out.delimiter = all.told ? *all.told : delimiter_of(all.texts);
+  out.delimiter = all.declared_delimiter ? *all.declared_delimiter : delimiter_of(all.texts);
   Grid grid(all.texts, out);
   const std::size_t first = grid.first_row();
   const bool has_rows = first < all.texts.size();

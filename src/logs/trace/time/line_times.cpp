@@ -85,10 +85,11 @@ std::int64_t new_year(std::int64_t year) {
 }  // namespace
 
 std::optional<Moment> LineTimes::at(std::string_view line, const Wrapping& wrapping,
-                                    std::size_t said_at) {
+                                    std::size_t message_at) {
   constexpr std::size_t kReach = 160, kJustBehind = 12;
   const std::string_view text = line.substr(wrapping.own);
-  const std::size_t reach = said_at == 0 ? kReach : said_at - std::min(said_at, wrapping.own);
+  const std::size_t reach =
+      message_at == 0 ? kReach : message_at - std::min(message_at, wrapping.own);
   std::string_view front = wrapping.stamp;
   const auto outer = take_stamp(front);
   if (!outer) {

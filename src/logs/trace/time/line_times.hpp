@@ -29,10 +29,10 @@ struct Moment {
 /// program's own is used, so that wrapping a log does not change its times.
 class LineTimes {
  public:
-  /// The time of a line; nothing if the line has no timestamp. `said_at`: where the message begins,
-  /// so that a date within the message is not taken; 0 if unknown.
+  /// The time of a line; nothing if the line has no timestamp. `message_at`: where the message
+  /// begins, so that a date within the message is not taken; 0 if unknown.
   std::optional<Moment> at(std::string_view line, const Wrapping& wrapping,
-                           std::size_t said_at = 0);
+                           std::size_t message_at = 0);
 
   /// Lines above the program's first own timestamp got the wrapper's time. take_correction()
   /// returns that first line's time on both clocks, once, so that the caller can shift the earlier
