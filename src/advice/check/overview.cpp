@@ -82,7 +82,7 @@ report::PageTable table_of_products(const Gate& gate, const Ruling& ruling) {
   constexpr std::size_t kLongestProduct = 24;
   report::PageTable table;
   table.is_early = true;
-  table.columns = {"product", "setting", "notices within", "survives pauses of", "alone"};
+  table.columns = {"product", "setting", "detects within", "survives pauses of", "alone"};
   for (const JudgedProduct& product : gate.products) {
     const Finding& finding = product.weakest();
     const Standings& now = finding.now;

@@ -17,12 +17,12 @@ namespace {
 
 std::string time_clause(const Advice& advice, const scenario::Target& target,
                         const std::optional<double>& seconds) {
-  if (!seconds) return "simulated crashes are over before they are noticed";
+  if (!seconds) return "simulated crashes are over before they are detected";
   const std::string when = time_text(advice, seconds);
   if (target.measure == "detection_time_mean_s")
-    return fmt::format("a crash is noticed after {} on average", when);
-  if (target.measure == "detection_time_max_s") return "a crash is noticed within " + when;
-  return fmt::format("{} of crashes are noticed within {}", share_of_crashes(target), when);
+    return fmt::format("a crash is detected after {} on average", when);
+  if (target.measure == "detection_time_max_s") return "a crash is detected within " + when;
+  return fmt::format("{} of crashes are detected within {}", share_of_crashes(target), when);
 }
 
 std::string counted_clause(const Record& record, const Count& count, const scenario::Target& target,

@@ -213,7 +213,7 @@ const Command commands::check{
     {"  flatline check deploy/ --survives vmotion --within 60s\n"
      "  flatline check haproxy.cfg --against old/haproxy.cfg --at-most 1/month\n"
      "  flatline check cassandra.yaml --evidence *.log --at-most 1/month\n",
-     "within    notice 99 % of crashes within this time: 30s\n"
+     "within    detect 99 % of crashes within this time: 30s\n"
      "survives  outlast this pause: 10s, or one of flatline list silences\n"
      "at-most   false alarms per node: 1/month, or \"2/week per cluster\"\n"
      "against   the file before a change: only what got worse fails\n"

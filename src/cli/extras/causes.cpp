@@ -17,7 +17,7 @@ namespace {
 constexpr Command kCommand{
     "explain",
     "find the causes of a scenario's false alarms: count them, and switch off each source of "
-    "trouble",
+    "faults and loss",
     "explain causes SCENARIO [options]",
     "  flatline explain causes flapping-causes\n"
     "  flatline explain causes scenario.json --set timeout=5s --html causes.html\n"

@@ -32,7 +32,7 @@ int compare_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   options.add_options()("fail-if", takes_many(kReasons),
                         "worse: exit 10 if B makes more false alarms than A, beyond chance; "
-                        "slower: exit 10 if it notices crashes later; repeatable")(
+                        "slower: exit 10 if it detects crashes later; repeatable")(
       "slower-by", takes("TIME"),
       "the least delay that counts as slower: 100ms (default: 1 % of the time that A takes)");
   add_simulation_options(options);
@@ -75,7 +75,7 @@ int compare_command(const Command& command, const Arguments& arguments) {
 }  // namespace
 
 const Command commands::compare{
-    "compare", "tell whether B makes more false alarms than A, or notices crashes later",
+    "compare", "tell whether B makes more false alarms than A, or detects crashes later",
     "compare A B [options]",
     "  flatline compare before.json after.json --fail-if worse\n"
     "  flatline compare results/before results/after --format markdown\n"

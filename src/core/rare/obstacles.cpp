@@ -75,15 +75,16 @@ bool has_wrong_clock(const world::Model& model) {
 std::string of_detector(const scenario::Scenario& scenario, const scenario::DetectorEntry& entry) {
   const std::string& name = entry.info->name;
   if (name == "sfd")
-    return "the detector sfd tunes itself by its own false alarms, which forced trouble would "
+    return "the detector sfd tunes itself by its own false alarms, which forced faults would "
            "mislead";
   const bool trusts_clocks = name == "nfd_s" || name == "nfd_u";
   if (trusts_clocks && (has_wrong_clock(scenario.world) ||
                         (entry.wall_clock && !scenario.world.faults.clock_steps.empty())))
     return "the detector " + name +
-           " errs ever more often as clocks drift apart, so it has no rate";
+           " makes ever more false alarms as clocks drift apart, so it has no rate";
   if (trusts_clocks && scenario.push.jitter_of == protocol::JitterOf::interval)
-    return "the detector " + name + " errs ever more often as heartbeats wander, so it has no rate";
+    return "the detector " + name +
+           " makes ever more false alarms as heartbeats wander, so it has no rate";
   return {};
 }
 
@@ -92,7 +93,7 @@ std::string of_detector(const scenario::Scenario& scenario, const scenario::Dete
 std::string obstacle_in(const scenario::Scenario& scenario) {
   std::vector<std::string> found{of_watch(scenario)};
   if (scenario.evidence)
-    found.emplace_back("the scenario was made from a record, which cannot tell of rarer troubles");
+    found.emplace_back("the scenario was made from a record, which cannot show rarer faults");
   found.push_back(of_link(scenario.world.default_link, scenario.push.interval));
   for (const world::LinkRule& rule : scenario.world.links)
     found.push_back(of_link(rule, scenario.push.interval));

@@ -40,7 +40,7 @@ void add_lines(report::PageTable& table, const SettingPair& pair, const Contrast
 report::PageTable table_of(const Comparison& comparison) {
   report::PageTable table;
   table.columns = {"detector",    "",
-                   "state",       "crash noticed after",
+                   "state",       "mean detection time",
                    "99 % within", "false alarms per node per month",
                    "B to A"};
   for (const SettingPair& pair : comparison.pairs) {
@@ -193,7 +193,7 @@ Answer compare(const CompareRequest& request) {
                                std::string("FAILED: B ") +
                                    (fails_worse ? "makes more false alarms" : "") +
                                    (fails_worse && fails_slower ? " and " : "") +
-                                   (fails_slower ? "notices crashes later" : "") + ".");
+                                   (fails_slower ? "detects crashes later" : "") + ".");
   }
   return answer;
 }

@@ -30,7 +30,7 @@ std::string no_difference(const Contrast& contrast, double level) {
            " on each node, B " + often(contrast.b->monthly);
   }
   if (contrast.alarms.too_short) {
-    return "no difference that could be told from chance: the troubles last so long that more than "
+    return "no difference that could be told from chance: the faults last so long that more than "
            "these runs is needed";
   }
   const double least = contrast.alarms.noticeable(level);
@@ -69,7 +69,7 @@ std::string overview(const Comparison& comparison) {
                          "makes", "more false alarms", "fewer false alarms") +
                     told(how_many(comparison, [](const Contrast& c) { return c.is_slower(); }),
                          how_many(comparison, [](const Contrast& c) { return c.is_faster(); }),
-                         "notices crashes", "later", "sooner");
+                         "detects crashes", "later", "sooner");
   if (out.empty())
     return "No difference beyond chance in any of " + std::to_string(all) + " settings.";
   out.pop_back();
@@ -89,7 +89,7 @@ std::string worlds_said(const Side& a, const Side& b) {
   if (judged_one_recording(a, b))
     return "Both judged the same recording. What differs there may differ less on another.";
   if (!a.trace.empty() || !b.trace.empty())
-    return "They judged different troubles; on one recording, smaller differences show.";
+    return "They judged different faults and loss; on one recording, smaller differences show.";
   if (!met_the_same(a, b)) {
     return "They went through different stalls, losses and crashes; with the same seed and equal "
            "lengths, smaller differences show.";
@@ -148,16 +148,16 @@ std::string alarms_said(const Contrast& contrast, double level) {
 
 std::string delay_said(const Contrast& contrast) {
   const qos::Estimate& later = contrast.later;
-  if (!later.mean) return "it is not known for both how soon a crash is noticed";
+  if (!later.mean) return "it is not known for both how soon a crash is detected";
   if (std::isinf(*later.mean)) {
-    return std::string(*later.mean > 0 ? "B" : "A") + " never notices some crashes";
+    return std::string(*later.mean > 0 ? "B" : "A") + " never detects some crashes";
   }
   // 0.9999 s is a second.
   const std::string time =
       report::readable_time(parse_number(format_number(std::abs(*later.mean), 3)).value());
-  if (contrast.is_slower()) return "B notices a crash " + time + " later";
-  if (contrast.is_faster()) return "B notices a crash " + time + " sooner";
-  return "both notice a crash after " +
+  if (contrast.is_slower()) return "B detects a crash " + time + " later";
+  if (contrast.is_faster()) return "B detects a crash " + time + " sooner";
+  return "both detect a crash after " +
          report::readable_time(contrast.a->detection_mean.mean.value_or(report::kAbsent));
 }
 

@@ -9,10 +9,10 @@
 
 namespace flatline::study {
 
-/// "B errs 1.3 times as often (1.2 to 1.5)", "no difference that these 12 false alarms could show;
-/// only one above a factor of 5 would be seen".
+/// "B makes 1.3 times as many false alarms (1.2 to 1.5)", "no difference that these 12 false alarms
+/// could show; only one above a factor of 5 would be seen".
 std::string alarms_said(const Contrast& contrast, double level);
-/// "B notices a crash 2 s later", "both notice a crash after 2.5 s".
+/// "B detects a crash 2 s later", "both detect a crash after 2.5 s".
 std::string delay_said(const Contrast& contrast);
 /// "1.3 (1.2 to 1.5)", "under 0.4", "over 1.7", "-".
 std::string in_short(const qos::Estimate& estimate);

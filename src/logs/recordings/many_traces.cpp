@@ -136,7 +136,7 @@ report::PageTable spread_of(const results::Table& traces) {
   out.lead = {"The median of " + std::to_string(count) +
               " traces, with the least and the most. The pooled intervals hold for these traces "
               "only; this spread suggests what another one may show."};
-  out.columns = {"detector", "setting", "crash noticed after", "false alarms per hour"};
+  out.columns = {"detector", "setting", "mean detection time", "false alarms per hour"};
   const std::size_t each = rows.size() / std::max<std::size_t>(1, count);
   for (std::size_t i = 0; i < each; ++i) {
     if (!rows[i].counts) continue;

@@ -78,7 +78,7 @@ void refuse_earlier_replay(const std::string& path, const Json& scenario) {
   const bool is_known = manifest.ok() && manifest.value().name == name;
   fail(kInvalid, path + ": this is what an earlier flatline kept of the " + name +
                      ". It does not say what was recorded, so that a simulation would show a "
-                     "network without trouble; expected " +
+                     "network without faults or loss; expected " +
                      (is_known ? "the command that made it: " + manifest.value().command
                                : "flatline replay " + name.substr(begin.size())));
 }

@@ -32,7 +32,7 @@ std::string promise_text(const Scoreboard& board, const WatchSummary& summary) {
   std::string wanted;
   for (const scenario::Target& target : board.targets())
     wanted.append(wanted.empty() ? "" : " and ")
-        .append(target.is_rate() ? "a false alarm at most " : "a crash noticed within ")
+        .append(target.is_rate() ? "a false alarm at most " : "a crash detected within ")
         .append(limit_text(target));
   return name_of(board.candidates(), *summary.best) +
          " has been quiet for long enough to promise " + wanted +
@@ -117,7 +117,7 @@ std::string watch_table(const Scoreboard& board, const WatchContext& context, st
                         report::plural(summary.cold, "sender") + ".");
   if (summary.best) {
     sentences.push_back(promise_text(board, summary));
-    sentences.push_back("Trouble that hits all senders at once, less often than every " +
+    sentences.push_back("A fault that hits all senders at once, less often than every " +
                         long_time(summary.longest_s) + ", may not have shown yet.");
   }
   if (!summary.has_limit)

@@ -200,7 +200,7 @@ void read_machines(Reader& reader, const Spot& whole, Product& out) {
       machines.silence = silence.value();
     return;
   }
-  reader.add(reader.get(spot, "adds"), scenario::in_quotes(machines.adds) + " is no known trouble",
+  reader.add(reader.get(spot, "adds"), scenario::in_quotes(machines.adds) + " is no known fault",
              joined(known, " or "));
 }
 

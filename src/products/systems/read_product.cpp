@@ -160,7 +160,7 @@ class ProductReader {
       const auto place = out.place_of(out.hang);
       if (!place || out.facts[*place].unit != Unit::time)
         reader_.add(hang, scenario::in_quotes(out.hang) + " is no parameter that is a time",
-                    "the one that says how long the assumed troubles last",
+                    "the one that says how long the assumed faults last",
                     place ? "" : nearest_name(out.hang, out.names()));
     }
     out.instead = sentences_by_word("instead");

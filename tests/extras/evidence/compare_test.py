@@ -25,7 +25,7 @@ class Compare(ProgramTest):
         self.assertGreater(pair["ratio"]["lo"], 1)
         self.assertAlmostEqual(pair["later_s"]["value"], -0.5, delta=0.01)
         text = flowing(self.succeed("compare", "a.json", "b.json", **WIDE).out)
-        self.assertRegex(text, r"^B makes [\d.,]+ times as many false alarms \(.*\)\. B notices a crash \d+ ms "
+        self.assertRegex(text, r"^B makes [\d.,]+ times as many false alarms \(.*\)\. B detects a crash \d+ ms "
                                r"sooner\.")
         self.assertIn("A: timeout 2 s", text)
         self.assertIn("B: timeout 1.5 s", text)
@@ -107,7 +107,7 @@ class Compare(ProgramTest):
         self.write("late.json", small(link={"delay": "20.000001ms", "loss": 0.02}))
         self.write("soon.json", small(link={"delay": "20ms", "loss": 0.02}))
         pair = ("compare", "soon.json", "late.json", "--fail-if", "slower")
-        self.assertIn("Both notice a crash after", self.succeed(*pair).out)
+        self.assertIn("Both detect a crash after", self.succeed(*pair).out)
         self.assertEqual(self.flatline(*pair, "--slower-by", "0s").code, 10)
         # Half a second of two is one that matters, unless one says otherwise.
         pair = ("compare", "b.json", "a.json", "--fail-if", "slower")
