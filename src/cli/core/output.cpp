@@ -11,7 +11,7 @@
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
-#include "report/input/situation.hpp"
+#include "report/input/facts.hpp"
 
 namespace flatline::cli {
 

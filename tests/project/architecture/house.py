@@ -74,7 +74,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusi
           "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp",
           "protocol/timer_jitter.hpp", "rare/scripted.hpp",
           "rare/vouched.hpp", "recordings/alarm_setting.hpp", "recordings/left_out.hpp", "report/choice/grid_gap.hpp",
-          "report/input/recurring.hpp", "report/input/situation.hpp", "report/text/traffic_words.hpp",
+          "report/input/recurring.hpp", "report/input/facts.hpp", "report/text/traffic_words.hpp",
           "results/counted_mark.hpp", "results/one_off_columns.hpp", "results/outside_kind.hpp",
           "scenario/connected.hpp", "scenario/node_sample.hpp", "scenario/places.hpp", "scenario/target_period.hpp",
           "scenario/time_range.hpp", "sim/external/dialogue.hpp", "sim/external/programs.hpp",

@@ -11,7 +11,7 @@
 #include "flatline/base/time.hpp"
 #include "flatline/report/grid.hpp"
 #include "report/drawing/svg.hpp"
-#include "report/input/situation.hpp"
+#include "report/input/facts.hpp"
 
 namespace flatline::report {
 

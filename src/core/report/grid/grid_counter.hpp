@@ -5,7 +5,7 @@
 #include <string>
 
 #include "flatline/report/grid.hpp"
-#include "report/input/situation.hpp"
+#include "report/input/facts.hpp"
 
 namespace flatline::report {
 

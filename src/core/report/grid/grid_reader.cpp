@@ -14,7 +14,7 @@
 #include "flatline/results/judged_state.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
-#include "report/input/one_offs.hpp"
+#include "report/adapter/one_offs.hpp"
 
 namespace flatline::report {
 namespace {

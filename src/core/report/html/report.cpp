@@ -9,7 +9,7 @@
 #include "flatline/results/store.hpp"
 #include "report/html/page.hpp"
 #include "report/html/page_files.hpp"
-#include "report/input/one_offs.hpp"
+#include "report/adapter/one_offs.hpp"
 #include "report/text/conclusion_json.hpp"
 
 namespace flatline::report {

@@ -9,7 +9,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/results/judged_state.hpp"
 #include "report/input/recurring.hpp"
-#include "report/input/situation.hpp"
+#include "report/input/facts.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
 

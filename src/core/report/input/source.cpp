@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "flatline/report/rates.hpp"
-#include "report/input/json_members.hpp"
+#include "report/adapter/json_members.hpp"
 
 namespace flatline::report {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "base/time_units.hpp"
 #include "flatline/report/rows.hpp"
-#include "report/input/situation.hpp"
+#include "report/input/facts.hpp"
 #include "report/text/columns.hpp"
 #include "report/text/grid_words.hpp"
 

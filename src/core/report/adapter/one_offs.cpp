@@ -1,4 +1,4 @@
-#include "report/input/one_offs.hpp"
+#include "report/adapter/one_offs.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,11 +1,11 @@
-#include "report/input/situation.hpp"
+#include "report/input/facts.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
 
 #include "flatline/base/text.hpp"
-#include "report/input/json_members.hpp"
+#include "report/adapter/json_members.hpp"
 
 namespace flatline::report {
 namespace {
