@@ -16,7 +16,8 @@
 A row is a dict with the names of `flatline list measures`. What nobody knows is None. Where nothing was seen the value
 is None too, its 95 % bound stands in NAME_lo or NAME_hi, and the row's "none_seen" has its name. With `down_to` the
 rates are estimated, and the row has `estimated`, `share_by_CAUSE` and `tripped_by`. A rate far below that one has only
-its bound, too. Only table() and frame() need pandas, and only curves() and plot() need matplotlib.
+its bound, too. Charts leave out faults that happen once, as flatline's page does; recurring() gives those rates.
+Only table() and frame() need pandas, and only curves() and plot() need matplotlib.
 """
 
 import csv
@@ -50,7 +51,8 @@ NOTICED = "detection_time_p99_s"
 EXIT_NOT_MET = 10  # an answer as well: no setting does what was asked
 
 # Columns of words, also where one looks like a number.
-TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting", "estimated", "tripped_by"}
+TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting", "estimated", "tripped_by",
+         "targets_recurring"}
 NUMBER = re.compile(r"-?(\d+(\.\d*)?(e[-+]?\d+)?|inf)")
 # flatline starts this for a class. It hands its streams to a fork of this process, and waits for the exit code.
 RELAY = ("import socket, sys; s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); "
@@ -66,9 +68,9 @@ STYLE = {
     "axes.prop_cycle": f"cycler(color={COLOURS})",
 }
 WORDS = {
-    "detection_time_mean_s": "a crash is noticed after, on average (s)",
-    "detection_time_p50_s": "half of all crashes are noticed within (s)",
-    "detection_time_p99_s": "99 % of crashes are noticed within (s)",
+    "detection_time_mean_s": "Detection time (mean), s",
+    "detection_time_p50_s": "Detection time (p50), s",
+    "detection_time_p99_s": "Detection time (p99), s",
     "false_alarms_per_node_month": "false alarms per node per month",
     "mistake_rate_per_hour": "false alarms per node per hour",
     "mistakes_per_heartbeat": "false alarms per heartbeat",
@@ -323,14 +325,26 @@ def main_state(rows):
     return [row for row in rows if row.get("state") == ("first" if "first" in states else states[0])] if rows else []
 
 
+def recurring(rows: list[Row]) -> list[Row]:
+    """The same rows without the false alarms of faults that happen once: each `recurring_NAME` replaces its NAME."""
+    def one(row: Row) -> Row:
+        own = {name.removeprefix("recurring_"): value for name, value in row.items() if name.startswith("recurring_")}
+        unseen = [name for name in row.get("none_seen", []) if name not in own]
+        unseen += [name for name in own if "recurring_" + name in unseen]
+        return {**row, **own, "none_seen": unseen}
+
+    return [row if row.get("one_off_mistakes") is None else one(row) for row in rows]
+
+
 def front(rows, x=NOTICED, y=ALARMS):
     """The settings worth running, fastest first: no other one is as fast and has as few false alarms."""
-    best = []
-    for row in sorted(_placed(main_state(rows), x, y), key=lambda row: (row[x], row[y] or 0)):
+    best, steady = [], recurring(rows)
+    given = dict(zip(map(id, steady), rows))
+    for row in sorted(_placed(main_state(steady), x, y), key=lambda row: (row[x], row[y] or 0)):
         # Who errs at every tenth heartbeat suspects everybody always; that is not fast.
         if (row.get("mistakes_per_heartbeat") or 0) <= 0.1 and (not best or (row[y] or 0) < (best[-1][y] or 0)):
             best.append(row)
-    return best
+    return [given[id(row)] for row in best]
 
 
 def _placed(rows, x, y):
@@ -347,6 +361,7 @@ def curves(rows: list[Row], within: Optional[float] = None, at_most: Optional[fl
 
     Bands are 95 % intervals, and a hollow point is an upper bound. Every further axis, such as loss, makes panels of
     its own. `within` seconds and `at_most` false alarms a month are shaded. Gives back matplotlib's axes."""
+    rows = recurring(rows)
     panels = _panels(main_state(rows))
     if not panels:
         raise ValueError(f"nothing to draw: no row has {NOTICED} and {ALARMS}, or a bound of it")
@@ -432,12 +447,12 @@ def _say_rates(axes: Any, low: float, high: float) -> None:
 
 
 def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
-    """False alarms against the time to notice a crash, with 95 % intervals. Down and to the left is better.
+    """False alarms against detection time, with 95 % intervals. Down and to the left is better.
 
     The bar of an assumed rate is no such interval: it reaches from calm to rough machines.
     Hollow with an arrow: none seen, and the rate is below that. A colour for each value of the column `by`, usually the
     detector. A line joins the front, or with `joined` the settings of a colour. Gives back matplotlib's axes."""
-    rows = _placed(main_state(rows), x, y)
+    rows = _placed(main_state(recurring(rows)), x, y)
     if not rows:
         raise ValueError(f"nothing to draw: no row has {x} and {y}, or a bound of it")
     import matplotlib.pyplot as plt

@@ -7,12 +7,12 @@
 #include "cli/core/terminal.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/report/rows.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
-#include "results/counted_mark.hpp"
 #include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
@@ -71,17 +71,17 @@ std::string remark_on_estimates(const std::string& folder) {
   std::uint64_t wide = 0, unheard = 0;
   std::map<std::string, std::uint64_t> counted;  // by reason
   const auto count = [&](const results::Table& batch) -> Result<std::monostate> {
-    for (std::size_t r = 0; r < batch.rows.size(); ++r) {
-      const std::string mark = results::cell_text(batch.at(r, "estimated"));
-      if (!mark.starts_with(sweep::kNotTight)) continue;
-      if (const std::size_t at = mark.find(results::kCountedBecause); at != std::string::npos) {
-        ++counted[mark.substr(at + results::kCountedBecause.size())];
+    const Result<report::Rows> read = report::read_rows(batch);
+    if (!read) return read.problems();
+    for (const report::Row& row : read.value().rows) {
+      if (!row.estimated.starts_with(sweep::kNotTight)) continue;
+      if (!row.is_estimated()) {
+        ++counted[row.counted_because];
         continue;
       }
       // Neither the estimate nor the ordinary run had a moment in which a node was judged.
-      const bool is_unheard =
-          !results::cell_number(batch.at(r, "false_alarms_per_node_month_hi")) &&
-          !results::cell_number(batch.at(r, "query_accuracy"));
+      const bool is_unheard = !row.of(report::Measure::alarms_of_node).has_hi() &&
+                              !row.of(report::Measure::query_accuracy).has_mean();
       ++(is_unheard ? unheard : wide);
     }
     return std::monostate{};

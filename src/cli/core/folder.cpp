@@ -5,11 +5,11 @@
 #include "cli/core/down_to.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/terminal.hpp"
+#include "conclusion/decision.hpp"
 #include "conclusion/doubts.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/sweep/rows.hpp"
-#include "flatline/tune/conclusion.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -21,19 +21,19 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
   const std::string wide =
       plan.base.down_to && !view.quiet ? remark_on_estimates(folder.path()) : "";
   if (!wide.empty()) print_remark(wide);
-  int code = kOk;
   if (view.prints_rows())
-    code = print_cells(folder.path(), judging, view.format, view.quiet || view.summary);
-  if (!view.summary) return code;
-  report::Conclusion conclusion = study::conclude(folder.path(), judging);
-  conclusion.doubts =
-      study::doubts_of(folder.path(), conclusion, plan, judging, {view.jobs, &interrupted()});
+    print_cells(folder.path(), plan, judging, view.format, view.quiet || view.summary);
+  if (!view.summary && judging.targets.empty()) return kOk;
+  report::Conclusion conclusion = study::conclude(folder.path(), &plan, judging);
+  if (!view.summary) return finish_with(conclusion, view);
+  conclusion.doubts = study::doubts_of(view.origin.value_or(study::origin_of(folder.path())),
+                                       conclusion, plan, judging, {view.jobs, &interrupted()});
   if (interrupted())
     fail(kInterrupted, "interrupted; the results are saved in " + folder.path() +
                            ", the same command shows them");
   const std::string page = offer_page(folder.path(), conclusion, view);
   print_conclusion(conclusion, page + (view.prints_rows() ? "" : "\nEvery row: add --all"), view);
-  return exit_code_of(conclusion, judging);
+  return finish_with(conclusion, view);
 }
 
 }  // namespace

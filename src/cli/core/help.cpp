@@ -114,7 +114,7 @@ std::string overview(std::size_t width) {
   out += "\n";
   out += layout::lines(
       "flatline recommends heartbeat settings: it simulates a cluster, runs failure detectors "
-      "against it, and weighs how soon a crash is noticed against false alarms.\n\n"
+      "against it, and weighs detection time against false alarms.\n\n"
       "Usage: flatline COMMAND [arguments]\n\n",
       width);
   std::size_t longest = 0;

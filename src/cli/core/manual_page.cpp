@@ -68,7 +68,7 @@ std::string manual_page() {
   out += section("DESCRIPTION") +
          roff(
              "flatline simulates a cluster, runs failure detectors against it, and weighs how soon "
-             "a crash is noticed against false alarms.\n");
+             "a crash is detected against false alarms.\n");
   out += paragraph(
       "Where a command takes a scenario, it takes a file, the name of a product (flatline list "
       "systems), the name of a scenario that comes with flatline (flatline list scenarios), or - "

@@ -12,6 +12,8 @@
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
 #include "report/input/facts.hpp"
+#include "report/text/traffic_words.hpp"
+#include "study/plan_facts.hpp"
 
 namespace flatline::cli {
 
@@ -35,11 +37,10 @@ std::string bar_of(double done) {
 }
 
 // Gives what a table for people knows of the scenario.
-report::Situation print_lots(const report::TableLots& lots, const std::string& format,
-                             const std::string& scenario) {
+report::Facts print_lots(const report::GridInput& input, const std::string& format) {
   using results::Table;
   const auto each = [&](const std::function<std::string(const Table&)>& text) {
-    return lots([&](const Table& lot) {
+    return input.cells([&](const Table& lot) {
       print_as(format, text(lot));
       return Result<std::monostate>(std::monostate{});
     });
@@ -62,7 +63,7 @@ report::Situation print_lots(const report::TableLots& lots, const std::string& f
     const bool is_markdown = format == "markdown";
     const auto print = [&](std::string_view text) { print_as(format, text); };
     const auto style = is_markdown ? report::TableStyle::markdown : report::TableStyle::plain;
-    return value_or_fail(report::print_rows_of(scenario, lots, print, style), kInputOutput);
+    return value_or_fail(report::print_rows_of(input, print, style), kInputOutput);
   }
   value_or_fail(std::move(done), kInputOutput);
   return {};
@@ -78,26 +79,20 @@ std::string format_of(const po::variables_map& values) {
   return word_of(values, "format", kFormats);
 }
 
-int print_cells(const std::string& folder, const study::Judging& judging, const std::string& format,
-                bool quiet) {
+void print_cells(const std::string& folder, const sweep::Plan& plan, const study::Judging& judging,
+                 const std::string& format, bool quiet) {
   const std::string path = folder + "/cells.csv";
   const auto survival = format == "csv" ? std::nullopt : study::add_on::survival_in(folder);
-  if (format != "csv" || !judging.targets.empty()) {
-    const std::string scenario =
-        judging.simulated
-            ? value_or_fail(results::read_file(folder + "/scenario.json"), kInputOutput)
-            : "";
-    return print_cells(report::file_lots(path), judging, format, quiet,
-                       survival ? &*survival : nullptr, scenario);
-  }
+  if (format != "csv" || !judging.targets.empty())
+    return print_cells(study::input_of(folder, &plan), judging, format, quiet,
+                       survival ? &*survival : nullptr);
   value_or_fail(results::read_pieces(path, [](std::string_view piece) { print_as("csv", piece); }),
                 kInputOutput);
-  return kOk;
 }
 
 void add_targets(po::options_description& options) {
   options.add_options()("within", takes_many("TIME"),
-                        "time within which 99 % of crashes must be noticed: 30s; p50:10s for "
+                        "time within which 99 % of crashes must be detected: 30s; p50:10s for "
                         "another percentile; repeatable")(
       "at-most", takes_many("RATE"),
       "false alarms allowed per node: 1/month, 3/90d; for all nodes together: \"20/week per "
@@ -108,9 +103,9 @@ std::vector<scenario::Target> targets_of(const po::variables_map& values) {
   return study::given_targets(texts_of(values, "within"), texts_of(values, "at-most"));
 }
 
-int print_cells(const report::TableLots& rows, const study::Judging& judging,
-                const std::string& format, bool quiet, const study::add_on::Survival* survival,
-                const std::string& scenario) {
+void print_cells(report::GridInput input, const study::Judging& judging, const std::string& format,
+                 bool quiet, const study::add_on::Survival* survival) {
+  const report::TableLots rows = input.cells;
   bool has_pairs = false;
   const report::TableLots looked_at = [&](const report::UseLot& use) {
     return rows([&](const results::Table& lot) {
@@ -120,20 +115,16 @@ int print_cells(const report::TableLots& rows, const study::Judging& judging,
   };
   const report::TableLots judged =
       judging.targets.empty() ? looked_at : study::judged(looked_at, judging);
-  const report::Situation situation =
-      print_lots(survival != nullptr ? survival->beside(judged) : judged, format, scenario);
-  if (!quiet && !situation.transport.empty()) print_remark(situation.transport);
-  if (!quiet && !situation.sample_nodes.empty() && judging.scenario &&
-      judging.scenario->node_sample)
-    print_remark("Of each group of alike nodes, at most " + situation.sample_nodes +
+  input.cells = survival != nullptr ? survival->beside(judged) : judged;
+  const report::Facts facts = print_lots(input, format);
+  if (!quiet && (facts.has_tcp || facts.has_udp))
+    print_remark(report::transport_sentence(facts.has_tcp, facts.has_udp));
+  if (!quiet && facts.sample_nodes)
+    print_remark("Of each group of alike nodes, at most " + std::to_string(*facts.sample_nodes) +
                  " were simulated. \"seen\" counts only these.");
   if (survival != nullptr && !quiet && !survival->left_out.empty())
     print_remark(survival->left_out);
   if (has_pairs && format == "table" && !quiet) print_remark(std::string(report::kPairsAndNodes));
-  if (judging.targets.empty()) return kOk;
-  const study::Outcome outcome = value_or_fail(study::outcome_of(rows, judging), kInputOutput);
-  if (!quiet) print_remark(outcome.sentence);
-  return outcome.meeting > 0 ? kOk : kTargetsNotMet;
 }
 
 StatusLine::StatusLine(bool quiet)

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <string>
 
+#include "flatline/report/grid.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/execute.hpp"
@@ -25,16 +26,13 @@ void add_targets(boost::program_options::options_description& options);
 std::vector<scenario::Target> targets_of(const boost::program_options::variables_map& values);
 
 /// Prints rows of cells.csv, some in memory at a time. If there are targets, it adds how each row
-/// stands to them and says what follows. Gives the exit code. A table for people takes its words
-/// from `scenario`, the text in the results folder.
-int print_cells(const report::TableLots& rows, const study::Judging& judging,
-                const std::string& format, bool quiet,
-                const study::add_on::Survival* survival = nullptr,
-                const std::string& scenario = {});
+/// stands to them.
+void print_cells(report::GridInput input, const study::Judging& judging, const std::string& format,
+                 bool quiet, const study::add_on::Survival* survival = nullptr);
 /// The same for a results folder. The rows of a product also get the pause that they survive,
 /// except in CSV, which stays the stored table.
-int print_cells(const std::string& folder, const study::Judging& judging, const std::string& format,
-                bool quiet);
+void print_cells(const std::string& folder, const sweep::Plan& plan, const study::Judging& judging,
+                 const std::string& format, bool quiet);
 
 /// A line on work that goes on: rewritten on a terminal, a new one every ten seconds elsewhere,
 /// nothing if quiet.

@@ -8,13 +8,14 @@
 #include "cli/core/pictures.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
+#include "conclusion/decision.hpp"
 #include "conclusion/doubts.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/starter.hpp"
-#include "flatline/tune/conclusion.hpp"
+#include "study/plan_facts.hpp"
 
 namespace flatline::cli {
 
@@ -63,16 +64,11 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
 }
 
 report::Conclusion conclusion_of(const std::string& folder, const study::Judging& judging) {
-  report::Conclusion conclusion = study::conclude(folder, judging);
-  if (!judging.scenario) return conclusion;
-  try {
-    const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
-    conclusion.doubts = study::doubts_of(folder, conclusion, study::stored_plan(folder, manifest),
-                                         judging, {all_cores(), nullptr});
-  } catch (const Failure&) {
-    // The folder's scenario was changed, so it no longer tells what the rows rest on.
-    conclusion.doubts = {};
-  }
+  const std::optional<sweep::Plan> plan = study::plan_in(folder);
+  report::Conclusion conclusion = study::conclude(folder, plan ? &*plan : nullptr, judging);
+  if (plan)
+    conclusion.doubts = study::doubts_of(study::origin_of(folder), conclusion, *plan, judging,
+                                         {all_cores(), nullptr});
   return conclusion;
 }
 

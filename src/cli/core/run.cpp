@@ -184,14 +184,16 @@ int report_shard(const RunRequest& request, const std::string& path, const std::
   return kOk;
 }
 
-// The command line that goes on with the run. What came through a pipe cannot be read again: then
-// the folder's own scenario takes its place.
-std::string command_to_go_on(const RunRequest& request, const std::string& folder) {
+// What came through a pipe cannot be read again.
+bool is_piped(const std::string& path) {
   std::error_code error;
-  const bool is_pipe = request.scenario == "-" || request.scenario.starts_with("/dev/") ||
-                       request.scenario.starts_with("/proc/") ||
-                       std::filesystem::is_fifo(request.scenario, error);
-  if (!is_pipe) return request.command_line;
+  return path == "-" || path.starts_with("/dev/") || path.starts_with("/proc/") ||
+         std::filesystem::is_fifo(path, error);
+}
+
+// The command line that goes on with the run. After a pipe it names the folder's own scenario.
+std::string command_to_go_on(const RunRequest& request, const std::string& folder) {
+  if (!is_piped(request.scenario)) return request.command_line;
   std::string line = std::string("flatline ") + (request.axes ? "sweep " : "run ") +
                      for_shell(folder + "/scenario.json") + " --out " + for_shell(folder);
   for (const std::string& path : request.plugins) line += " --plugin " + for_shell(path);
@@ -206,7 +208,7 @@ void print_notes(const RunRequest& request, const LoadedScenario& loaded) {
   if (request.view.quiet || request.view.format != "table") return;
   if (request.view.summary) {
     if (loaded.product)
-      print_text("The troubles of " + loaded.product->name() +
+      print_text("The faults of " + loaded.product->name() +
                  " are assumed. To see them: flatline explain system " + loaded.product->name());
     return;
   }
@@ -216,7 +218,7 @@ void print_notes(const RunRequest& request, const LoadedScenario& loaded) {
     print_remark(missing);
   if (!loaded.product || request.axes) return;
   report::ChartPage notes;
-  notes.summary = {"False alarms come from troubles of the network and its nodes. " +
+  notes.summary = {"False alarms come from faults and loss. " +
                    loaded.product->assumptions(request.simulation.overrides.set)};
   print_as("table", "\n" + report::plain_text(notes, terminal_width()) +
                         loaded.product->chain_text(terminal_width()));
@@ -294,11 +296,23 @@ void lengthen_runs(LoadedScenario& loaded) {
   loaded.scenario.duration = *longer;
 }
 
+LoadedScenario load_with_any_detector(const RunRequest& request) {
+  study::Overrides overrides = request.simulation.overrides;
+  overrides.set.insert(overrides.set.begin(), R"(/detectors/-={"fixed_timeout":{"timeout":"1d"}})");
+  return study::add_on::load(request.scenario, overrides, request.out);
+}
+
+bool lacks_only_detectors(const RunRequest& request) {
+  try {
+    return load_with_any_detector(request).scenario.detectors.size() == 1;
+  } catch (const study::Failure&) {
+    return false;
+  }
+}
+
 // What arrives does not depend on any detector, so a scenario without one can still be recorded.
 int record_only(const RunRequest& request) {
-  study::Overrides overrides = request.simulation.overrides;
-  overrides.set.insert(overrides.set.begin(), R"(/detectors=[{"fixed_timeout":{"timeout":"1d"}}])");
-  const LoadedScenario loaded = study::add_on::load(request.scenario, overrides, request.out);
+  const LoadedScenario loaded = load_with_any_detector(request);
   write_recording(request.record, study::plan_of(loaded, false).world(0), request.view.quiet);
   if (!request.view.quiet) print_remark("the scenario has no detectors, so there are no results");
   return kOk;
@@ -311,8 +325,7 @@ std::optional<LoadedScenario> load_to_judge(const RunRequest& request) {
   } catch (const study::Failure& failure) {
     const bool only_records = !request.record.empty() && request.levels.empty() &&
                               request.targets.empty() && !request.until_decided;
-    if (!only_records || failure.message.find(R"(missing key "detectors")") == std::string::npos)
-      throw;
+    if (!only_records || failure.code != kInvalid || !lacks_only_detectors(request)) throw;
     return std::nullopt;
   }
 }
@@ -360,6 +373,9 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   using Taken = results::ResultsFolder::Taken;
   if (loaded.product && study::add_on::is_product_name(request.scenario))
     request.product = loaded.product->name();
+  if (!is_piped(request.scenario))
+    request.view.origin = {request.scenario, request.simulation.overrides, request.plugins,
+                           loaded.product != nullptr};
   require_programs(loaded.scenario, request.simulation.overrides);
   if (request.until_decided && loaded.scenario.down_to) {
     if (request.simulation.overrides.down_to)

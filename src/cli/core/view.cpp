@@ -6,10 +6,10 @@
 #include "cli/core/pictures.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
+#include "conclusion/decision.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
-#include "flatline/tune/conclusion.hpp"
 
 namespace flatline::cli {
 
@@ -42,8 +42,10 @@ void print_conclusion(const report::Conclusion& conclusion, const std::string& l
   }
 }
 
-int exit_code_of(const report::Conclusion& conclusion, const study::Judging& judging) {
-  return judging.targets.empty() || conclusion.meeting > 0 ? kOk : kTargetsNotMet;
+int finish_with(const report::Conclusion& conclusion, const View& view) {
+  if (conclusion.asked.limits.empty()) return kOk;
+  if (!view.summary && !view.quiet) print_remark(study::outcome_of(conclusion).sentence);
+  return conclusion.meeting > 0 ? kOk : kTargetsNotMet;
 }
 
 std::string offer_page(const std::string& folder, const report::Conclusion& conclusion,

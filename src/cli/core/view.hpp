@@ -5,8 +5,7 @@
 #include <boost/program_options.hpp>
 #include <string>
 
-#include "flatline/report/conclusion.hpp"
-#include "flatline/tune/judging.hpp"
+#include "conclusion/doubts.hpp"
 
 namespace flatline::cli {
 
@@ -15,6 +14,7 @@ struct View {
   bool quiet = false;
   bool summary = false;
   unsigned jobs = 1;  ///< Threads for the margins of the conclusion.
+  std::optional<study::Origin> origin = {};  ///< For proposed commands. Empty: the results folder.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }
@@ -29,8 +29,9 @@ View view_of(const boost::program_options::variables_map& values);
 void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,
                       const View& view);
 
-/// 10 if there are targets and no setting meets them.
-int exit_code_of(const report::Conclusion& conclusion, const study::Judging& judging);
+/// Prints the verdict below the rows, unless the view has the whole conclusion. Returns the exit
+/// code: 10 if there are targets and no setting meets them.
+int finish_with(const report::Conclusion& conclusion, const View& view);
 
 /// Writes the page of a results folder, unless it is too large or would replace a user's file.
 /// Returns a line that names the page, or says how to get it.

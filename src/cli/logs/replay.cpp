@@ -89,17 +89,17 @@ int replay_and_print(study::Replay& replay, const po::variables_map& values) {
   const report::TableLots lots = [&](const report::UseLot& use) { return use(rows); };
   const sweep::Plan& plan = replay.plan();
   const study::Judging judging = study::judging_of(plan.base, false);
-  int code = kOk;
   if (view.prints_rows())
-    code = print_cells(lots, judging, view.format, view.quiet || view.summary);
+    print_cells({lots, {}, {}}, judging, view.format, view.quiet || view.summary);
   if (!replay.traces().empty() && is_for_people(view))
     print_across_traces(study::traces_table(replay.traces()),
                         study::wins_table(rows, replay.traces()), view.format);
-  if (!view.summary) return code;
+  if (!view.summary && judging.targets.empty()) return kOk;
   const report::Conclusion conclusion = study::conclude(
       lots, study::manifest_for(plan, {study::kReplay, ""}), plan.resolved, judging);
-  print_conclusion(conclusion, "Curves: add --out FOLDER\nEvery row: add --all", view);
-  return exit_code_of(conclusion, judging);
+  if (view.summary)
+    print_conclusion(conclusion, "Curves: add --out FOLDER\nEvery row: add --all", view);
+  return finish_with(conclusion, view);
 }
 
 int print_arrivals(const po::variables_map& values, const Texts& paths) {

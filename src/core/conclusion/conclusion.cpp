@@ -5,29 +5,107 @@
 #include <memory>
 
 #include "conclusion/conclusion_world.hpp"
+#include "conclusion/decision.hpp"
 #include "conclusion/lot_judge.hpp"
+#include "flatline/base/evenly.hpp"
+#include "flatline/base/holds.hpp"
+#include "flatline/base/printable.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/rare/estimate.hpp"
 #include "flatline/report/report.hpp"
+#include "flatline/study/answer.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/episodes.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/sweep/rows.hpp"
-#include "scenario/node_sample.hpp"
+#include "rare/scripted.hpp"
+#include "report/adapter/one_offs.hpp"
+#include "report/text/conclusion_words.hpp"
 #include "study/add_ons.hpp"
+#include "study/plan_facts.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::study {
 namespace {
 
-// Leaves the numbers unknown if an axis changes them.
-void add_sample(const scenario::Scenario& scenario, report::GridInput& input) {
-  const auto changes_nodes = [](const std::string& column) {
-    return column.find("nodes") != std::string::npos || column.find("count") != std::string::npos;
-  };
-  const std::vector<std::string>& conditions = input.source.conditions;
-  if (std::any_of(conditions.begin(), conditions.end(), changes_nodes)) return;
-  const auto& sample = scenario.node_sample;
-  input.simulated_nodes = sample ? sample->simulated : scenario.push.from.size();
-  input.watched_nodes = sample ? sample->watched : scenario.push.from.size();
+void describe_faults(const scenario::Scenario& world, report::Source& source) {
+  for (const auto& fault : list_of(world.world.faults)) {
+    const std::string kind = rare::plural_name(fault.kind);
+    if (!holds(source.faults, kind)) source.faults.push_back(kind);
+  }
+  for (const rare::ScriptedFaults& faults : rare::one_offs_in(world)) {
+    report::OneOffs& out = source.one_offs.emplace_back();
+    out.name = report::format_triggering_fault(faults.name);
+    for (const qos::Cause cause : faults.causes) out.causes.emplace_back(name_of(cause));
+    out.spans = faults.spans;
+  }
+}
+
+// A product takes its own names and units. Its plan has an axis for each --axis, in their order.
+std::optional<std::vector<std::string>> set_of(const sweep::Plan& plan, std::size_t cell,
+                                               const results::Manifest& manifest) {
+  const std::vector<sweep::PlacedAxis>& axes = sweep::axes_of(plan);
+  if (manifest.axes && manifest.axes->size() != axes.size()) return std::nullopt;
+  std::vector<std::string> out;
+  for (const auto& [axis, value] : sweep::assignments_of(plan, cell)) {
+    if (!axis->is_setting) continue;
+    const std::vector<std::string>& values = axis->axis.values;
+    const auto own =
+        manifest.axes
+            ? scenario::parse_axis((*manifest.axes)[static_cast<std::size_t>(axis - axes.data())])
+            : Result<scenario::Axis>(axis->axis);
+    if (!own || own.value().values.size() != values.size()) return std::nullopt;
+    const auto place =
+        static_cast<std::size_t>(std::find(values.begin(), values.end(), value) - values.begin());
+    out.push_back(own.value().name + "=" + own.value().values[place]);
+  }
+  return out;
+}
+
+// cells.csv has ten digits, but a threshold just below 1 may need more.
+void restore_digits(const sweep::Plan& plan, std::size_t cell, report::Conclusion& c) {
+  const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
+  for (const auto& [axis, value] : sweep::assignments_of(plan, cell)) {
+    const auto number = parse_number(value);
+    for (std::size_t p = 0; number.ok() && p < columns.size(); ++p) {
+      report::GridValue& shown = c.grid.values[p][c.grid.id_of(*c.choice.best, p)];
+      if (columns[p].axis == axis && shown.number > 0.99 && number.value() < 1 &&
+          shown.number != number.value())
+        shown.text = shown.said = value;
+    }
+  }
+}
+
+// Whether --down-to serves every world. Only an open question needs to know.
+bool may_estimate(const sweep::Plan& plan, report::Ground ground) {
+  constexpr std::size_t kMostWorlds = 200;
+  if (ground != report::Ground::open && ground != report::Ground::seems_quiet) return true;
+  const std::vector<std::size_t> worlds = evenly(plan.worlds.size(), kMostWorlds);
+  return std::all_of(worlds.begin(), worlds.end(), [&](std::size_t w) {
+    return rare::obstacle_in(plan.world(w).scenario).empty();
+  });
+}
+
+// Chooses, and then adds what only the world of the choice can tell.
+report::Conclusion decide(report::GridInput input, report::Asked asked, const sweep::Plan* plan,
+                          const results::Manifest& manifest) {
+  report::Conclusion c =
+      value_or_fail(report::conclude(std::move(input), std::move(asked)), kInputOutput);
+  const auto cell = static_cast<std::size_t>(c.choice.best ? c.choice.best->cell : 0);
+  if (plan == nullptr || c.grid.situation != c.input.facts || cell >= plan->cells) {
+    if (c.asked.survives) c.choice.set.reset();  // The columns lack the product's names.
+    return c;
+  }
+  const scenario::Scenario world = sweep::world_of_cell(*plan, cell).scenario;
+  describe_faults(world, c.input.source);
+  c.asked.unlike = unlike_nodes_of(world);
+  c.asked.no_crashes = missing_crashes(world);
+  c.asked.can_estimate = c.asked.can_estimate && may_estimate(*plan, c.choice.ground);
+  if (!c.choice.best) return c;
+  c.choice.set = set_of(*plan, cell, manifest);
+  restore_digits(*plan, cell, c);
+  return c;
 }
 
 }  // namespace
@@ -40,7 +118,13 @@ report::Asked asked_by(const Judging& given) {
                           target.is_rate() ? limit_text(target) : ""});
   out.judge = [judging](std::span<const report::Row> rows) {
     const TargetJudged worst = LotJudge(rows, *judging).worst({0, rows.size()});
-    return report::Fit{worst.standing, static_cast<std::uint32_t>(worst.target), worst.excess};
+    return report::Fit{
+        worst.standing,
+        static_cast<std::uint32_t>(worst.target),
+        worst.excess,
+        {worst.measured.mean.value_or(report::kAbsent), worst.measured.lo.value_or(report::kAbsent),
+         worst.measured.hi.value_or(report::kAbsent)},
+        worst.rarest.value_or(report::kAbsent)};
   };
   out.to_decide = [judging](std::size_t target, const report::Estimate& measured) {
     const auto known = [](double value) {
@@ -77,12 +161,24 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
   return out;
 }
 
-report::Conclusion conclude(const std::string& folder, const Judging& judging) {
+report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
+                            const Judging& judging) {
   report::Asked asked = asked_by(judging);
   if (const auto survival = add_on::survival_in(folder)) asked.survives = survival->text;
-  report::GridInput input = value_or_fail(report::grid_input(folder), kInputOutput);
-  if (judging.scenario) add_sample(*judging.scenario, input);
-  return value_or_fail(report::conclude(std::move(input), std::move(asked)), kInputOutput);
+  return decide(input_of(folder, plan), std::move(asked), plan,
+                value_or_fail(results::read_manifest(folder), kInputOutput));
+}
+
+report::Conclusion conclude(const std::string& folder, const Judging& judging) {
+  const std::optional<sweep::Plan> plan = plan_in(folder);
+  return conclude(folder, plan ? &*plan : nullptr, judging);
+}
+
+report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& cells,
+                            const Judging& judging) {
+  results::Manifest manifest = manifest_for(plan, {});
+  manifest.complete = true;
+  return decide(input_of(plan, manifest, cells), asked_by(judging), &plan, manifest);
 }
 
 report::Conclusion conclude(const report::TableLots& cells, const results::Manifest& manifest,
@@ -91,6 +187,17 @@ report::Conclusion conclude(const report::TableLots& cells, const results::Manif
       cells, {}, value_or_fail(report::read_source(manifest, scenario), kInvalid)};
   input.source.complete = true;
   return value_or_fail(report::conclude(std::move(input), asked_by(judging)), kInvalid);
+}
+
+Outcome outcome_of(const report::Conclusion& conclusion) {
+  return {conclusion.choice.settings, conclusion.meeting,
+          conclusion.asked.limits.empty() ? "" : printable(report::verdict_sentences(conclusion))};
+}
+
+Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging) {
+  const Result<report::Conclusion> conclusion = report::conclude({rows, {}, {}}, asked_by(judging));
+  if (!conclusion) return conclusion.problems();
+  return outcome_of(conclusion.value());
 }
 
 report::WrittenPage write_report(const std::string& folder, const report::Conclusion& conclusion) {

@@ -11,7 +11,7 @@
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
 
 namespace flatline::study {
@@ -75,17 +75,6 @@ class BoundWithoutOneOffs {
 
 }  // namespace
 
-bool remove_one_offs(world::Faults& faults) {
-  const auto all = list_of(faults);
-  bool found = false;
-  for (std::size_t f = all.size(); f-- > 0;) {
-    if (!all[f].at || (all[f].repeat->every.ns > 0 && all[f].repeat->times != 1)) continue;
-    all[f].remove();
-    found = true;
-  }
-  return found;
-}
-
 std::string name_of_nodes(const world::Cluster& cluster, const std::vector<NodeId>& nodes) {
   const std::string node = cluster.name(nodes.front()), group = node.substr(0, node.find('/'));
   const std::vector<NodeId> members = cluster.find(group);
@@ -141,9 +130,9 @@ std::function<double(const report::Row&)> bound_without_one_offs(
   if (scenario.team || scenario.evidence || has_strata(scenario) ||
       std::any_of(axes.begin(), axes.end(), may_change_cluster))
     return {};
-  scenario::Scenario rest = scenario;
-  if (!remove_one_offs(rest.world.faults)) return {};
-  const auto bound = std::make_shared<const BoundWithoutOneOffs>(scenario, std::move(rest));
+  if (!rare::has_one_offs(scenario)) return {};
+  const auto bound =
+      std::make_shared<const BoundWithoutOneOffs>(scenario, rare::without_one_offs(scenario));
   return [bound](const report::Row& row) { return bound->of(row); };
 }
 

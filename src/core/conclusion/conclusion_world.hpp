@@ -12,17 +12,14 @@ namespace flatline::study {
 /// the first node.
 std::string name_of_nodes(const world::Cluster& cluster, const std::vector<NodeId>& nodes);
 
-/// Returns whether any fault was removed.
-bool remove_one_offs(world::Faults& faults);
-
 /// How many times as long a run has to be until the detection time of a target has an upper bound.
 /// `scenario` is null for a trace.
 double times_to_bound(const scenario::Scenario* scenario, const scenario::Target& target);
 
 report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario);
 
-/// The function for Asked::bound_without_one_offs. Empty if the scenario has no one-off fault, or
-/// if the bound cannot be computed.
+/// The function for Asked::bound_without_one_offs, which only tables up to edition 5 need. Empty if
+/// the scenario has no one-off fault, or if the bound cannot be computed.
 std::function<double(const report::Row&)> bound_without_one_offs(
     const scenario::Scenario& scenario);
 

@@ -7,7 +7,9 @@
 #include "conclusion/tune_command.hpp"
 #include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
+#include "flatline/study/failure.hpp"
 #include "sim/external/programs.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::study {
 namespace {
@@ -25,13 +27,8 @@ std::vector<sweep::World> worlds_of_choice(const report::Conclusion& c, const sw
   }
   std::vector<sweep::World> worlds;
   for (const std::size_t i : evenly(cells.size(), kMostConditions)) {
-    const auto outline = std::find_if(
-        plan.worlds.begin(), plan.worlds.end(),
-        [&](const sweep::WorldOutline& one) { return cells[i] < one.first_cell + one.cells; });
-    if (outline == plan.worlds.end()) return {};
-    sweep::World& world =
-        worlds.emplace_back(plan.world(static_cast<std::size_t>(outline - plan.worlds.begin())));
-    world.cells = {world.cells[cells[i] - world.first_cell]};
+    if (cells[i] >= plan.cells) return {};
+    worlds.push_back(sweep::world_of_cell(plan, cells[i]));
   }
   return worlds;
 }
@@ -57,8 +54,14 @@ void add_examples(const std::vector<sweep::World>& worlds, report::Doubts& doubt
 
 }  // namespace
 
-report::Doubts doubts_of(const std::string& folder, const report::Conclusion& c,
-                         const sweep::Plan& plan, const Judging& judging, const Effort& effort) {
+Origin origin_of(const std::string& folder) {
+  const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
+  if (!manifest.product || !manifest.set || !manifest.axes) return {folder + "/scenario.json"};
+  return {*manifest.product, {*manifest.set, *manifest.axes, ""}, {}, true};
+}
+
+report::Doubts doubts_of(const Origin& origin, const report::Conclusion& c, const sweep::Plan& plan,
+                         const Judging& judging, const Effort& effort) {
   report::Doubts doubts;
   const report::Source& source = c.input.source;
   if (source.replayed || !c.choice.best) return doubts;
@@ -67,8 +70,7 @@ report::Doubts doubts_of(const std::string& folder, const report::Conclusion& c,
   if (asked.targets.empty()) asked.targets = given_targets({}, {"1/month"});
   const std::optional<report::GridGap> gap = report::gap_beside_choice(c);
   if (gap && !sim::has_program(plan.base))
-    doubts.tune_command = tune_command(source.command, folder, asked.targets,
-                                       opening_of(c, *gap, plan.base.sweep.axes));
+    doubts.tune_command = tune_command(origin, plan, c, *gap, asked.targets);
   std::vector<sweep::World> worlds = worlds_of_choice(c, plan);
   if (worlds.empty()) return doubts;
   add_examples(worlds, doubts);

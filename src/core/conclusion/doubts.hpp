@@ -1,10 +1,11 @@
 #pragma once
-// What a conclusion rests on: troubles that somebody guessed, and a grid with gaps.
+// What a conclusion rests on: assumed fault rates, and a grid with gaps.
 
 #include <atomic>
 #include <string>
 
 #include "flatline/report/conclusion.hpp"
+#include "flatline/study/input_file.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "flatline/tune/judging.hpp"
 
@@ -15,9 +16,19 @@ struct Effort {
   const std::atomic<bool>* stop = nullptr;  ///< Once it is set, the result is incomplete.
 };
 
-/// The doubts of the conclusion of `folder`, whose rows come from `plan`. Margins take further
+/// How another command can load the scenario of some results.
+struct Origin {
+  std::string input;  ///< A file, a shipped scenario or a product.
+  Overrides overrides = {};
+  std::vector<std::string> plugins = {};
+  bool is_product = false;
+};
+/// The product that the manifest names, or else the folder's own scenario. Throws Failure.
+Origin origin_of(const std::string& folder);
+
+/// The doubts of a conclusion whose rows come from `plan`. Margins take further
 /// simulations of the chosen setting, for some seconds at most.
-report::Doubts doubts_of(const std::string& folder, const report::Conclusion& conclusion,
+report::Doubts doubts_of(const Origin& origin, const report::Conclusion& conclusion,
                          const sweep::Plan& plan, const Judging& judging, const Effort& effort);
 
 }  // namespace flatline::study

@@ -7,6 +7,8 @@
 #include "flatline/rare/estimate.hpp"
 #include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
+#include "report/input/recurring.hpp"
+#include "results/one_off_columns.hpp"
 #include "sim/external/programs.hpp"
 
 namespace flatline::study {
@@ -26,6 +28,24 @@ void take(std::vector<Target>& targets, Result<Target> given, const std::string&
   if (std::any_of(targets.begin(), targets.end(), same))
     fail(kUsage, source + ": this bounds the same as another target; expected one of them");
   targets.push_back(std::move(target));
+}
+
+void add_verdicts(const char* column, const LotJudge& judge, const Judging& judging,
+                  results::Table& table) {
+  std::vector<std::optional<Standing>> standings(table.rows.size());
+  for (const SettingRows& setting : judge.settings()) {
+    for (std::size_t t = 0; t < judging.targets.size(); ++t) {
+      const TargetJudged one = judge.judge(setting, t);
+      if (!one.row) continue;
+      std::optional<Standing>& standing = standings[*one.row];
+      standing = std::max(standing.value_or(Standing::met), one.standing);
+    }
+  }
+  table.columns.emplace_back(column);
+  for (std::size_t r = 0; r < table.rows.size(); ++r) {
+    table.rows[r].emplace_back();
+    if (standings[r]) table.rows[r].back() = std::string(name_of(*standings[r]));
+  }
 }
 
 }  // namespace
@@ -58,7 +78,7 @@ std::string missing_crashes(const scenario::Scenario& scenario) {
   if (!scenario.team || !faults.random_crashes.empty() || !faults.scheduled_crashes.empty())
     return "";
   const std::string member = scenario.world.cluster.name(scenario.team->members.front());
-  return "No node crashes in this scenario, so it cannot tell how soon a crash is noticed: add a "
+  return "No node crashes in this scenario, so it cannot tell the detection time: add a "
          "\"crash\" to \"faults\", such as {\"crash\": {\"nodes\": \"" +
          member.substr(0, member.find('/')) +
          "\", \"mean_time_between\": \"6h\", \"down\": \"2m\"}}.";
@@ -80,22 +100,14 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
 report::TableLots judged(const report::TableLots& rows, const Judging& judging) {
   return [lots = whole_settings(rows), judging](const report::UseLot& use) {
     return lots([&](const results::Table& lot) {
-      std::vector<std::optional<Standing>> standings(lot.rows.size());
-      const LotJudge judge(lot, judging);
-      for (const SettingRows& setting : judge.settings()) {
-        for (std::size_t t = 0; t < judging.targets.size(); ++t) {
-          const TargetJudged one = judge.judge(setting, t);
-          if (!one.row) continue;
-          std::optional<Standing>& standing = standings[*one.row];
-          standing = std::max(standing.value_or(Standing::met), one.standing);
-        }
-      }
+      std::vector<report::Row> own = value_or_fail(report::read_rows(lot), kInvalid).rows;
+      const LotJudge with_one_offs(own, judging);
       results::Table out = lot;
-      out.columns.emplace_back("targets");
-      for (std::size_t r = 0; r < out.rows.size(); ++r) {
-        out.rows[r].emplace_back();
-        if (standings[r]) out.rows[r].back() = std::string(name_of(*standings[r]));
+      if (lot.index_of(results::kOneOffMistakes)) {
+        for (report::Row& row : own) row = report::without_one_offs(std::move(row));
+        add_verdicts(report::kRecurringTargets, LotJudge(own, judging), judging, out);
       }
+      add_verdicts("targets", with_one_offs, judging, out);
       return use(out);
     });
   };

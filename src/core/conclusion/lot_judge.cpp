@@ -61,7 +61,7 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   out.measured = measured_in(row, target);
   out.rarest = rarest(target, row);
   // A setting that hardly ever trusts a node raises few new alarms, so its rate proves nothing.
-  if (target.is_rate() && row.of(report::Measure::query_accuracy).hi < 0.5) return out;
+  if (target.is_rate() && row.mostly_suspects()) return out;
   out.standing = standing_of(target, out.measured, out.rarest);
   const auto value = out.measured.mean ? out.measured.mean : out.measured.hi;
   out.excess = value.value_or(kInfinite) / target.most;

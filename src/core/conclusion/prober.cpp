@@ -5,7 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "conclusion/conclusion_world.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/rare/estimate.hpp"
@@ -13,6 +12,7 @@
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "rare/scripted.hpp"
 #include "sweep/estimated.hpp"
 #include "sweep/world_measurer.hpp"
 
@@ -107,7 +107,7 @@ Prober::Prober(std::vector<sweep::World> worlds, const Judging& judging, double 
       });
   double ordinary = 0, estimates = 0;
   for (sweep::World& world : worlds_) {
-    remove_one_offs(world.scenario.world.faults);
+    world.scenario = rare::without_one_offs(std::move(world.scenario));
     const bool is_plain = is_plain_in(world);
     is_plain_ = is_plain_ && is_plain;
     if (is_plain && !needs_tail) shorten(world);

@@ -2,32 +2,17 @@
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/study/dial.hpp"
+#include "flatline/study/verdict_words.hpp"
 #include "scenario/target_period.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::study {
 namespace {
-
-// The words keep their quotes, as for_shell() has set them.
-std::vector<std::string> shell_words(const std::string& line) {
-  std::vector<std::string> words(1);
-  bool is_quoted = false, is_escaped = false;
-  for (const char c : line) {
-    if (c == ' ' && !is_quoted) {
-      words.emplace_back();
-      continue;
-    }
-    words.back() += c;
-    if (c == '\'' && !is_escaped) is_quoted = !is_quoted;
-    is_escaped = c == '\\' && !is_quoted;
-  }
-  return words;
-}
 
 std::string option_for(const scenario::Target& target) {
   const std::string state = target.state.empty() ? "" : " of " + target.state;
@@ -36,94 +21,86 @@ std::string option_for(const scenario::Target& target) {
     return "--at-most " + for_shell(format_number(period.count) + "/" + period.typed +
                                     (target.of_cluster() ? " per cluster" : "") + state);
   }
-  // The text is "detection_time p99 <= 30s of majority".
-  const std::size_t name = target.text.find(' ') + 1, sign = target.text.find(" <= ");
-  const std::string quantile = target.text.substr(name, sign - name);
-  return "--within " +
-         for_shell((quantile == "p99" ? "" : quantile + ":") + target.text.substr(sign + 4));
+  const std::string digits = quantile_digits(target);
+  const bool is_mean = report::measure_named(target.measure) == report::Measure::detection_mean;
+  const std::string part = digits.empty()    ? (is_mean ? "mean:" : "max:")
+                           : digits == "99"  ? ""
+                           : digits == "999" ? "p99.9:"
+                                             : "p" + digits + ":";
+  return "--within " + for_shell(part + format_duration({std::llround(target.most * 1e9)}) + state);
 }
 
 // From the choice to its neighbour. At an edge they reach a quarter, or eight times, of the choice.
-std::string values_of_gap(const report::Parameter& dial, const report::GridGap& gap) {
+// Empty if the scenario takes none of them but the choice.
+std::string values_of_gap(const sweep::Plan& plan, const sweep::ParameterColumn& dial,
+                          const report::GridGap& gap) {
   constexpr int kSteps = 6, kDigits = 2;
   const double chosen = gap.chosen.number;
   const double other = gap.neighbour ? gap.neighbour->number : chosen * (gap.is_below ? 0.25 : 2);
-  const bool is_count = !dial.is_time && chosen == std::floor(chosen) &&
-                        (!gap.neighbour || other == std::floor(other));
   const bool is_open = dial.is_time && !gap.neighbour && !gap.is_below;
   std::vector<std::string> values;
   for (int step = 0; step < kSteps; ++step) {
-    const double value = is_open ? chosen * std::pow(8, step / (kSteps - 1.0))
-                                 : chosen + (other - chosen) * step / kSteps;
-    std::string text = is_count ? std::to_string(std::max(1LL, std::llround(value)))
-                                : format_number(value, step == 0 ? 12 : kDigits);
-    if (dial.is_time) text += 's';
-    if (!holds(values, text)) values.push_back(text);
+    double value = is_open ? chosen * std::pow(8, step / (kSteps - 1.0))
+                           : chosen + (other - chosen) * step / kSteps;
+    if (step > 0) value = report::in_digits(value, kDigits);
+    std::string text =
+        dial.is_count ? std::to_string(std::max(1LL, std::llround(value))) : format_number(value);
+    if (dial.is_time) text = format_duration({std::llround(value * 1e9)});
+    if (!holds(values, text) && sweep::accepts(plan, *dial.axis, text)) values.push_back(text);
   }
+  if (values.size() < 2) return "";
   if (gap.is_below) std::reverse(values.begin(), values.end());
   std::string list;
   for (const std::string& value : values) list.append(list.empty() ? "" : ",").append(value);
   return list;
 }
 
-// `option` is "--axis NAME=..." or "--axis=NAME=...". Products write "-" where a column has "_".
-bool is_axis_of(std::string option, std::string name) {
-  std::erase(option, '\'');
-  option.erase(0, std::string_view("--axis=").size());
-  for (std::string* text : {&option, &name}) std::replace(text->begin(), text->end(), '-', '_');
-  return option.starts_with(name + "=");
+std::string options_of(const Origin& origin, const std::vector<scenario::Target>& targets) {
+  const Overrides& given = origin.overrides;
+  std::string out;
+  for (const std::string& path : origin.plugins) out += " --plugin " + for_shell(path);
+  for (const std::string& text : given.set) out += " --set " + for_shell(text);
+  if (given.down_to && !origin.is_product)
+    out += " --set " + for_shell("down_to=" + *given.down_to);
+  for (const std::string& text : given.axes) out += " --axis " + for_shell(text);
+  if (!given.seed.empty()) out += " --seed " + for_shell(given.seed);
+  for (const scenario::Target& target : targets) {
+    // Only a file can have two targets on one measure, and an option would replace both.
+    const auto is_alike = [&](const scenario::Target& other) {
+      return other.measure == target.measure;
+    };
+    if (std::count_if(targets.begin(), targets.end(), is_alike) == 1)
+      out += " " + option_for(target);
+  }
+  return out;
 }
 
 }  // namespace
 
-std::string tune_command(const std::string& made_by, const std::string& folder,
-                         const std::vector<scenario::Target>& targets, const Opening& opening) {
-  static const std::set<std::string> kWithoutValue{"--summary", "--all", "--quiet",
-                                                   "--until-decided", "--no-detection-csv"};
-  const std::vector<std::string> words = shell_words(made_by);
-  std::string file, options;
-  for (std::size_t i = 2; i < words.size(); ++i) {
-    const std::string& word = words[i];
-    const std::string bare = word.starts_with('\'') ? word.substr(1) : word;
-    if (!bare.starts_with('-') || bare == "-") {
-      file = word;
-      continue;
-    }
-    const bool has_next =
-        word == "-j" || (word.starts_with("--") && word.find('=') == std::string::npos &&
-                         !kWithoutValue.contains(word));
-    const std::string whole = has_next && i + 1 < words.size() ? word + " " + words[++i] : word;
-    const bool is_other_axis = bare.starts_with("--axis") && !is_axis_of(whole, opening.replaces);
-    if (bare.starts_with("--set") || bare.starts_with("--seed") || bare.starts_with("--plugin") ||
-        is_other_axis)
-      options += " " + whole;
+std::string tune_command(Origin origin, const sweep::Plan& plan, const report::Conclusion& c,
+                         const report::GridGap& gap, const std::vector<scenario::Target>& targets) {
+  const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
+  const auto dial = std::find_if(columns.begin(), columns.end(), [&](const auto& column) {
+    return column.heading() == c.grid.table.parameters[gap.parameter].column;
+  });
+  if (gap.is_tied || dial == columns.end() || dial->axis == nullptr) return "";
+  std::vector<std::string>& axes = origin.overrides.axes;
+  std::string search;
+  if (origin.is_product) {
+    // The plan of a product has an axis for each --axis, in their order.
+    if (axes.size() != sweep::axes_of(plan).size()) return "";
+    axes.erase(axes.begin() + (dial->axis - sweep::axes_of(plan).data()));
+  } else if (dial->axis->of_detectors && dial->name != "fall" &&
+             dial->name == dial_of_kind(c.grid.detectors[c.choice.best->detector].kind)) {
+    search = " --search between";
+  } else {
+    const std::string name = dial->axis->axis.name, values = values_of_gap(plan, *dial, gap);
+    if (values.empty()) return "";
+    std::erase_if(axes,
+                  [&](const std::string& text) { return key_value(text, "--axis").first == name; });
+    search = " --axis " + for_shell(name + "=" + values);
   }
-  const bool is_simulation = words.size() > 2 && (words[1] == "sweep" || words[1] == "run");
-  // What came through a pipe cannot be read again.
-  if (!is_simulation || file.empty() || file == "-" || file.starts_with("/dev/") ||
-      file.starts_with("/proc/")) {
-    file = for_shell(folder + "/scenario.json");
-    options.clear();
-  }
-  for (const scenario::Target& target : targets) options += " " + option_for(target);
-  return "flatline tune " + file + options + (opening.option.empty() ? "" : " ") + opening.option;
-}
-
-Opening opening_of(const report::Conclusion& c, const report::GridGap& gap,
-                   const std::vector<scenario::Axis>& axes) {
-  const report::Parameter& dial = c.grid.table.parameters[gap.parameter];
-  const report::GridDetector& detector = c.grid.detectors[c.choice.best->detector];
-  const bool is_product = static_cast<bool>(c.asked.survives);
-  if (is_product) return {"", dial.name};
-  if (dial.label == detector.label && dial.name == dial_of_kind(detector.kind) &&
-      dial.name != "fall")
-    return {"--search between"};
-  const std::string key = dial.name == "wait" ? "timeout" : dial.name;
-  std::string name = key;
-  for (const scenario::Axis& axis : axes) {
-    if (axis.name == dial.label + "." + key || axis.name.ends_with("/" + key)) name = axis.name;
-  }
-  return {"--axis " + for_shell(name + "=" + values_of_gap(dial, gap)), name};
+  return "flatline tune " + for_shell(origin.input) + options_of(origin, targets) + search;
 }
 
 }  // namespace flatline::study

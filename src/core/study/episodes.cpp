@@ -9,6 +9,7 @@
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "study/plan_facts.hpp"
 
 namespace flatline::study {
 namespace {
@@ -106,15 +107,9 @@ bool has_suspicion(const Episode& episode) {
 std::vector<Episode> episodes_of(const std::string& folder, const report::Conclusion& conclusion) {
   const std::vector<report::GridPoint> settings = report::episode_settings(conclusion);
   if (settings.empty() || conclusion.input.source.replayed) return {};
-  std::optional<sweep::World> world;
-  try {
-    world =
-        world_with(stored_plan(folder, value_or_fail(results::read_manifest(folder), kInputOutput)),
-                   conclusion.grid, settings);
-  } catch (const Failure&) {
-    // The page then shows timeline.csv in their place.
-    return {};
-  }
+  // Without a plan, the page shows timeline.csv in their place.
+  const std::optional<sweep::Plan> plan = plan_in(folder);
+  const auto world = plan ? world_with(*plan, conclusion.grid, settings) : std::nullopt;
   if (!world) return {};
   const double time = settings.front().time.mean,
                interval = world->scenario.push.interval.seconds();

@@ -12,7 +12,7 @@ inline constexpr const char* kProgramsFile = "programs.json";
 
 struct ProgramRecord {
   std::string label, command;
-  /// Of a replay all heartbeats, and of a simulation a sample.
+  /// The heartbeats that the digest covers: all of a replay, and a sample of a simulation.
   std::int64_t heartbeats = 0;
   std::string answers_sha256 = {};  ///< Of what the program wrote for these.
 };

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::string_view kStarterHead =
     R"(// Your cluster, what goes wrong in it, and the settings to compare.
-// The troubles are examples, not measurements: replace them with your own.
+// Faults and loss are examples, not measurements: replace them with your own.
 <scaled>// To look up a key: flatline explain scenario KEY
 {
 )";
@@ -259,7 +259,7 @@ Times intervals_around(Duration interval) {
   return {round_near(interval / 2), interval, round_near(interval * 2)};
 }
 
-// The factor by which the example delays and troubles are shortened. A short interval suggests a
+// The factor by which the example delays and faults are shortened. A short interval suggests a
 // fast network and calm machines.
 std::int64_t calmer_for(const Starter& starter) {
   const Duration interval = interval_of(starter);
@@ -283,7 +283,7 @@ Blanks push_blanks(const Starter& starter) {
   const Duration interval = interval_of(starter);
   const Duration timeout = starter.timeout.value_or(interval * kUsualMisses);
   const std::int64_t calmer = calmer_for(starter), simulated = simulated_of(starter);
-  // Some setting of the grid meets the targets: it outlasts most troubles, and several losses. TCP
+  // Some setting of the grid meets the targets: it outlasts most faults, and several losses. TCP
   // can double a silence.
   const Duration patient =
       is_over_tcp(starter) ? std::max(seconds(20) / calmer, kSeveralResends) : seconds(10) / calmer;
@@ -319,7 +319,7 @@ Blanks ping_blanks(const Starter& starter) {
   const Duration wait = starter.timeout.value_or(starter.interval.value_or(kUsualWait));
   const std::int64_t calmer = calmer_for(starter), simulated = simulated_of(starter);
   const bool is_tcp = is_over_tcp(starter);
-  // Some setting of the grid meets the targets: this wait outlasts nearly all troubles, and over
+  // Some setting of the grid meets the targets: this wait outlasts nearly all faults, and over
   // UDP five failures in a row outlast the losses.
   const Duration patient = round_above(std::max(seconds(90) / calmer, kSeveralResends));
   const Duration within = round_above(
@@ -364,7 +364,7 @@ Blanks common_blanks(const Starter& starter) {
 std::string remark_on_starter(const Starter& starter) {
   const std::int64_t calmer = calmer_for(starter);
   if (calmer == 1) return {};
-  return "For this fast network, delays and troubles are " + std::to_string(calmer) +
+  return "For this fast network, delays and faults are " + std::to_string(calmer) +
          " times shorter than usual.";
 }
 

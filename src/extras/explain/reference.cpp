@@ -99,8 +99,13 @@ report::PageTable other_columns() {
                 {code("share_by_CAUSE"),
                  "only with --down-to: the share of each cause in the estimated false alarms"},
                 {code("tripped_by"),
-                 "only with --down-to: the one-off faults and the restarts that made false alarms; "
-                 "they have no rate, so the estimate leaves them out"}};
+                 "only with --down-to or one-off faults: the one-off faults and the restarts that "
+                 "made false alarms; they have no rate"},
+                {code("one_off_mistakes"),
+                 "only with one-off faults: the false alarms that these faults added"},
+                {code("recurring_MEASURE"),
+                 "only with one-off faults: a measure of false alarms, from a second run without "
+                 "these faults"}};
   return table;
 }
 

@@ -7,6 +7,7 @@
 #include "flatline/report/printed_curves.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
+#include "study/plan_facts.hpp"
 
 namespace flatline::study {
 namespace {
@@ -18,8 +19,8 @@ report::Conclusion conclusion_among(const PaperPoints& all, const FigureRequest&
   for (const PaperPoint& point : all.points) {
     if (point.folder == folder) cells.insert(point.cell);
   }
-  report::GridInput input =
-      value_or_fail(report::grid_input(request.folders[folder]), kInputOutput);
+  const std::optional<sweep::Plan> plan = plan_in(request.folders[folder]);
+  report::GridInput input = input_of(request.folders[folder], plan ? &*plan : nullptr);
   input.cells = [cells, batches = input.cells](const report::UseLot& use) {
     return batches([&](const results::Table& batch) {
       results::Table kept = batch;

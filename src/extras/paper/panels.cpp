@@ -124,7 +124,7 @@ class PanelMaker {
     if (drawn_ == 0)
       fail(kInvalid,
            "no row has a detection time and a rate to draw; expected a scenario in which crashes "
-           "are noticed. A protocol such as swim needs crashes among its faults for that");
+           "are detected. A protocol such as swim needs crashes among its faults for that");
     if (unplaced_ > 0)
       remarks.push_back(report::plural(unplaced_, "point") +
                         " without a place on logarithmic axes: see figure.csv");

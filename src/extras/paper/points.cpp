@@ -19,6 +19,9 @@
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/results_folder.hpp"
+#include "report/input/facts.hpp"
+#include "report/input/recurring.hpp"
+#include "study/plan_facts.hpp"
 
 namespace flatline::study {
 namespace {
@@ -81,6 +84,8 @@ PaperFolder read_paper_folder(const std::string& path) {
   };
   value_or_fail(results::read_csv_lots(path + "/cells.csv", kRowsAtOnce, add), kInputOutput);
   out.rows = reader.take();
+  if (const auto plan = plan_in(path))
+    report::facts_for(input_of(path, &*plan), out.rows.parameters);
   out.subject = out.manifest.name;
   if (out.manifest.engine == kReplay) note_replay(out);
   return out;
@@ -208,6 +213,10 @@ class PointReader {
     for (const report::Parameter& parameter : rows.parameters) known_keys_.insert(parameter.name);
     if (!folder.manifest.complete)
       out_.remarks.push_back(folder.path + " is not complete: rows are missing");
+    if (std::any_of(rows.rows.begin(), rows.rows.end(), [](const report::Row& row) {
+          return row.recurring && !row.tripped_by.empty();
+        }))
+      out_.remarks.push_back(folder.path + ": the charts leave out faults that happen once");
     const bool is_replay = folder.manifest.engine == kReplay;
     if (is_replay && folder.from_heartbeat.empty())
       out_.remarks.push_back(folder.path +
@@ -231,9 +240,13 @@ class PointReader {
           time != folder.from_heartbeat.end() && row.state == "suspected")
         point.from_heartbeat = time->second;
       out_.is_estimated = out_.is_estimated || !row.estimated.empty();
-      point.mistakes = row.mistakes();
-      point.rate = per_second(row.of(Measure::mistake_rate));
-      point.inaccuracy = inaccuracy_of(row.of(Measure::query_accuracy));
+      const report::Row shown = report::without_one_offs(row);
+      point.mistakes = shown.mistakes();
+      point.rate = per_second(shown.of(Measure::mistake_rate));
+      point.inaccuracy = inaccuracy_of(shown.of(Measure::query_accuracy));
+      if (row.recurring)
+        point.with_one_offs = {per_second(row.of(Measure::mistake_rate)),
+                               inaccuracy_of(row.of(Measure::query_accuracy)), row.mistakes()};
       if (const auto probes = folder.failed_probes.find(row.cell);
           probes != folder.failed_probes.end())
         point.failed_probes = per_second(probes->second);
@@ -273,7 +286,8 @@ class PointReader {
       }
       if (w == 0 && settings.size() < world.cells.size())
         out_.remarks.emplace_back(
-            "a program has no time from the last heartbeat here: a results folder starts none");
+            "programs have only detection times from the crash. A time from the last heartbeat "
+            "would need the program to run again, and figure starts no program");
       sim::LastHeartbeatTimes times(settings);
       const bool pushes = !scenario.team && !scenario.push.asks && !scenario.push.gossips;
       if (pushes && out_.state == "suspected" && scenario.world.clocks.empty())
@@ -283,8 +297,8 @@ class PointReader {
         if (!places.contains(cell)) continue;
         const sim::JudgedSetting& judged = settings[places[cell]];
         points[at].from_heartbeat = times.mean_s(places[cell]).value_or(kAbsent);
-        const bool is_told = out_.state == (scenario.team ? "first" : "suspected");
-        if (!is_told || !std::binary_search(chosen.begin(), chosen.end(), at)) continue;
+        const bool has_formula_state = out_.state == (scenario.team ? "first" : "suspected");
+        if (!has_formula_state || !std::binary_search(chosen.begin(), chosen.end(), at)) continue;
         if (is_slow_formula(scenario, judged) && ++slow > kMostSlowFormulas) {
           ++left_out;
         } else {

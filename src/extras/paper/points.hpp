@@ -15,6 +15,12 @@
 namespace flatline::study {
 
 /// One setting under one condition.
+/// The figures of a row that count one-off faults. Charts leave these faults out.
+struct WithOneOffs {
+  report::Estimate rate, inaccuracy;
+  double mistakes = 0;
+};
+
 struct PaperPoint {
   std::size_t folder = 0;
   std::int64_t cell = 0;
@@ -27,6 +33,7 @@ struct PaperPoint {
   /// The rates are per second. An estimate has no mean if no event was seen.
   report::Estimate rate, inaccuracy, failed_probes;
   std::optional<Formula> formula;
+  std::optional<WithOneOffs> with_one_offs;
 
   /// "threshold 8, window 100". Omits the parameter named `but`.
   [[nodiscard]] std::string setting(const std::string& but = {}) const;

@@ -93,7 +93,16 @@ results::Table data_of(const PaperPoints& all, const FigureRequest& request) {
                      {"detection_time_from_last_heartbeat_s", "mistakes", "formula",
                       "formula_detection_time_from_crash_s", "formula_mistake_rate_per_s",
                       "formula_one_minus_query_accuracy", "formula_failed_probes_per_s"});
+  const bool has_one_offs =
+      std::any_of(all.points.begin(), all.points.end(),
+                  [](const PaperPoint& point) { return point.with_one_offs.has_value(); });
+  for (const std::string name :
+       {"recurring_mistake_rate_per_s", "recurring_one_minus_query_accuracy"}) {
+    if (has_one_offs) out.columns.insert(out.columns.end(), {name, name + "_lo", name + "_hi"});
+  }
   for (const PaperPoint& point : all.points) {
+    const WithOneOffs counted =
+        point.with_one_offs.value_or(WithOneOffs{point.rate, point.inaccuracy, point.mistakes});
     const PaperDetector& detector = all.detectors[point.detector];
     std::vector<results::Cell> row{request.folders[point.folder],
                                    point.cell,
@@ -102,15 +111,18 @@ results::Table data_of(const PaperPoints& all, const FigureRequest& request) {
                                    detector.name,
                                    point.setting(),
                                    all.state};
-    for (const report::Estimate& value :
-         {point.from_crash, point.rate, point.inaccuracy, point.failed_probes})
-      row.insert(row.end(),
-                 {cell_or_none(value.mean), cell_or_none(value.lo), cell_or_none(value.hi)});
+    const auto add = [&](std::initializer_list<report::Estimate> values) {
+      for (const report::Estimate& value : values)
+        row.insert(row.end(),
+                   {cell_or_none(value.mean), cell_or_none(value.lo), cell_or_none(value.hi)});
+    };
+    add({point.from_crash, counted.rate, counted.inaccuracy, point.failed_probes});
     const Formula formula = point.formula.value_or(Formula{});
     row.insert(row.end(),
-               {cell_or_none(point.from_heartbeat), cell_or_none(point.mistakes), formula.source,
+               {cell_or_none(point.from_heartbeat), cell_or_none(counted.mistakes), formula.source,
                 cell_or_none(formula.detection_s), cell_or_none(formula.mistake_rate),
                 cell_or_none(formula.inaccuracy), cell_or_none(formula.failed_probe_rate)});
+    if (has_one_offs) add({point.rate, point.inaccuracy});
     out.rows.push_back(std::move(row));
   }
   return out;

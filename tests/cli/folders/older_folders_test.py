@@ -156,5 +156,38 @@ class Fourth(ProgramTest):
         self.assertNotEqual(now[1], before[1])
 
 
+class Fifth(ProgramTest):
+    """Folders of edition 5, which had no columns for one-off faults and did not name their product."""
+
+    def setUp(self):
+        super().setUp()
+        with tarfile.open(DATA / "folders-edition-5.tar.gz") as left:
+            left.extractall(self.folder)
+
+    def test_a_finished_sweep_opens_with_the_choice_of_today(self):
+        shown = self.succeed("sweep", "once.json", "--out", "finished", "--format", "csv")
+        self.assertEqual(shown.out, (self.folder / "finished/cells.csv").read_text())
+        self.succeed("sweep", "once.json", "--out", "new")
+        before, now = (self.succeed("report", folder, "--at-most", "1/day", "--summary")
+                       for folder in ("finished", "new"))
+        self.assertIn(EARLIER, before.err)
+        self.assertEqual(before.out.split("\n\n")[0], now.out.split("\n\n")[0])
+        self.assertIn("does not outlast the stall at 10 min", before.out)
+        choice = json.loads((self.folder / "finished/conclusion.json").read_text())["choice"]
+        self.assertIn("fixed_timeout.timeout=3s", choice["set"])
+
+    def test_a_half_done_sweep_keeps_its_rows_and_gains_columns(self):
+        for folder in ("new", "half-done"):
+            self.succeed("sweep", "once.json", "--out", folder)
+        self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
+        before, kept, now = ((self.folder / folder / "cells.csv").read_text().splitlines()
+                             for folder in ("finished", "half-done/earlier-5", "new"))
+        self.assertEqual(kept, before[:3])
+        self.assertEqual([line[:len(old) + 1] for old, line in zip(before, now)], [old + "," for old in before])
+
+    def test_a_product_is_still_known(self):
+        self.assertIn("survives a pause", " ".join(self.succeed("report", "product", "--summary").out.split()))
+
+
 if __name__ == "__main__":
     main()

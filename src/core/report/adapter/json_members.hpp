@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 #include <string>
+#include <vector>
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
@@ -28,6 +29,12 @@ inline const Json& member_of(const Json& object, const char* key) {
 inline double seconds_of(const Json& object, const char* key) {
   const auto time = parse_duration(text_of(object, key));
   return time.ok() ? time.value().seconds() : kAbsent;
+}
+
+inline std::vector<const Json*> link_rules_in(const Json& scenario) {
+  std::vector<const Json*> out{&member_of(scenario, "link")};
+  for (const Json& rule : member_of(scenario, "links")) out.push_back(&rule);
+  return out;
 }
 
 }  // namespace flatline::report

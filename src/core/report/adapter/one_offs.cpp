@@ -6,6 +6,8 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
+#include "report/input/recurring.hpp"
+#include "results/one_off_columns.hpp"
 
 namespace flatline::report {
 namespace {
@@ -13,30 +15,17 @@ namespace {
 constexpr std::array kRateMeasures{Measure::mistake_rate, Measure::alarms_of_node,
                                    Measure::alarms_of_cluster, Measure::mistakes_per_heartbeat};
 
-// "stall at 1h with partition at 2h" as "the stall at 1 h with the partition at 2 h".
-std::string trip_said(const std::string& entry) {
-  std::string out = "the", before;
-  for (std::size_t at = 0; at < entry.size();) {
-    const std::size_t end = std::min(entry.find(' ', at), entry.size());
-    const std::string word = entry.substr(at, end - at);
-    const auto time = parse_duration(word);
-    out += before == "with" ? " the " : " ";
-    out += before == "at" && time.ok() ? span_said(time.value().seconds()) : word;
-    before = word;
-    at = end + 1;
-  }
-  return out;
-}
-
 // "partition at 1h; restart" as "the partition at 1 h" and "restarts".
-std::vector<std::string> trips_in(const std::string& text) {
-  std::vector<std::string> out;
+Tripped trips_in(const std::string& text) {
+  Tripped out;
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = std::min(text.find("; ", at), text.size());
     const std::string entry = text.substr(at, end - at);
-    out.push_back(entry == "restart" ? "restarts" : trip_said(entry));
+    out.is_by_restarts = out.is_by_restarts || entry == results::kRestart;
+    if (entry != results::kRestart) out.by.push_back(format_triggering_fault(entry));
     at = end + 2;
   }
+  if (out.is_by_restarts) out.by.emplace_back(kRestarts);
   return out;
 }
 
@@ -70,6 +59,20 @@ bool is_during(const OneOffs& faults, double start, double slack) {
 
 }  // namespace
 
+std::string format_triggering_fault(const std::string& entry) {
+  std::string out = "the", before;
+  for (std::size_t at = 0; at < entry.size();) {
+    const std::size_t end = std::min(entry.find(' ', at), entry.size());
+    const std::string word = entry.substr(at, end - at);
+    const auto time = parse_duration(word);
+    out += before == "with" ? " the " : " ";
+    out += before == "at" && time.ok() ? span_said(time.value().seconds()) : word;
+    before = word;
+    at = end + 1;
+  }
+  return out;
+}
+
 Result<OneOffAlarms> OneOffAlarms::read(const GridInput& input, const Asked& asked) {
   OneOffAlarms out(input.source, asked);
   if (input.source.one_offs.empty() || !input.mistakes) return out;
@@ -99,7 +102,12 @@ double OneOffAlarms::bound_without(const Row& row) const {
 }
 
 Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes) const {
-  if (row.is_estimated()) return {trips_in(row.tripped_by)};
+  if (row.is_estimated() || row.recurring) {
+    row = without_one_offs(std::move(row));
+    Tripped listed = trips_in(row.tripped_by);
+    listed.is_changed = row.recurring != nullptr;
+    return listed;
+  }
   Tripped out;
   if (source_->one_offs.empty()) return out;
   if (!(row.mistakes() > 0)) {
@@ -121,6 +129,14 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
             (runs <= 1 && std::all_of(faults.spans.begin(), faults.spans.end(), is_before_end)));
   };
   constexpr double kNotable = 10;  // times the most false alarms that one fault can cause
+  // During a long fault, many false alarms have other sources.
+  const auto is_brief = [&](const OneOffs& faults) {
+    constexpr double kBrief = 0.2;
+    const auto duration = parse_duration(source_->duration);
+    double length = 0;
+    for (const auto& [from, to] : faults.spans) length += to - from;
+    return duration.ok() && length <= kBrief * duration.value().seconds();
+  };
   double left_out = 0;
   for (const OneOffs& faults : source_->one_offs) {
     double of_these = 0;
@@ -132,8 +148,8 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
         const auto during = std::count_if(listed.begin(), listed.end(), [&](const Listed& one) {
           return one.cause == causes[c] && is_during(faults, one.start, slack);
         });
-        taken = std::min(taken, static_cast<double>(during));
-        if (is_own && taken < row.causes[c] && !is_listed(faults) &&
+        taken = is_brief(faults) ? std::min(taken, static_cast<double>(during)) : 0;
+        if (is_own && taken < row.causes[c] && !(is_listed(faults) && is_brief(faults)) &&
             row.mistakes() < kNotable * source_->nodes * runs)
           out.is_mixed = true;
       }

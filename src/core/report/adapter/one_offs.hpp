@@ -1,6 +1,6 @@
 #pragma once
-// Removes the false alarms of faults that happen only once. Without --down-to, the tables include
-// these alarms.
+// Reads which one-off faults trip a row. Up to edition 5 a counted table did not tell their false
+// alarms apart, so these are subtracted here as far as causes and times allow.
 
 #include <cstdint>
 #include <map>
@@ -12,12 +12,19 @@
 
 namespace flatline::report {
 
+/// The entry of Grid::trips for the return of crashed nodes.
+inline constexpr const char* kRestarts = "restarts";
+
 /// What one-off faults did to a row.
 struct Tripped {
   std::vector<std::string> by;  ///< The faults that made false alarms.
+  bool is_by_restarts = false;  ///< The last of them is the return of crashed nodes.
   bool is_changed = false;      ///< The row's rates or their bounds are lower.
   bool is_mixed = false;        ///< Many of the remaining alarms may also come from such faults.
 };
+
+/// "stall at 1h with partition at 2h" as "the stall at 1 h with the partition at 2 h".
+std::string format_triggering_fault(const std::string& entry);
 
 class OneOffAlarms {
  public:
@@ -25,11 +32,11 @@ class OneOffAlarms {
   /// result.
   static Result<OneOffAlarms> read(const GridInput& input, const Asked& asked);
 
-  /// Subtracts the false alarms of one-off faults from the row's counts and rates. If no alarm
-  /// remains, the row gets the bound of Asked::bound_without_one_offs. If alarms remain, or that
-  /// bound is unknown, each confidence interval moves down with its mean and keeps its width, so it
-  /// is rather too wide. A row from --down-to has no such alarms and stays as it is. `causes` is
-  /// Rows::causes.
+  /// Gives the row its figures without one-off faults. In an older table, it subtracts these from
+  /// the row's counts and rates. If no alarm remains, the row gets the bound of
+  /// Asked::bound_without_one_offs. If alarms remain, or that bound is unknown, each confidence
+  /// interval moves down with its mean and keeps its width, so it is rather too wide. A row from
+  /// --down-to has no such alarms and stays as it is. `causes` is Rows::causes.
   Tripped take_out(Row& row, const std::vector<std::string>& causes) const;
 
  private:

@@ -1,4 +1,4 @@
-#include "report/input/facts.hpp"
+#include "report/adapter/stored_facts.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -10,7 +10,7 @@
 namespace flatline::report {
 namespace {
 
-// The defaults of protocol::PullSettings. A stored scenario spells them out.
+// The released defaults of `pull`. A stored scenario spells them out.
 constexpr int kUsualFall = 3, kUsualRise = 2;
 
 // "/link/loss" and "interval_s" give "loss" and "interval".
@@ -51,12 +51,6 @@ std::optional<Pulling> pulling_in(const Json& scenario, const std::vector<Parame
   return out;
 }
 
-std::vector<const Json*> link_rules_in(const Json& scenario) {
-  std::vector<const Json*> out{&member_of(scenario, "link")};
-  for (const Json& rule : member_of(scenario, "links")) out.push_back(&rule);
-  return out;
-}
-
 // "tcp" or "udp"; empty if the links differ.
 std::string transport_in(const Json& scenario) {
   std::string usual = text_of(member_of(scenario, "link"), "transport");
@@ -77,46 +71,63 @@ bool loses_or_cuts(const Json& scenario, const std::vector<Parameter>& parameter
   return std::any_of(faults.begin(), faults.end(), is_cut) || has_axis_of(parameters, {"loss"});
 }
 
-std::string transport_said(const std::string& transport) {
-  if (transport == "udp") return "The links use UDP. For TCP, simulate with --set transport=tcp.";
-  if (transport == "tcp") return "The links use TCP, which sends lost messages again.";
-  return R"(The links use TCP or UDP, as "link" and "links" say.)";
-}
-
 }  // namespace
 
-std::string Situation::worded(std::string text) const {
-  if (!disconnects) return text;
-  for (const auto& [usual, own] :
-       {std::pair<std::string_view, std::string_view>{"false alarm", "disconnect"},
-        {"False alarm", "Disconnect"},
-        {"is called dead", "is disconnected"}}) {
-    for (std::size_t at = text.find(usual); at != std::string::npos; at = text.find(usual, at))
-      text.replace(at, usual.size(), own);
+Facts stored_facts(const std::string& scenario_text, const std::vector<Parameter>& parameters) {
+  Facts out;
+  for (const Parameter& parameter : parameters) {
+    const std::string key = parameter.label.empty() ? key_of_axis(parameter) : parameter.name;
+    out.columns.push_back(
+        {parameter, key,
+         !parameter.is_time && !parameter.is_condition && !key.ends_with("threshold")});
   }
-  return text;
-}
-
-Situation situation_in(const std::string& scenario_text, const std::vector<Parameter>& parameters) {
   const Json scenario = Json::parse(scenario_text, nullptr, false, true);
-  Situation out;
   if (!scenario.is_object()) return out;
   for (const Json& detector : member_of(scenario, "detectors"))
     out.names_pull = out.names_pull || text_of(detector, "label") == "pull";
   out.pull = pulling_in(scenario, parameters);
-  out.sample_nodes = text_of(scenario, "sample_nodes");
+  if (const Json& most = member_of(scenario, "sample_nodes"); most.is_number_integer())
+    out.sample_nodes = most.get<std::int64_t>();
   if (!scenario.contains("link") || has_axis_of(parameters, {"transport", "link", "links"}))
     return out;
   const std::string transport = transport_in(scenario);
-  // Who judges the answers by a detector of their own closes the connection, too.
-  out.disconnects =
-      transport == "tcp" && out.pull && (out.pull->is_ping || out.pull->is_counter_idle);
-  if (loses_or_cuts(scenario, parameters)) out.transport = transport_said(transport);
+  out.is_connected = transport == "tcp";
+  if (!loses_or_cuts(scenario, parameters)) return out;
+  out.has_tcp = transport != "udp";
+  out.has_udp = transport != "tcp";
   return out;
 }
 
-bool may_be_counter(std::string_view kind, std::string_view label) {
-  return kind == "health_check" && label == "pull";
+double rate_down_to(const std::string& text) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string::npos) return kAbsent;
+  const std::size_t start = text.rfind(' ', slash) + 1;
+  const auto count = parse_number(std::string_view(text).substr(start, slash - start));
+  const std::string period = text.substr(slash + 1, text.find(' ', slash) - slash - 1);
+  auto time = parse_duration(period);
+  if (!time.ok()) time = parse_duration("1 " + period);
+  return count.ok() && time.ok() && time.value().ns > 0 ? count.value() / time.value().seconds()
+                                                        : kAbsent;
+}
+
+std::optional<std::vector<std::string>> set_in_columns(const Grid& grid, const GridPoint& point) {
+  const GridDetector& detector = grid.detectors[point.detector];
+  std::vector<std::string> out;
+  for (std::size_t p = 0; p < grid.values.size(); ++p) {
+    const Parameter& parameter = grid.table.parameters[p];
+    const std::string& value = grid.value_of(point, p).text;
+    const bool is_derived =
+        !parameter.label.empty() && may_be_counter(detector.kind, detector.label);
+    if (parameter.is_condition || value.empty() || is_derived) continue;
+    if (key_of_axis(parameter) == "watch" || value.find('=') != std::string::npos)
+      return std::nullopt;
+    const std::string& column = parameter.column;
+    out.push_back(column.substr(0, column.size() - (parameter.is_time ? 2 : 0))
+                      .append("=")
+                      .append(value)
+                      .append(parameter.is_time ? "s" : ""));
+  }
+  return out;
 }
 
 }  // namespace flatline::report

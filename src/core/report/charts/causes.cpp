@@ -90,8 +90,8 @@ Svg draw_causes(const Grid& grid, const std::vector<CausesOf>& bars, const Chart
     }
     y += kBar;
   }
-  svg.text({width / 2, y + kLine + 2}, situation_of(grid).worded("share of the false alarms"),
-           "tick", Anchor::middle);
+  svg.text({width / 2, y + kLine + 2}, "share of the " + alarm_word(grid) + "s", "tick",
+           Anchor::middle);
   svg.set_height(y + kLine + 8);
   return svg;
 }
@@ -118,24 +118,23 @@ std::string causes_in_words(const Rows& rows, std::size_t row) {
 }
 
 Chart causes_chart(const Grid& grid, const std::vector<CausesOf>& settings) {
-  const Situation& situation = situation_of(grid);
-  Chart chart{"causes.svg", situation.worded("What makes the false alarms"), "", {}};
+  Chart chart{"causes.svg", "What makes the " + alarm_word(grid) + "s", "", {}};
   std::vector<CausesOf> bars = settings;
   std::erase_if(bars, [](const CausesOf& bar) {
     return std::none_of(bar.shares.begin(), bar.shares.end(),
                         [](double share) { return share > 0; });
   });
   if (bars.empty()) {
-    chart.caption = situation.worded(grid.table.causes.empty()
-                                         ? "The results do not say what makes the false alarms."
-                                         : "There is no chart of causes: the best settings made no "
-                                           "false alarm that has a rate.");
+    chart.caption = grid.table.causes.empty()
+                        ? "The results do not say what makes the " + alarm_word(grid) + "s."
+                        : "There is no chart of causes: the best settings made no " +
+                              alarm_word(grid) + " that has a rate.";
     return chart;
   }
   chart.caption =
       "Each bar is a setting; its parts say what had held up or lost the heartbeats that the "
       "monitor missed. The command flatline explain causes also tells what would remain without "
-      "each source of trouble.";
+      "each kind of fault and loss.";
   constexpr double kCausesWidth = 720;
   chart.svg = draw_causes(grid, bars, chart, kCausesWidth);
   chart.phone = draw_causes(grid, bars, chart, kPhoneWidth);

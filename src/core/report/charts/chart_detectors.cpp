@@ -71,10 +71,10 @@ LineChart chart_without_lines(bool is_rate) {
   chart.heading = is_rate ? "Mistake rate of each detector" : "Query accuracy of each detector";
   chart.caption =
       is_rate
-          ? "How often a healthy node is suspected, against how soon a crash is noticed. Lower "
+          ? "How often a healthy node is suspected, against how soon a crash is detected. Lower "
             "and further left is better. Settings that made no mistake have no point."
           : "The share of time in which a healthy node is not suspected (P_A), against how soon "
-            "a crash is noticed. Higher and further left is better.";
+            "a crash is detected. Higher and further left is better.";
   chart.caption +=
       " Each line joins the best settings of one detector; upright strokes are 95 % "
       "intervals.";

@@ -20,33 +20,34 @@ const Span* verdict_in(const Lane& lane, const std::string& label, double from) 
   return found;
 }
 
-std::string outcome_of(const Episode& episode, const Span* verdict) {
+std::string outcome_of(const Episode& episode, const Facts& facts, const Span* verdict) {
   if (episode.kind == Episode::Kind::partition)
-    return verdict == nullptr ? "no alarm"
-                              : "false alarm after " + round_time(std::max(0.0, verdict->from));
-  return verdict == nullptr ? "not noticed yet"
-                            : "noticed after " + round_time(std::max(0.0, verdict->from));
+    return verdict == nullptr
+               ? "no alarm"
+               : facts.alarm() + " after " + round_time(std::max(0.0, verdict->from));
+  return verdict == nullptr ? "not detected yet"
+                            : "detected after " + round_time(std::max(0.0, verdict->from));
 }
 
-std::string caption_of_episode(const Episode& episode, const Situation& situation, bool has_bars) {
+std::string caption_of_episode(const Episode& episode, const Facts& facts, bool has_bars) {
   std::string out = "A short simulation of its own, with this fault alone. ";
   if (episode.kind == Episode::Kind::crash) {
-    out += situation.pull ? "The node stops answering, and " : "The node stops sending, and ";
+    out += facts.pull ? "The node stops answering, and " : "The node stops sending, and ";
     out += has_bars ? "each bar begins when a setting gives it up."
                     : "no setting gives it up within this time.";
   } else {
     out += "The node is healthy, but cut off for " + round_time(episode.length_s) +
            (episode.is_of_scenario ? ", as is usual in the scenario."
                                    : ", a length that was chosen for this picture.") +
-           (!has_bars               ? " That is too short for a false alarm."
-            : situation.disconnects ? " Where a bar begins, the connection is closed."
-                                    : " Each bar is a false alarm.");
+           (!has_bars             ? " That is too short for a " + facts.alarm() + "."
+            : facts.disconnects() ? " Where a bar begins, the connection is closed."
+                                  : " Each bar is a false alarm.");
   }
   if (episode.hears_others)
     out +=
         " Only the messages of this pair are drawn; members also hear of each other from third "
         "ones.";
-  return situation.worded(out);
+  return out;
 }
 
 }  // namespace
@@ -56,11 +57,11 @@ std::vector<GridPoint> episode_settings(const Conclusion& conclusion) {
   if (!conclusion.choice.best) return {};
   const GridPoint& best = grid.points[conclusion.choice.best->index];
   if (!(best.time.mean > 0) || std::isinf(best.time.mean)) return {};
-  const std::optional<Pulling>& pull = situation_of(grid).pull;
+  const std::optional<Pulling>& pull = facts_about(grid).pull;
   const auto shares_world = [&](const GridPoint& point) {
     for (std::size_t p = 0; p < grid.values.size(); ++p) {
       // The waits of pings over one connection share a world.
-      if (situation_of(grid).disconnects && pull && p == pull->wait.axis) continue;
+      if (facts_about(grid).disconnects() && pull && p == pull->wait.axis) continue;
       if (grid.table.parameters[p].label.empty() && grid.id_of(point, p) != grid.id_of(best, p))
         return false;
     }
@@ -88,7 +89,7 @@ std::vector<GridPoint> episode_settings(const Conclusion& conclusion) {
   return out;
 }
 
-Chart episode_chart(const Episode& episode, const Situation& situation) {
+Chart episode_chart(const Episode& episode, const Facts& facts) {
   const bool is_crash = episode.kind == Episode::Kind::crash;
   Chart chart{is_crash ? "crash.svg" : "partition.svg",
               is_crash ? "One crash, beat by beat" : "One partition, beat by beat",
@@ -114,12 +115,11 @@ Chart episode_chart(const Episode& episode, const Situation& situation) {
       if (is_crash && span.to >= timeline.end) span.to = timeline.window_to;
     }
   }
-  chart.caption = caption_of_episode(episode, situation, !lane.suspicions.empty());
+  chart.caption = caption_of_episode(episode, facts, !lane.suspicions.empty());
   BeatWords words{
       is_crash ? "time since the crash" : "time since the partition began", episode.labels, {}};
   for (const std::string& label : timeline.labels)
-    words.rows.push_back(label + ": " +
-                         situation.worded(outcome_of(episode, verdict_in(lane, label, 0))));
+    words.rows.push_back(label + ": " + outcome_of(episode, facts, verdict_in(lane, label, 0)));
   chart.svg = draw_beats(timeline, words, chart, kHalfWidth);
   chart.phone = draw_beats(timeline, words, chart, kPhoneWidth);
   return chart;

@@ -179,7 +179,7 @@ std::string time_axis(const Timeline& t) {
 }
 
 Chart timeline_chart(const Timeline& t, const std::vector<std::string>& series,
-                     const Situation& situation) {
+                     const Facts& facts) {
   Chart chart{
       "timeline.svg", t.recorded ? "The trace, beat by beat" : "One run, beat by beat", "", {}};
   if (t.lanes.empty() || t.window_to <= t.window_from) {
@@ -191,10 +191,11 @@ Chart timeline_chart(const Timeline& t, const std::vector<std::string>& series,
           ? "From " + readable_time(t.window_from) + " to " + readable_time(t.window_to)
           : readable_time(t.window_to - t.window_from) + " after " + format_duration(t.origin);
   chart.caption = where + (t.recorded ? " of what was measured" : " of the first run") +
-                  ", around the first false alarm or crash if one was found: heartbeats, what "
+                  ", around the first " + facts.alarm() +
+                  " or crash if one was found: heartbeats, what "
                   "became of them, and when each detector suspected. Shaded: what was true. A bar "
-                  "outside a crash is a false alarm.";
-  chart.caption = situation.worded(chart.caption);
+                  "outside a crash is a " +
+                  facts.alarm() + ".";
   if (t.hidden_lanes > 0) {
     chart.caption += " " + std::to_string(t.hidden_lanes) + " further pair" +
                      (t.hidden_lanes == 1 ? " is" : "s are") + " in timeline.csv.";

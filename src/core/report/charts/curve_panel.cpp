@@ -98,7 +98,7 @@ class PanelPainter {
     double y = 0;
     for (const std::string& line : label_lines(panel_.title, width_ - 2, LabelRole::title))
       scene_.labels.push_back({LabelRole::title, {1, (y += kTitleLine) - 3}, line});
-    std::string name = situation_of(grid_).worded("False alarms of ") + rate_unit(grid_);
+    std::string name = capitalised(alarm_word(grid_)) + "s of " + rate_unit(grid_);
     if (grid_.is_estimated) name += only_counted(grid_) > 0 ? " (some estimated)" : " (estimated)";
     if (panel_.detector) name += ", by " + dial().name;
     for (const std::string& line : label_lines(name, width_ - 2))
@@ -193,7 +193,7 @@ class PanelPainter {
     scene_.height = strip_.bottom + 2 * kTextLine + 3;
     scene_.labels.push_back({LabelRole::tick,
                              {(plot_.left + plot_.right) / 2, scene_.height},
-                             "notices " + time_words(grid_),
+                             "Detection time (" + percentile_name(grid_) + ")",
                              Anchor::middle});
     scene_.height += 6;
   }
@@ -223,7 +223,7 @@ class PanelPainter {
       const auto is_near = [&](Pixel other) {
         return distance_between(one.at, other) < kLabelEvery;
       };
-      if (is_dense && !is_choice)
+      if (is_dense && !is_choice && one.point != panel_.survivor)
         one.is_marked = !(last_marked && is_near(*last_marked)) &&
                         !(chosen != own.end() && is_near(chosen->at));
       // The fastest setting in the strip always gets a mark, because readers look for it.
@@ -330,8 +330,9 @@ class PanelPainter {
 
   [[nodiscard]] std::string tip_of(const GridPoint& point) const {
     const bool is_seen = point.rate.has_mean() || point.is_estimated;
-    return setting_name(grid_, point) + "\nnotices " + time_words(grid_) + " " + time_cell(point) +
-           "\nerrs " + times_said(point.rate) + (is_seen ? "" : " (none seen)") +
+    return setting_name(grid_, point) + "\ndetects " + time_words(grid_) + " " + time_cell(point) +
+           "\na " + alarm_word(grid_) + " " + times_said(point.rate) +
+           (is_seen ? "" : " (none seen)") +
            (is_seen && point.counted_because != 0 ? ", only counted" : "");
   }
 
@@ -371,6 +372,10 @@ class PanelPainter {
 
   void label_choice() {
     for (const Placed& one : points_) {
+      if (one.point == panel_.survivor && one.point != panel_.choice)
+        add_tag(scene_, placer_,
+                label_of(one, LabelRole::choice,
+                         (panel_.detector ? value_at(*one.point) + " " : "") + "outlasts"));
       if (one.point != panel_.choice) continue;
       scene_.shapes.push_back({ShapeRole::ring, {one.at}});
       if (!panel_.detector) continue;
@@ -396,7 +401,7 @@ class PanelPainter {
     if (!panel_.detector) return;
     std::vector<PointLabel> labels;
     for (const Placed& one : points_) {
-      if (one.is_marked && one.point != panel_.choice)
+      if (one.is_marked && one.point != panel_.choice && one.point != panel_.survivor)
         labels.push_back(label_of(one, LabelRole::value, value_at(*one.point)));
     }
     std::stable_sort(labels.begin(), labels.end(), [](const PointLabel& a, const PointLabel& b) {

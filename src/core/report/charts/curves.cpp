@@ -33,7 +33,8 @@ std::vector<std::size_t> evenly_with(std::size_t count, std::size_t most,
 // The setting to mark under one condition.
 const GridPoint* choice_in(const Conclusion& c, std::size_t condition) {
   const bool holds_for_all =
-      c.choice.best && (c.choice.ground == Ground::met || c.meeting == c.grid.unasked_meeting);
+      c.choice.best && (c.choice.ground == Ground::met || c.asked.limits.empty() ||
+                        std::none_of(c.grid.points.begin(), c.grid.points.end(), is_met));
   if (holds_for_all) return &*c.choice.best;
   for (const ConditionChoice& one : c.by_condition) {
     if (one.condition == condition && one.choice.best) return &*one.choice.best;
@@ -42,16 +43,20 @@ const GridPoint* choice_in(const Conclusion& c, std::size_t condition) {
 }
 
 ShownPanel shown_panel(const Grid& grid, GridPanel panel, std::size_t condition,
-                       const GridPoint* chosen) {
+                       const GridPoint* chosen, const GridPoint* survivor) {
   ShownPanel out{panel.title, condition, panel.detector, {}, 0, nullptr};
   if (grid.conditions.size() > 1 && has_panels_by_condition(grid))
     out.title += (out.title.empty() ? "With " : ", with ") + grid.conditions[condition];
-  std::optional<std::size_t> chosen_line;
+  std::optional<std::size_t> chosen_line, survivor_line;
   for (std::size_t l = 0; l < panel.lines.size() && chosen != nullptr; ++l) {
     const GridPoint& first = *panel.lines[l].points.front();
     for (const GridPoint* point : panel.lines[l].points) {
       if (point->condition == chosen->condition || has_panels_by_condition(grid)) {
         if (is_same_setting(grid, *point, *chosen)) out.choice = point;
+      }
+      if (survivor != nullptr && is_same_setting(grid, *point, *survivor)) {
+        out.survivor = point;
+        survivor_line = l;
       }
     }
     // The panels of other detectors also keep the line with the choice's heartbeat interval.
@@ -61,7 +66,10 @@ ShownPanel shown_panel(const Grid& grid, GridPanel panel, std::size_t condition,
   }
   const std::size_t most =
       panel.detector && panel.lines.size() > kMostLines + 1 ? kMostLines : panel.lines.size();
-  for (const std::size_t l : evenly_with(panel.lines.size(), most, chosen_line))
+  std::vector<std::size_t> kept = evenly_with(panel.lines.size(), most, chosen_line);
+  if (survivor_line && !std::binary_search(kept.begin(), kept.end(), *survivor_line))
+    kept.insert(std::lower_bound(kept.begin(), kept.end(), *survivor_line), *survivor_line);
+  for (const std::size_t l : kept)
     out.lines.push_back({std::move(panel.lines[l]), static_cast<int>(out.lines.size())});
   out.hidden_lines = panel.lines.size() - out.lines.size();
   return out;
@@ -87,12 +95,13 @@ void colour_lines(std::vector<ShownPanel>& panels) {
 void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std::size_t most,
                 const Conclusion& conclusion) {
   const Grid& grid = *curves.grid;
+  const std::optional<GridPoint>& survivor = conclusion.choice.survivor;
   const std::size_t each = std::max<std::size_t>(1, most / conditions.size());
   for (const std::size_t condition : conditions) {
     std::vector<ShownPanel> all;
     for (GridPanel& panel : panels_of(grid, condition))
-      all.push_back(
-          shown_panel(grid, std::move(panel), condition, choice_in(conclusion, condition)));
+      all.push_back(shown_panel(grid, std::move(panel), condition, choice_in(conclusion, condition),
+                                survivor && &grid == &conclusion.grid ? &*survivor : nullptr));
     std::stable_partition(all.begin(), all.end(),
                           [](const ShownPanel& panel) { return panel.choice != nullptr; });
     const std::vector<std::size_t> kept =
@@ -125,8 +134,10 @@ std::vector<const GridPoint*> shown_points(const Curves& curves) {
 double slowest_of_interest(const Curves& curves) {
   double slowest = curves.within;
   for (const ShownPanel& panel : curves.panels) {
-    if (panel.choice != nullptr && curves.is_drawn(*panel.choice))
-      slowest = std::fmax(slowest, panel.choice->time.mean);
+    for (const GridPoint* point : {panel.choice, panel.survivor}) {
+      if (point != nullptr && curves.is_drawn(*point))
+        slowest = std::fmax(slowest, point->time.mean);
+    }
     for (const ShownLine& line : panel.lines) {
       double first_below = kAbsent;
       for (const GridPoint* point : line.points) {
@@ -214,6 +225,10 @@ std::size_t dial_of(const Grid& grid, const ShownPanel& panel) {
   return grid.detectors[panel.detector.value_or(0)].dial.value_or(0);
 }
 
+std::string curves_heading(const Grid& grid) {
+  return capitalised(alarm_word(grid)) + "s against detection time";
+}
+
 std::string curves_caption(const Curves& curves) {
   const Grid& grid = *curves.grid;
   std::string out = "Each point is a setting. Lower and further left is better.";
@@ -227,11 +242,17 @@ std::string curves_caption(const Curves& curves) {
   if (std::any_of(curves.panels.begin(), curves.panels.end(),
                   [](const ShownPanel& p) { return p.choice != nullptr; }))
     out += " The ring marks the choice.";
+  if (std::any_of(curves.panels.begin(), curves.panels.end(),
+                  [](const ShownPanel& p) { return p.survivor != nullptr; }))
+    out +=
+        " The rates leave out one-off faults. A tag marks the fastest setting that outlasts them.";
   if (curves.is_asked) out += " The shaded corner holds the targets.";
   if (curves.strip_bound > 0) {
-    out += grid.is_estimated ? " Settings in the strip below the axis err "
-                             : " Settings in the strip below the axis made no false alarm, which "
-                               "shows only that they err ";
+    out += grid.is_estimated
+               ? " Settings in the strip below the axis make a " + alarm_word(grid) + " "
+               : " Settings in the strip below the axis made no " + alarm_word(grid) +
+                     ", which "
+                     "shows only that they make one ";
     out += times_said(Estimate{kAbsent, kAbsent, curves.strip_bound}) + ".";
   }
   if (grid.state != "suspected" && !state_in_words(grid.state).empty())
@@ -250,7 +271,7 @@ std::string curves_caption(const Curves& curves) {
     has_condition[panel.condition] = true;
   }
   std::string left_out;
-  const auto add = [&](std::size_t count, const char* thing, const char* which) {
+  const auto add = [&](std::size_t count, const char* thing, const std::string& which) {
     if (count > 0)
       left_out += (left_out.empty() ? " Not drawn: " : "; ") + plural(count, thing) + which;
   };
@@ -260,9 +281,9 @@ std::string curves_caption(const Curves& curves) {
   add(hidden_lines, "further line", "");
   add(curves.slow, "slower setting", " of the strip");
   add(curves.always_suspecting, "setting",
-      " with a false alarm at more than one heartbeat in ten, or most of the time");
+      " with a " + alarm_word(grid) + " at more than one heartbeat in ten, or most of the time");
   add(curves.untimed, "setting", " without a detection time or a rate");
-  return situation_of(grid).worded(out + left_out + (left_out.empty() ? "" : "."));
+  return out + left_out + (left_out.empty() ? "" : ".");
 }
 
 }  // namespace flatline::report

@@ -23,6 +23,7 @@ struct ShownPanel {
   std::vector<ShownLine> lines;
   std::size_t hidden_lines = 0;
   const GridPoint* choice = nullptr;
+  const GridPoint* survivor = nullptr;  ///< See Choice::survivor.
 };
 
 /// REQUIRES: the grid outlives this.
@@ -39,13 +40,10 @@ struct Curves {
 
   // All panels have the same axes.
   double time_lo = 0, time_hi = kAbsent, rate_lo = 0, rate_hi = 0;
-  bool draws_always_suspecting =
-      /// Set if all settings suspect healthy nodes all the time. Only then are such settings drawn.
-      false;
-  std::size_t drawn = 0, always_suspecting = 0, untimed = 0,
-              /// The numbers of points in `panels` that are drawn, and that are left out for each
-              /// reason.
-      slow = 0;
+  /// Set if all settings suspect healthy nodes all the time. Only then are such settings drawn.
+  bool draws_always_suspecting = false;
+  /// The numbers of points in `panels` that are drawn, and that are left out for each reason.
+  std::size_t drawn = 0, always_suspecting = 0, untimed = 0, slow = 0;
   double strip_bound = kAbsent;  ///< The rates in the strip are below this. NaN: there is no strip.
 
   /// Whether the settings in the strip may exceed the limit on the rate.
@@ -65,6 +63,8 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t mos
 /// The parameter that varies along each line. REQUIRES: the panel has a detector.
 std::size_t dial_of(const Grid& grid, const ShownPanel& panel);
 
+/// "False alarms against detection time"
+std::string curves_heading(const Grid& grid);
 /// Explains how to read the curves, and what they leave out.
 std::string curves_caption(const Curves& curves);
 

@@ -9,6 +9,7 @@
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
+#include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {
@@ -51,8 +52,8 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
   const Grid& grid = conclusion.grid;
   const bool has_targets = !conclusion.asked.limits.empty();
   const std::size_t dial = dial_of(grid, panel);
-  GridTable table = table_with_heading(panel, grid.table.parameters[dial].name,
-                                       situation_of(grid).worded("false alarms"));
+  GridTable table =
+      table_with_heading(panel, grid.table.parameters[dial].name, alarm_word(grid) + "s");
   std::map<double, std::vector<const GridPoint*>> by_value;
   for (std::size_t l = 0; l < panel.lines.size(); ++l) {
     for (const GridPoint* point : panel.lines[l].points)
@@ -79,12 +80,11 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
     for (std::size_t l = 0; l < points.size(); ++l) {
       const GridPoint* point = points[l];
       if (point == nullptr) continue;
-      row.front().text = grid.value_of(*point, dial).said;
-      const bool is_met =
-          has_targets && point->counted.standing == Standing::met && !point->always_suspects;
+      row.front().text = exact_value(grid, dial, grid.value_of(*point, dial));
       row[l + 1] = {rate_cell(*point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
-                    time_cell(conclusion, *point), is_met ? "met" : heat_of(*point),
-                    point == panel.choice, "errs " + times_said(point->rate)};
+                    time_cell(conclusion, *point),
+                    has_targets && is_met(*point) ? "met" : heat_of(*point), point == panel.choice,
+                    "a " + alarm_word(grid) + " " + times_said(point->rate)};
     }
   }
   return table;
@@ -112,10 +112,10 @@ Candidates keeping(const ShownPanel& panel, double most, bool surely) {
 }
 
 // The panel's fastest setting that surely meets the limit; null if there is none.
-const GridPoint* fastest_keeping(const ShownPanel& panel, double most) {
+const GridPoint* fastest_keeping(const Grid& grid, const ShownPanel& panel, double most) {
   Candidates all = keeping(panel, most, true);
   std::erase(all, nullptr);
-  return all.empty() || !panel.detector ? nullptr : fastest_of(all);
+  return all.empty() || !panel.detector ? nullptr : fastest_of(grid, all);
 }
 
 // The usual limits, down to the first that no setting surely meets, and the user's own limit.
@@ -129,7 +129,7 @@ std::vector<double> limits_to_show(const Curves& curves) {
   std::sort(limits.rbegin(), limits.rend());
   const auto is_kept = [&](double most) {
     return std::any_of(curves.panels.begin(), curves.panels.end(), [&](const ShownPanel& panel) {
-      return fastest_keeping(panel, most) != nullptr;
+      return fastest_keeping(*curves.grid, panel, most) != nullptr;
     });
   };
   if (is_kept(kOnceAWeek) && !is_asked(kOnceAnHour)) std::erase(limits, kOnceAnHour);
@@ -154,9 +154,9 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
       out.tables.push_back(settings_of(conclusion, panel, marks_trips, is_thinned));
     is_thinned = is_thinned || panel.hidden_lines > 0;
   }
-  out.caption = "Each cell has the false alarms of " + rate_unit(grid) +
-                ", and below them the time to notice " + std::string(crashes_words(grid)) +
-                ". Darker cells err more often.";
+  out.caption = "Each cell has the " + alarm_word(grid) + "s of " + rate_unit(grid) +
+                ", and below them the detection time (" + percentile_name(grid) +
+                "). Darker cells have more " + alarm_word(grid) + "s.";
   if (has_targets) out.caption += " Green cells surely meet the targets.";
   if (conclusion.choice.best) out.caption += " The frame marks the choice.";
   if (!conclusion.input.source.replayed)
@@ -164,7 +164,6 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   if (marks_trips)
     out.caption += std::string(" ") + kTrippedSign + " also tripped by what the rates leave out.";
   if (is_thinned) out.caption += " Some values are not shown; cells.csv has all.";
-  out.caption = situation_of(grid).worded(out.caption);
   return out;
 }
 
@@ -180,7 +179,7 @@ GridTables limit_tables(const Curves& curves) {
         table_with_heading(panel, "at most", grid.table.parameters[dial].name));
     table.title += ": which " + grid.table.parameters[dial].name;
     for (const double most : limits) {
-      const GridPoint* fastest = fastest_keeping(panel, most);
+      const GridPoint* fastest = fastest_keeping(*curves.grid, panel, most);
       has_best = has_best || fastest != nullptr;
       const Candidates sure = keeping(panel, most, true), likely = keeping(panel, most, false);
       std::vector<GridCell>& row = table.rows.emplace_back(1, GridCell{limit_said(most), ""});
@@ -193,27 +192,27 @@ GridTables limit_tables(const Curves& curves) {
           row.push_back({"none", "", "empty"});
           continue;
         }
-        row.push_back({grid.value_of(*point, dial).said + (point == sure[l] ? "" : "?"),
-                       (is_time_bound(*point) ? "\u2264 " : "\u2248 ") + time_cell(*point),
-                       point == fastest   ? "best"
-                       : point == sure[l] ? "heat0"
-                                          : "unsure",
-                       false, "errs " + times_said(point->rate)});
+        row.push_back(
+            {exact_value(grid, dial, grid.value_of(*point, dial)) + (point == sure[l] ? "" : "?"),
+             (is_time_bound(*point) ? "\u2264 " : "\u2248 ") + time_cell(*point),
+             point == fastest   ? "best"
+             : point == sure[l] ? "heat0"
+                                : "unsure",
+             false, "a " + alarm_word(grid) + " " + times_said(point->rate)});
       }
     }
   }
   if (!has_any) return {};
   out.caption =
-      "Pick the row of the false alarms that you accept for " + rate_unit(grid) +
-      ". Each cell has the fastest setting that surely keeps that limit, and how soon it notices " +
-      std::string(crashes_words(grid)) + " (\u2264: surely; \u2248: as measured).";
+      "Pick the row of the " + alarm_word(grid) + "s that you accept for " + rate_unit(grid) +
+      ". Each cell has the fastest setting that surely keeps that limit, and its detection time (" +
+      percentile_name(grid) + "; \u2264: surely; \u2248: as measured).";
   if (has_best) out.caption += " Blue is the fastest of its row.";
   if (has_doubt) out.caption += " ?: it kept the limit here, but its interval does not prove that.";
   if (has_none) out.caption += " none: no value that was tried kept the limit.";
   if (std::any_of(curves.panels.begin(), curves.panels.end(),
                   [](const ShownPanel& p) { return p.hidden_lines > 0; }))
     out.caption += " Only the lines of the curves are compared here.";
-  out.caption = situation_of(grid).worded(out.caption);
   return out;
 }
 

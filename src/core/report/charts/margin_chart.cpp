@@ -1,4 +1,4 @@
-// How much worse each trouble may be, as bars on a logarithmic scale.
+// How much worse faults and loss may be, as bars on a logarithmic scale.
 
 #include <algorithm>
 #include <cmath>
@@ -67,11 +67,12 @@ Chart margins_chart(const Conclusion& conclusion) {
   Chart chart{
       "margins.svg",
       "How much worse each trouble may be",
-      "Each bar makes one trouble worse and leaves the others as they are. Within the bar, " +
+      "Each bar makes one of them worse and leaves the others as they are. Within the bar, " +
           setting_name(conclusion.grid, *conclusion.choice.best) +
-          (conclusion.asked.limits.empty() ? " surely errs at most once per node per month."
-                                           : " surely meets the targets.") +
-          " Several troubles that are worse at once leave less room.",
+          (conclusion.asked.limits.empty()
+               ? " surely makes at most one false alarm per node per month."
+               : " surely meets the targets.") +
+          " Several that are worse at once leave less room.",
       {}};
   const auto is_unknown = [](const Margin& margin) { return margin.end == Margin::End::unknown; };
   if (std::any_of(margins.begin(), margins.end(), is_unknown))

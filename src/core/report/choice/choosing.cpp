@@ -6,15 +6,17 @@
 #include <limits>
 #include <tuple>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/report/rates.hpp"
+#include "report/grid/grid_counter.hpp"
 #include "report/text/grid_words.hpp"
+#include "results/outside_kind.hpp"
 
 namespace flatline::report {
 namespace {
 
 constexpr double kSameTime = 1.03, kNearlyAsFast = 1.1, kSameMessages = 1.1, kSameRate = 1.5;
 constexpr double kClearlyFewer = 0.75;  // as a share of the best setting's messages
-constexpr double kRoundingOfLimit = 1 + 1e-4;
 constexpr std::size_t kNeighbours = 3;  // on each side of the best setting
 
 double time_or_never(const GridPoint& point) {
@@ -60,7 +62,7 @@ Shortlist shortlist_without_targets(const Grid& grid, const Candidates& all) {
   return {Ground::too_noisy, quietest_among(grid, all)};
 }
 
-Shortlist shortlist_with_targets(const Grid& grid, const Asked& asked, const Candidates& all) {
+Shortlist shortlist_with_targets(const Candidates& all) {
   Standing apart = Standing::missed;
   for (const GridPoint* point : all) apart = std::min(apart, point->apart.standing);
   const Candidates best =
@@ -69,13 +71,42 @@ Shortlist shortlist_with_targets(const Grid& grid, const Asked& asked, const Can
   const Ground ground = apart == Standing::undecided         ? Ground::open
                         : apart == Standing::beyond_evidence ? Ground::unproven
                                                              : Ground::nearest;
-  const double most = rate_limit(grid, asked), within = time_limit(grid, asked);
   const Candidates likely = those_of(best, [&](const GridPoint& p) {
-    return apart != Standing::missed && (std::isnan(most) || seems_to_keep(p, most)) &&
-           !(p.time.mean > within);
+    return apart != Standing::missed && p.seems_quiet && (p.is_fast_enough || !p.time.has_mean());
   });
   if (!likely.empty()) return {ground, likely};
   return {ground, near_least(best, kSameTime, [](const GridPoint& p) { return p.apart.excess; })};
+}
+
+Shortlist shortlist_of(const Grid& grid, const Asked& asked, const Candidates& all) {
+  return asked.limits.empty() ? shortlist_without_targets(grid, all) : shortlist_with_targets(all);
+}
+
+// If the targets do not limit the rate, the fewest false alarms win.
+bool wants_quiet(const Grid& grid, const Asked& asked) {
+  return !asked.limits.empty() && std::isnan(rate_limit(grid, asked));
+}
+
+Candidates finalists_of(const Grid& grid, const Asked& asked, const Candidates& all) {
+  return wants_quiet(grid, asked) ? quietest_among(grid, all) : all;
+}
+
+bool is_fixed_timeout(const Grid& grid, const GridPoint& point) {
+  return grid.detectors[point.detector].kind == "fixed_timeout";
+}
+
+// Orders settings whose figures are all equal, without regard to labels or places in the file.
+auto identity_of(const Grid& grid, const GridPoint& point) {
+  const std::vector<ColumnFacts>& columns = facts_about(grid).columns;
+  std::vector<std::tuple<std::string, double, std::string>> values;
+  for (std::size_t p = 0; p < columns.size(); ++p) {
+    const GridValue& value = grid.value_of(point, p);
+    if (!value.text.empty() && !columns[p].parameter.is_condition)
+      values.emplace_back(columns[p].key, std::fmax(value.number, 0), value.text);
+  }
+  std::sort(values.begin(), values.end());
+  const GridDetector& detector = grid.detectors[point.detector];
+  return std::tuple(detector.kind, values, detector.name);
 }
 
 // The best setting and its neighbours on the trade-off curve, fastest first. Each neighbour is
@@ -90,7 +121,7 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
              !(measured_rate(last) < grid.down_to);
     });
     if (quieter.empty()) break;
-    out.push_back(*fastest_of(quieter));
+    out.push_back(*fastest_of(grid, quieter));
   }
   constexpr double kClearlyFaster = 1.2;
   for (std::size_t n = 0; n < kNeighbours; ++n) {
@@ -98,7 +129,7 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
     const Candidates faster =
         those_of(all, [&](const GridPoint& p) { return p.time.mean * kClearlyFaster < time; });
     if (faster.empty()) break;
-    out.insert(out.begin(), *fastest_of(near_least(faster, 1, measured_rate)));
+    out.insert(out.begin(), *fastest_of(grid, near_least(faster, 1, measured_rate)));
   }
   return out;
 }
@@ -122,32 +153,59 @@ std::optional<GridPoint> runner_up_of(const Grid& grid, const Asked& asked, cons
                                       const GridPoint& best) {
   const Candidates others = those_of(all, [&](const GridPoint& p) { return gains_on(p, best); });
   if (others.empty()) return std::nullopt;
-  return *fastest_of((asked.limits.empty() ? shortlist_without_targets(grid, others)
-                                           : shortlist_with_targets(grid, asked, others))
-                         .settings);
+  return *fastest_of(grid, shortlist_of(grid, asked, others).settings);
 }
 
 void add_both_ends(const Grid& grid, const Asked& asked, const Candidates& all, Choice& choice) {
-  const double most = rate_limit(grid, asked), within = time_limit(grid, asked);
-  if (std::isnan(most) || std::isnan(within)) return;
-  const Candidates fast =
-      those_of(all, [&](const GridPoint& p) { return p.time.mean <= within * kRoundingOfLimit; });
-  if (!fast.empty()) choice.in_time = *fastest_of(quietest_among(grid, fast));
-  Candidates quiet = those_of(all, [&](const GridPoint& p) { return surely_keeps(p, most); });
-  if (quiet.empty())
-    quiet = those_of(all, [&](const GridPoint& p) { return seems_to_keep(p, most); });
-  if (!quiet.empty()) choice.quiet_enough = *fastest_of(quiet);
+  if (std::isnan(rate_limit(grid, asked)) || std::isnan(time_limit(grid, asked))) return;
+  const Candidates fast = those_of(all, [](const GridPoint& p) { return p.is_fast_enough; });
+  if (!fast.empty()) choice.in_time = *fastest_of(grid, quietest_among(grid, fast));
+  Candidates quiet = those_of(all, [](const GridPoint& p) { return p.is_surely_quiet; });
+  if (quiet.empty()) quiet = those_of(all, [](const GridPoint& p) { return p.seems_quiet; });
+  if (!quiet.empty()) choice.quiet_enough = *fastest_of(grid, quiet);
+}
+
+std::vector<GridPoint> best_of_programs(const Grid& grid, const Asked& asked,
+                                        const Candidates& all) {
+  std::vector<GridPoint> out;
+  for (std::size_t d = 0; d < grid.detectors.size(); ++d) {
+    if (!results::is_outside_kind(grid.detectors[d].kind)) continue;
+    const Candidates own = those_of(all, [&](const GridPoint& p) { return p.detector == d; });
+    if (!own.empty())
+      out.push_back(
+          *fastest_of(grid, finalists_of(grid, asked, shortlist_of(grid, asked, own).settings)));
+  }
+  return out;
+}
+
+double lowest_limit(const Asked& asked, Measure measure) {
+  double most = kAbsent;
+  for (const Limit& limit : asked.limits) {
+    if (limit.measure == measure) most = std::fmin(most, limit.most);
+  }
+  return most;
 }
 
 }  // namespace
 
-const GridPoint* fastest_of(const Candidates& candidates) {
+const Limit* limit_without_state(const Grid& grid, const Asked& asked) {
+  for (const Limit& limit : asked.limits) {
+    if (!limit.state.empty() && !holds(grid.table.states, limit.state)) return &limit;
+  }
+  return nullptr;
+}
+
+const GridPoint* fastest_of(const Grid& grid, const Candidates& candidates) {
   const Candidates cheap =
       near_least(near_least(candidates, kSameTime, time_or_never), kSameMessages,
                  [](const GridPoint& point) { return point.messages; });
-  return *std::min_element(cheap.begin(), cheap.end(), [](const GridPoint* a, const GridPoint* b) {
-    return std::tuple(a->detector, measured_rate(*a), time_or_never(*a)) <
-           std::tuple(b->detector, measured_rate(*b), time_or_never(*b));
+  const auto figures = [&](const GridPoint* point) {
+    return std::tuple(measured_rate(*point), !is_fixed_timeout(grid, *point),
+                      time_or_never(*point));
+  };
+  return *std::min_element(cheap.begin(), cheap.end(), [&](const GridPoint* a, const GridPoint* b) {
+    return figures(a) == figures(b) ? identity_of(grid, *a) < identity_of(grid, *b)
+                                    : figures(a) < figures(b);
   });
 }
 
@@ -181,57 +239,41 @@ bool seems_to_keep(const GridPoint& point, double most) {
 }
 
 double time_limit(const Grid& grid, const Asked& asked) {
-  for (const Limit& limit : asked.limits) {
-    if (limit.measure == grid.time_measure) return limit.most;
-  }
-  return kAbsent;
+  return lowest_limit(asked, grid.time_measure);
 }
 
 double rate_limit(const Grid& grid, const Asked& asked) {
-  for (const Limit& limit : asked.limits) {
-    if (limit.measure ==
-        (grid.is_of_cluster ? Measure::alarms_of_cluster : Measure::alarms_of_node))
-      return limit.most * (grid.is_of_cluster ? kOnceAWeek : kOnceAMonth);
-  }
-  return kAbsent;
+  return grid.is_of_cluster ? lowest_limit(asked, Measure::alarms_of_cluster) * kOnceAWeek
+                            : lowest_limit(asked, Measure::alarms_of_node) * kOnceAMonth;
 }
 
 Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   Choice out;
   out.settings = all.size();
-  const bool has_targets = !asked.limits.empty();
-  for (const GridPoint* point : all)
-    out.meeting += has_targets && point->apart.standing == Standing::met ? 1U : 0U;
+  if (!asked.limits.empty()) out.meeting = those_of(all, is_met).size();
   Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
-  if (usable.empty()) return out;
+  if (usable.empty() || limit_without_state(grid, asked) != nullptr) return out;
   const auto is_blind = [](const GridPoint* point) { return std::isinf(point->time.mean); };
   if (out.meeting == 0 && !std::all_of(usable.begin(), usable.end(), is_blind))
     std::erase_if(usable, is_blind);
-  const Shortlist shortlist = has_targets ? shortlist_with_targets(grid, asked, usable)
-                                          : shortlist_without_targets(grid, usable);
-  if (out.meeting > 0 && shortlist.ground != Ground::met) return out;
-  // If the targets do not limit the grid's rate, the fewest false alarms win.
-  const bool wants_quiet = has_targets && std::isnan(rate_limit(grid, asked));
+  const Shortlist shortlist = shortlist_of(grid, asked, usable);
   const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {
     const Candidates some = those_of(shortlist.settings, wanted);
     if (some.empty()) return std::nullopt;
-    return *fastest_of(wants_quiet ? quietest_among(grid, some) : some);
+    return *fastest_of(grid, finalists_of(grid, asked, some));
   };
   out.ground = shortlist.ground;
-  const Candidates finalists =
-      wants_quiet ? quietest_among(grid, shortlist.settings) : shortlist.settings;
-  GridPoint best = *fastest_of(finalists);
+  const Candidates finalists = finalists_of(grid, asked, shortlist.settings);
+  GridPoint best = *fastest_of(grid, finalists);
   // A fixed timeout wins if it is nearly as fast, because the grid's step size alone can cause so
   // small a difference.
-  const auto is_simple = [&](const GridPoint& p) {
-    return grid.detectors[p.detector].kind == "fixed_timeout";
-  };
+  const auto is_simple = [&](const GridPoint& p) { return is_fixed_timeout(grid, p); };
   const auto simple = best_of(is_simple);
-  out.is_simpler = (shortlist.ground == Ground::met || shortlist.ground == Ground::surely_quiet) &&
-                   simple && !is_simple(best) &&
-                   simple->time.mean <= kNearlyAsFast * best.time.mean &&
-                   !(simple->messages > kSameMessages * best.messages) &&
-                   !(wants_quiet && measured_rate(*simple) > kSameRate * measured_rate(best));
+  out.is_simpler =
+      (shortlist.ground == Ground::met || shortlist.ground == Ground::surely_quiet) && simple &&
+      !is_simple(best) && simple->time.mean <= kNearlyAsFast * best.time.mean &&
+      !(simple->messages > kSameMessages * best.messages) &&
+      !(wants_quiet(grid, asked) && measured_rate(*simple) > kSameRate * measured_rate(best));
   if (simple && out.is_simpler) best = *simple;
   out.best = best;
   out.faster = faster_than(best, finalists);
@@ -248,6 +290,9 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   }
   if (shortlist.ground == Ground::nearest) add_both_ends(grid, asked, usable, out);
   out.trade_offs = trade_offs_around(grid, best, usable);
+  out.programs = best_of_programs(grid, asked, usable);
+  const Candidates survivors = those_of(usable, [](const GridPoint& p) { return p.outlasts; });
+  if (!best.outlasts && !survivors.empty()) out.survivor = *fastest_of(grid, survivors);
   return out;
 }
 

@@ -9,10 +9,24 @@ namespace flatline::report {
 
 using Candidates = std::vector<const GridPoint*>;
 
-/// The candidate that notices a crash first. Times within 3 % count as equal. A tie goes to fewer
-/// messages, and then to the detector that the scenario lists first. REQUIRES: there is a
-/// candidate.
-const GridPoint* fastest_of(const Candidates& candidates);
+inline constexpr double kRoundingOfLimit = 1 + 1e-4;
+
+/// Whether the setting gives exit code 0: it is usable, and meets the targets with one-off faults.
+inline bool passes(const GridPoint& point) {
+  return !point.always_suspects && point.counted.standing == Standing::met;
+}
+/// Whether it is usable, and meets the targets without them.
+inline bool is_met(const GridPoint& point) {
+  return !point.always_suspects && point.apart.standing == Standing::met;
+}
+
+/// The first limit whose state no setting has, or null.
+const Limit* limit_without_state(const Grid& grid, const Asked& asked);
+
+/// The candidate with the shortest detection time. Times within 3 % count as equal. A tie goes to
+/// fewer messages, and then to fewer false alarms. The order of the candidates decides nothing.
+/// REQUIRES: there is a candidate.
+const GridPoint* fastest_of(const Grid& grid, const Candidates& candidates);
 
 /// Orders settings by detection time. Unknown times come last.
 bool is_sooner(const GridPoint& a, const GridPoint& b);

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "flatline/base/evenly.hpp"
+#include "report/adapter/stored_facts.hpp"
 #include "report/choice/choosing.hpp"
 
 namespace flatline::report {
@@ -39,14 +40,18 @@ GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   out.messages = std::fmax(a.messages, b.messages);
   out.counted = worse_of(a.counted, b.counted);
   out.apart = worse_of(a.apart, b.apart);
-  out.tripped = std::max(a.tripped, b.tripped);
+  out.tripped =
+      std::max(std::pair(!a.outlasts, a.tripped), std::pair(!b.outlasts, b.tripped)).second;
+  for (const auto holds : {&GridPoint::outlasts, &GridPoint::is_fast_enough,
+                           &GridPoint::seems_quiet, &GridPoint::is_surely_quiet})
+    out.*holds = a.*holds && b.*holds;
   out.always_suspects = a.always_suspects || b.always_suspects;
   out.misses_crashes = a.misses_crashes || b.misses_crashes;
   return out;
 }
 
-// Chooses among the settings that were tried under every condition.
-Choice choice_for_all_conditions(const Grid& grid, const Asked& asked) {
+// The settings that were tried under every condition, each with its worst figures.
+std::deque<GridPoint> under_all_conditions(const Grid& grid) {
   std::map<std::vector<std::uint32_t>, std::pair<GridPoint, std::size_t>> settings;
   for (const GridPoint& point : grid.points) {
     std::vector<std::uint32_t> key{point.detector};
@@ -55,11 +60,23 @@ Choice choice_for_all_conditions(const Grid& grid, const Asked& asked) {
     auto& [worst, count] = settings[key];
     worst = count++ == 0 ? point : worse_of(worst, point);
   }
-  Candidates all;
+  std::deque<GridPoint> all;
   for (const auto& [key, setting] : settings) {
-    if (setting.second >= grid.conditions.size()) all.push_back(&setting.first);
+    if (setting.second >= grid.conditions.size()) all.push_back(setting.first);
   }
-  return choose(grid, asked, all);
+  return all;
+}
+
+// The choice and the exit code come from the same settings.
+void decide_among(const std::deque<GridPoint>& settings, Conclusion& c) {
+  Candidates all;
+  c.meeting = c.grid.unasked_meeting;
+  for (const GridPoint& point : settings) {
+    all.push_back(&point);
+    c.meeting += !c.asked.limits.empty() && passes(point) ? 1U : 0U;
+  }
+  c.choice = choose(c.grid, c.asked, all);
+  if (c.choice.best) c.choice.set = set_in_columns(c.grid, *c.choice.best);
 }
 
 Choice choice_under(const Grid& grid, const Asked& asked, std::size_t condition) {
@@ -77,14 +94,11 @@ Result<Conclusion> conclude(GridInput input, Asked asked) {
   if (!read) return read.problems();
   Conclusion out{std::move(input), std::move(asked), std::move(read).value(), {}, {}, 0};
   const Grid& grid = out.grid;
-  out.meeting = grid.unasked_meeting;
-  for (const GridPoint& point : grid.points)
-    out.meeting += !out.asked.limits.empty() && point.counted.standing == Standing::met ? 1U : 0U;
   if (grid.conditions.size() == 1) {
-    out.choice = choice_under(grid, out.asked, 0);
+    decide_among(grid.points, out);
     return out;
   }
-  out.choice = choice_for_all_conditions(grid, out.asked);
+  decide_among(under_all_conditions(grid), out);
   for (const std::size_t condition : evenly(grid.conditions.size(), kMostConditionChoices))
     out.by_condition.push_back({condition, choice_under(grid, out.asked, condition)});
   return out;

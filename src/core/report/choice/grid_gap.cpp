@@ -5,6 +5,8 @@
 
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/grid/grid_roles.hpp"
 
 namespace flatline::report {
 namespace {
@@ -20,15 +22,9 @@ struct Neighbours {
 
 Neighbours neighbours_of(const Grid& grid, const GridPoint& best, std::size_t dial) {
   const auto value = [&](const GridPoint& point) { return grid.value_of(point, dial).number; };
-  const std::vector<std::size_t>& named = grid.detectors[best.detector].named;
   Neighbours out;
   for (const GridPoint& point : grid.points) {
-    const auto is_same = [&](std::size_t p) {
-      return p == dial || grid.id_of(point, p) == grid.id_of(best, p);
-    };
-    if (point.detector != best.detector || point.condition != best.condition ||
-        !std::all_of(named.begin(), named.end(), is_same))
-      continue;
+    if (!share_line(grid, point, best)) continue;
     if (value(point) < value(best) && (out.below == nullptr || value(point) > value(*out.below)))
       out.below = &point;
     if (value(point) > value(best) && (out.above == nullptr || value(point) < value(*out.above)))
@@ -38,9 +34,10 @@ Neighbours neighbours_of(const Grid& grid, const GridPoint& best, std::size_t di
 }
 
 // Counts of failures or misses have no value between 2 and 3, and none below 1.
-bool is_next_count(const Parameter& parameter, double a, double b) {
-  const bool is_count = !parameter.is_time && parameter.name.find("threshold") == std::string::npos;
-  return is_count && a == std::floor(a) && std::fabs(a - b) == 1;
+bool is_next_count(const Grid& grid, std::size_t parameter, double a, double b) {
+  const std::vector<ColumnFacts>& columns = facts_about(grid).columns;
+  return parameter < columns.size() && columns[parameter].is_count && a == std::floor(a) &&
+         std::fabs(a - b) == 1;
 }
 
 // The limit that makes the fastest quiet setting win; NaN if the quietest wins.
@@ -90,10 +87,25 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
   if (next != nullptr) gap.neighbour = grid.value_of(*next, *dial);
   const bool has_end = gap.neighbour || gap.is_below;
   const double end = gap.neighbour ? gap.neighbour->number : 0;
-  if (has_end && (gap.chosen.number == end ||
-                  is_next_count(grid.table.parameters[*dial], gap.chosen.number, end)))
+  if (has_end && (gap.chosen.number == end || is_next_count(grid, *dial, gap.chosen.number, end)))
     return std::nullopt;
+  const GridPoint* const other = below != nullptr ? below : above;
+  for (const std::size_t p : grid.detectors[best.detector].named)
+    gap.is_tied = gap.is_tied ||
+                  (other != nullptr && p != dial && grid.id_of(*other, p) != grid.id_of(best, p));
   return gap;
+}
+
+std::optional<GridGap> gap_beside_survivor(const Conclusion& c) {
+  const std::optional<GridPoint>& survivor = c.choice.survivor;
+  const auto dial = survivor ? c.grid.detectors[survivor->detector].dial : std::nullopt;
+  const GridPoint* const below = dial ? neighbours_of(c.grid, *survivor, *dial).below : nullptr;
+  if (below == nullptr || !(kWorthSearching * below->time.mean < survivor->time.mean))
+    return std::nullopt;
+  const GridGap gap{*dial, c.grid.value_of(*below, *dial), c.grid.value_of(*survivor, *dial)};
+  return is_next_count(c.grid, *dial, gap.chosen.number, gap.neighbour->number)
+             ? std::nullopt
+             : std::optional(gap);
 }
 
 bool has_shortest_interval(const Conclusion& c) {
@@ -101,7 +113,9 @@ bool has_shortest_interval(const Conclusion& c) {
   const Ground ground = c.choice.ground;
   if (!grid.interval || !c.choice.best || std::isnan(quiet_limit(c)) ||
       (ground != Ground::met && ground != Ground::surely_quiet) ||
-      grid.detectors[c.choice.best->detector].dial == grid.interval)
+      grid.detectors[c.choice.best->detector].dial == grid.interval ||
+      (grid.detectors[c.choice.best->detector].dial &&
+       !grid.detectors[c.choice.best->detector].line))
     return false;
   const double chosen = grid.value_of(*c.choice.best, *grid.interval).number;
   const std::vector<GridValue>& all = grid.values[*grid.interval];

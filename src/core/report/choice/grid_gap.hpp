@@ -14,7 +14,12 @@ struct GridGap {
   std::optional<GridValue> neighbour;
   GridValue chosen;
   bool is_below = true;  ///< The untried values are smaller than the chosen one.
+  bool is_tied = false;  ///< Another parameter varies together with this one.
 };
+
+/// The gap between the fastest setting that outlasts the one-off faults, and its neighbour that
+/// does not.
+std::optional<GridGap> gap_beside_survivor(const Conclusion& conclusion);
 
 /// The gap of the choice's dial. Empty if the grid is fine enough there, or if there is no choice.
 std::optional<GridGap> gap_beside_choice(const Conclusion& conclusion);

@@ -7,6 +7,7 @@
 
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
+#include "report/text/grid_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -40,7 +41,7 @@ GridPanel panel_with(const Grid& grid, std::vector<const GridPoint*> points) {
   if (const Pulling* pull = pulling_of(grid, first); pull != nullptr && detector.name == "pull")
     panel.title = pull->is_ping ? "Ping and wait" : "Health check";
   for (const std::size_t p : detector.panels)
-    add_part(panel.title, knob_name(grid, p, grid.value_of(first, p)));
+    add_part(panel.title, knob_name(grid, p, grid.value_of(first, p), false));
   for (const auto& parameter : {detector.dial, detector.line}) {
     if (!parameter) continue;
     std::stable_sort(points.begin(), points.end(), [&](const GridPoint* a, const GridPoint* b) {
@@ -51,11 +52,36 @@ GridPanel panel_with(const Grid& grid, std::vector<const GridPoint*> points) {
   for (const GridPoint* point : points) {
     const auto line = detector.line;
     if (before == nullptr || (line && grid.id_of(*before, *line) != grid.id_of(*point, *line)))
-      panel.lines.push_back({line ? knob_name(grid, *line, grid.value_of(*point, *line)) : "", {}});
+      panel.lines.push_back(
+          {line ? knob_name(grid, *line, grid.value_of(*point, *line), false) : "", {}});
     panel.lines.back().points.push_back(point);
     before = point;
   }
   return panel;
+}
+
+// `joint` stands between the detector and its values.
+std::string name_with(const char* joint, const Grid& grid, const GridPoint& point) {
+  const GridDetector& detector = grid.detectors[point.detector];
+  if (pulling_of(grid, point) != nullptr)
+    return (grid.detectors.size() == 1 ? "" : detector.name + joint) + counter_name(grid, point);
+  const bool is_only_phi =
+      is_phi(detector) && std::count_if(grid.detectors.begin(), grid.detectors.end(), is_phi) == 1;
+  std::string out;
+  bool has_detector = false;
+  for (const std::size_t p : detector.named) {
+    const GridValue& value = grid.value_of(point, p);
+    const std::string& name = grid.table.parameters[p].name;
+    if (is_phi(detector) && name == "threshold") {
+      add_part(out, (is_only_phi ? "phi" : detector.name) + " " + exact_value(grid, p, value));
+      has_detector = true;
+    } else {
+      add_part(out, knob_name(grid, p, value));
+      has_detector = has_detector || (detector.name == "fixed_timeout" && name == "timeout");
+    }
+  }
+  if (out.empty()) return detector_said(detector);
+  return has_detector || grid.detectors.size() == 1 ? out : detector_said(detector) + joint + out;
 }
 
 }  // namespace
@@ -111,26 +137,11 @@ std::string detector_title(const GridDetector& detector) {
 }
 
 std::string setting_name(const Grid& grid, const GridPoint& point) {
-  const GridDetector& detector = grid.detectors[point.detector];
-  if (pulling_of(grid, point) != nullptr)
-    return (grid.detectors.size() == 1 ? "" : detector.name + ": ") + counter_name(grid, point);
-  const bool is_only_phi =
-      is_phi(detector) && std::count_if(grid.detectors.begin(), grid.detectors.end(), is_phi) == 1;
-  std::string out;
-  bool has_detector = false;
-  for (const std::size_t p : detector.named) {
-    const GridValue& value = grid.value_of(point, p);
-    const std::string& name = grid.table.parameters[p].name;
-    if (is_phi(detector) && name == "threshold") {
-      add_part(out, (is_only_phi ? "phi" : detector.name) + " " + value.said);
-      has_detector = true;
-    } else {
-      add_part(out, knob_name(grid, p, value));
-      has_detector = has_detector || (detector.name == "fixed_timeout" && name == "timeout");
-    }
-  }
-  if (out.empty()) return detector_said(detector);
-  return has_detector || grid.detectors.size() == 1 ? out : detector_said(detector) + ": " + out;
+  return name_with(": ", grid, point);
+}
+
+std::string name_in_sentence(const Grid& grid, const GridPoint& point) {
+  return name_with(" with ", grid, point);
 }
 
 }  // namespace flatline::report

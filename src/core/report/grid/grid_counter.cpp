@@ -1,17 +1,19 @@
 #include "report/grid/grid_counter.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
 #include "flatline/base/words.hpp"
+#include "report/choice/choosing.hpp"
 #include "report/grid/grid_roles.hpp"
 
 namespace flatline::report {
 namespace {
 
-const std::string& key_said(const Grid& grid, const GridPoint& point, const PullKey& key) {
-  return key.axis ? grid.value_of(point, *key.axis).said : key.said;
+std::string format_key(const Grid& grid, const GridPoint& point, const PullKey& key) {
+  return key.axis ? exact_value(grid, *key.axis, grid.value_of(point, *key.axis)) : key.text;
 }
 
 // What else varies, such as "retries 2".
@@ -25,34 +27,50 @@ std::vector<std::string> further_knobs(const Grid& grid, const GridPoint& point,
   return out;
 }
 
+// The settings of the counter that meet the targets under every condition.
+std::size_t meeting_among(const Grid& grid, std::uint32_t counter) {
+  std::set<std::vector<std::uint32_t>> conditions;
+  std::map<std::vector<std::uint32_t>, std::size_t> met;
+  for (const GridPoint& point : grid.points) {
+    std::vector<std::uint32_t> condition, setting;
+    for (std::size_t p = 0; p < grid.values.size(); ++p) {
+      const Parameter& parameter = grid.table.parameters[p];
+      if (parameter.label.empty())
+        (parameter.is_condition ? condition : setting).push_back(grid.id_of(point, p));
+    }
+    conditions.insert(condition);
+    if (point.detector == counter && passes(point)) ++met[setting];
+  }
+  return static_cast<std::size_t>(std::count_if(
+      met.begin(), met.end(), [&](const auto& one) { return one.second >= conditions.size(); }));
+}
+
 }  // namespace
 
-const Situation& situation_of(const Grid& grid) {
-  static const Situation kUsual;
+const Facts& facts_about(const Grid& grid) {
+  static const Facts kUsual;
   return grid.situation ? *grid.situation : kUsual;
 }
 
 bool is_counter(const Grid& grid, const GridDetector& detector) {
-  return may_be_counter(detector.kind, detector.label) && !situation_of(grid).names_pull;
+  return may_be_counter(detector.kind, detector.label) && !facts_about(grid).names_pull;
 }
 
 const Pulling* pulling_of(const Grid& grid, const GridPoint& point) {
-  const std::optional<Pulling>& pull = situation_of(grid).pull;
+  const std::optional<Pulling>& pull = facts_about(grid).pull;
   return pull && is_counter(grid, grid.detectors[point.detector]) ? &*pull : nullptr;
 }
 
 void drop_meaningless(Grid& grid, std::uint32_t counter) {
-  const std::optional<Pulling>& pull = situation_of(grid).pull;
+  const std::optional<Pulling>& pull = facts_about(grid).pull;
   const auto is_other = [&](const GridPoint& point) { return point.detector != counter; };
   if (!pull || std::none_of(grid.points.begin(), grid.points.end(), is_other)) return;
+  if (pull->is_counter_idle) grid.unasked_meeting = meeting_among(grid, counter);
   std::deque<GridPoint> points;
   std::deque<std::uint32_t> ids;
   std::set<std::pair<std::uint32_t, std::vector<std::uint32_t>>> seen;
   for (GridPoint point : grid.points) {
-    if (!is_other(point) && pull->is_counter_idle) {
-      grid.unasked_meeting += point.counted.standing == Standing::met ? 1U : 0U;
-      continue;
-    }
+    if (!is_other(point) && pull->is_counter_idle) continue;
     std::vector<std::uint32_t> own;
     for (std::size_t p = 0; p < grid.values.size(); ++p) {
       const bool is_of_counter = p == pull->fall.axis || p == pull->rise.axis;
@@ -70,19 +88,19 @@ void drop_meaningless(Grid& grid, std::uint32_t counter) {
 std::string counter_name(const Grid& grid, const GridPoint& point) {
   const Pulling& pull = *pulling_of(grid, point);
   const std::vector<std::size_t>& named = grid.detectors[point.detector].named;
-  std::string out = "wait " + key_said(grid, point, pull.wait);
-  if (!pull.is_ping) out += ", fall " + key_said(grid, point, pull.fall);
+  std::string out = "wait " + format_key(grid, point, pull.wait);
+  if (!pull.is_ping) out += ", fall " + format_key(grid, point, pull.fall);
   for (const std::string& knob : further_knobs(grid, point, pull)) out += ", " + knob;
   if (named.empty() || std::count(named.begin(), named.end(), pull.interval.axis) > 0)
-    out += ", every " + key_said(grid, point, pull.interval);
+    out += ", every " + format_key(grid, point, pull.interval);
   return out;
 }
 
-std::string counter_order(const Grid& grid, const GridPoint& point) {
+std::string ping_recommendation(const Grid& grid, const GridPoint& point) {
   const Pulling& pull = *pulling_of(grid, point);
-  const std::string& fall = key_said(grid, point, pull.fall);
-  const std::string every = " every " + key_said(grid, point, pull.interval);
-  const std::string wait = "wait " + key_said(grid, point, pull.wait) + " for the answer";
+  const std::string fall = format_key(grid, point, pull.fall);
+  const std::string every = " every " + format_key(grid, point, pull.interval);
+  const std::string wait = "wait " + format_key(grid, point, pull.wait) + " for the answer";
   const std::string with = joined(further_knobs(grid, point, pull), " and ");
   const std::string order =
       pull.is_ping ? "Ping" + every + ", and " + wait

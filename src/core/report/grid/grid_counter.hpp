@@ -10,7 +10,12 @@
 namespace flatline::report {
 
 /// The default if the grid has none.
-const Situation& situation_of(const Grid& grid);
+const Facts& facts_about(const Grid& grid);
+
+/// "false alarm" or "disconnect".
+inline std::string alarm_word(const Grid& grid) {
+  return facts_about(grid).alarm();
+}
 
 bool is_counter(const Grid& grid, const GridDetector& detector);
 
@@ -25,6 +30,6 @@ void drop_meaningless(Grid& grid, std::uint32_t counter);
 std::string counter_name(const Grid& grid, const GridPoint& point);
 
 /// "Ping every 25 s, and wait 50 s for the answer". REQUIRES: the same.
-std::string counter_order(const Grid& grid, const GridPoint& point);
+std::string ping_recommendation(const Grid& grid, const GridPoint& point);
 
 }  // namespace flatline::report

@@ -12,38 +12,29 @@
 #include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/results/judged_state.hpp"
+#include "report/adapter/one_offs.hpp"
+#include "report/adapter/stored_facts.hpp"
+#include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
-#include "report/adapter/one_offs.hpp"
 
 namespace flatline::report {
 namespace {
 
-// The rate in "down to 1/year" or "down to 3/90d"; NaN if it has another form.
-double rate_down_to(const std::string& text) {
-  const std::size_t slash = text.find('/');
-  if (slash == std::string::npos) return kAbsent;
-  const std::size_t start = text.rfind(' ', slash) + 1;
-  const auto count = parse_number(std::string_view(text).substr(start, slash - start));
-  const std::string period = text.substr(slash + 1, text.find(' ', slash) - slash - 1);
-  auto time = parse_duration(period);
-  if (!time.ok()) time = parse_duration("1 " + period);
-  return count.ok() && time.ok() && time.value().ns > 0 ? count.value() / time.value().seconds()
-                                                        : kAbsent;
-}
-
 // "loss 0.1 %, pause length 200 ms"
-std::string condition_said(const Rows& rows, const Row& row) {
+std::string format_condition(const Grid& grid, const Row& row) {
+  const Rows& rows = grid.table;
   std::vector<std::string> parts;
   for (std::size_t p = 0; p < rows.parameters.size(); ++p) {
     const Parameter& parameter = rows.parameters[p];
     if (!parameter.varies || !parameter.is_condition || row.parameters[p].empty()) continue;
     std::string name = parameter.name;
-    const std::string last = name.substr(name.find_last_of("./") + 1);
-    if (last == name) std::replace(name.begin(), name.end(), '_', ' ');
+    const std::string& key = facts_about(grid).columns[p].key;
+    std::replace(name.begin(), name.end(), '_', ' ');
     const auto number = parse_number(row.parameters[p]);
     const bool is_share =
-        last == "loss" || last == "loss_good" || last == "loss_bad" || last == "duplicate";
+        !facts_about(grid).columns[p].is_count &&
+        (key == "loss" || key == "loss_good" || key == "loss_bad" || key == "duplicate");
     parts.push_back(name + " " +
                     (is_share && number.ok()
                          ? plain_number(100 * number.value()) + " %"
@@ -61,11 +52,35 @@ const Limit* strictest_rate(const Asked& asked, double nodes) {
   };
   const Limit* out = nullptr;
   for (const Limit& limit : asked.limits) {
-    if (limit.is_rate() &&
-        (out == nullptr || (limit.measure != out->measure && of_node(limit) < of_node(*out))))
+    if (limit.is_rate() && (out == nullptr || std::pair(of_node(limit), limit.state) <
+                                                  std::pair(of_node(*out), out->state)))
       out = &limit;
   }
   return out;
+}
+
+// The limit whose detection time the grid shows: that on p99, or else on the highest percentile.
+const Limit* leading_time(const Asked& asked) {
+  const auto rank = [](const Limit& limit) {
+    return std::tuple(limit.measure == Measure::detection_p99, limit.measure, -limit.most,
+                      limit.state);
+  };
+  const Limit* out = nullptr;
+  for (const Limit& limit : asked.limits) {
+    if (!limit.is_rate() && (out == nullptr || rank(limit) > rank(*out))) out = &limit;
+  }
+  return out;
+}
+
+void hold_against(const Limit& limit, const Estimate& value, GridPoint& point) {
+  const double most = limit.most * kRoundingOfLimit;
+  if (limit.is_rate()) {
+    point.is_surely_quiet = point.is_surely_quiet && value.hi <= most;
+    point.seems_quiet =
+        point.seems_quiet && (value.has_mean() ? value.mean <= most : value.has_hi());
+  } else {
+    point.is_fast_enough = point.is_fast_enough && value.mean <= most;
+  }
 }
 
 // Numbers the keys in the order of their first appearance.
@@ -76,16 +91,14 @@ std::uint32_t number_in(std::map<Key, std::uint32_t>& numbers, const Key& key) {
 
 class GridReader {
  public:
-  GridReader(const Source& source, const Asked& asked, const OneOffAlarms& one_offs,
+  GridReader(const GridInput& input, const Asked& asked, const OneOffAlarms& one_offs,
              const std::string& state)
-      : source_(source), asked_(asked), one_offs_(one_offs) {
-    // If there are several limits on time, the axis shows the measure of the first.
-    for (auto limit = asked.limits.rbegin(); limit != asked.limits.rend(); ++limit) {
-      if (limit->is_rate()) continue;
+      : input_(input), asked_(asked), one_offs_(one_offs) {
+    if (const Limit* limit = leading_time(asked)) {
       time_state_ = limit->state;
       grid_.time_measure = limit->measure;
     }
-    if (const Limit* limit = strictest_rate(asked, source.nodes)) {
+    if (const Limit* limit = strictest_rate(asked, input.source.nodes)) {
       rate_state_ = limit->state;
       grid_.is_of_cluster = limit->measure == Measure::alarms_of_cluster;
     }
@@ -123,7 +136,7 @@ class GridReader {
   }
 
   Result<Grid> take() {
-    Result<Rows> table = read_rows(samples_, source_.conditions);
+    Result<Rows> table = read_rows(samples_, input_.source.conditions);
     if (!table) return table.problems();
     grid_.table = std::move(table).value();
     grid_.table.rows.clear();
@@ -141,22 +154,22 @@ class GridReader {
     grid_.time_state = time_state_.empty() ? usual : time_state_;
     grid_.reasons_to_count.resize(reasons_.size());
     for (const auto& [reason, id] : reasons_) grid_.reasons_to_count[id] = reason;
-    take_situation();
+    take_facts();
     name_points();
     assign_roles(grid_, asked_);
     return std::move(grid_);
   }
 
  private:
-  void take_situation() {
+  void take_facts() {
     std::vector<Parameter>& parameters = grid_.table.parameters;
-    grid_.situation = std::make_shared<const Situation>(
-        situation_in(source_.replayed ? "" : source_.scenario, parameters));
-    const Situation& situation = *grid_.situation;
-    if (situation.pull && situation.pull->wait.axis)
-      parameters[*situation.pull->wait.axis].name = "wait";
+    grid_.situation = facts_for(input_, parameters);
+    const Facts& facts = *grid_.situation;
+    if (grid_.is_estimated)
+      grid_.down_to = facts.down_to > 0 ? facts.down_to : rate_down_to(estimated_);
+    if (facts.pull && facts.pull->wait.axis) parameters[*facts.pull->wait.axis].name = "wait";
     for (const auto& [detector, id] : labels_) {
-      if (!may_be_counter(detector.second, detector.first) || situation.names_pull) continue;
+      if (!may_be_counter(detector.second, detector.first) || facts.names_pull) continue;
       for (Parameter& parameter : parameters)
         parameter.varies = parameter.varies && parameter.label != detector.first;
       drop_meaningless(grid_, id);
@@ -174,14 +187,19 @@ class GridReader {
     Tripped tripped;
     bool is_changed = false;
     for (std::size_t r = 0; r < rows.size(); ++r) {
-      if (r == rate_at.value_or(0)) point.always_suspects = rows[r].always_suspects();
       Tripped own = one_offs_.take_out(rows[r], causes_);
       is_changed = is_changed || own.is_changed;
       if (r == rate_at) tripped = std::move(own);
     }
-    const bool may_differ = is_changed && !asked_.limits.empty() && !point.always_suspects;
-    point.apart = may_differ ? asked_.judge(rows) : point.counted;
+    point.apart = is_changed && !asked_.limits.empty() ? asked_.judge(rows) : point.counted;
+    for (const Limit& limit : asked_.limits) {
+      const auto at = results::judged_state(states, limit.state);
+      hold_against(limit, at ? rows[*at].of(limit.measure) : Estimate{}, point);
+    }
     const Row& row = rows[rate_at.value_or(0)];
+    point.always_suspects = row.always_suspects();
+    point.outlasts =
+        rate_at && !tripped.is_mixed && tripped.by.size() == (tripped.is_by_restarts ? 1 : 0);
     point.cell = row.cell;
     point.index = static_cast<std::uint32_t>(grid_.points.size());
     point.row = static_cast<std::uint32_t>(rate_at.value_or(0));
@@ -227,7 +245,7 @@ class GridReader {
     point.counted_because = static_cast<std::uint16_t>(number_in(reasons_, row.counted_because));
     if (point.is_estimated && !grid_.is_estimated) {
       grid_.is_estimated = true;
-      grid_.down_to = rate_down_to(row.estimated);
+      estimated_ = row.estimated;
     }
   }
 
@@ -252,7 +270,7 @@ class GridReader {
         grid_.detectors.push_back({name, row.label, row.kind, {}, {}, {}, {}});
       point.condition = number_in(conditions, condition);
       if (point.condition < grid_.conditions.size()) continue;
-      grid_.conditions.push_back(condition_said(grid_.table, row));
+      grid_.conditions.push_back(format_condition(grid_, row));
       grid_.condition_keys.push_back(condition_text(grid_.table, row));
     }
     if (grid_.conditions.empty()) grid_.conditions.emplace_back();
@@ -260,10 +278,10 @@ class GridReader {
     for (const GridDetector& detector : grid_.detectors) grid_.table.names.push_back(detector.name);
   }
 
-  const Source& source_;
+  const GridInput& input_;
   const Asked& asked_;
   const OneOffAlarms& one_offs_;
-  std::string time_state_, rate_state_;
+  std::string time_state_, rate_state_, estimated_;
   Grid grid_;
   results::Table samples_;  // one row for each label and state
   std::set<std::pair<std::string, std::string>> sampled_;
@@ -289,7 +307,7 @@ Result<GridInput> grid_input(const std::string& folder) {
 Result<Grid> read_grid(const GridInput& input, const Asked& asked, const std::string& state) {
   const Result<OneOffAlarms> one_offs = OneOffAlarms::read(input, asked);
   if (!one_offs) return one_offs.problems();
-  GridReader reader(input.source, asked, one_offs.value(), state);
+  GridReader reader(input, asked, one_offs.value(), state);
   const auto done =
       whole_settings(input.cells)([&](const results::Table& batch) { return reader.add(batch); });
   if (!done) return done.problems();

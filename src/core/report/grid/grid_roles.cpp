@@ -24,7 +24,7 @@ std::string without_braces(const std::string& object) {
 // A logarithmic sweep has values such as 918.9 ms. Rounds them to the fewest digits that keep them
 // distinct and within 1 %. Values that look typed by hand keep all their digits.
 void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
-  constexpr int kTyped = 3, kAll = 10;
+  constexpr int kTyped = 7, kAll = 10;
   constexpr double kNear = 0.01;
   for (GridValue& value : values) {
     const auto number = parse_number(value.text);
@@ -35,9 +35,9 @@ void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
       value.said = value.text.substr(std::min(value.text.find(' '), value.text.size() - 1) + 1);
   }
   const bool are_typed = std::all_of(values.begin(), values.end(), [](const GridValue& value) {
-    const double number = value.number;  // 1.125 counts as typed, too
+    const double number = value.number;
     return std::isnan(number) || number == std::floor(number) ||
-           in_digits(number, kTyped) == number || in_digits(2 * number, kTyped) == 2 * number;
+           in_digits(number, kTyped) == number;
   });
   for (int least = 2; least <= kAll; ++least) {
     std::set<std::string> seen;
@@ -45,7 +45,8 @@ void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
     for (GridValue& value : values) {
       const double number = value.number;
       if (std::isnan(number)) continue;
-      int digits = are_typed ? kAll : least;
+      const bool is_nearly_one = !parameter.is_time && number > 1 - kNear && number < 1;
+      int digits = are_typed || is_nearly_one ? kAll : least;
       while (digits < kAll &&
              std::fabs(in_digits(number, digits) - number) > kNear * std::fabs(number))
         ++digits;
@@ -57,25 +58,36 @@ void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
   }
 }
 
-std::optional<std::size_t> interval_among(const std::vector<Parameter>& parameters) {
+std::optional<std::size_t> interval_among(const std::vector<ColumnFacts>& columns) {
   for (const std::string name :
        {"interval", "period", "probe_interval", "heartbeat_interval", "heartbeat"}) {
-    for (std::size_t p = 0; p < parameters.size(); ++p) {
-      const Parameter& one = parameters[p];
-      if (one.is_time && one.label.empty() && !one.is_condition &&
-          (one.name == name || one.name.ends_with(" " + name) || one.name.ends_with("." + name)))
-        return p;
+    for (std::size_t p = 0; p < columns.size(); ++p) {
+      const Parameter& one = columns[p].parameter;
+      if (one.is_time && one.label.empty() && !one.is_condition && columns[p].key == name) return p;
     }
   }
   return std::nullopt;
 }
 
-// Protocols and plug-ins declare no dial, so this guesses it from the parameter's name.
+// Protocols and plug-ins declare no dial, so this prefers some of their keys. It only lays out the
+// curves.
 bool sounds_like_dial(const std::string& name) {
   constexpr std::array kDialWords{"timeout",    "threshold", "margin", "suspic",
                                   "dead_after", "duration",  "fail"};
   return std::any_of(kDialWords.begin(), kDialWords.end(),
                      [&](const char* word) { return name.find(word) != std::string::npos; });
+}
+
+// Whether each of `count` values of one parameter occurs with just one value of the other.
+bool are_tied(const Grid& grid, const GridDetector& detector, std::size_t a, std::size_t b,
+              std::size_t count) {
+  std::set<std::pair<std::uint32_t, std::uint32_t>> pairs;
+  for (const GridPoint& point : grid.points) {
+    if (&grid.detectors[point.detector] == &detector)
+      pairs.emplace(grid.id_of(point, a), grid.id_of(point, b));
+    if (pairs.size() > count) return false;
+  }
+  return true;
 }
 
 // `used` has, for each parameter, the values that occur in this detector's settings.
@@ -86,7 +98,7 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
     return parameters[p].label == detector.label && parameters[p].name == own_dial;
   };
   // Of pings and checks, the wait runs along a line, or else the number of failures.
-  const std::optional<Pulling>& pull = situation_of(grid).pull;
+  const std::optional<Pulling>& pull = facts_about(grid).pull;
   const auto claim_in_pull = [&](std::size_t p) {
     if (!pull || !is_counter(grid, detector)) return 0;
     return p == pull->wait.axis ? 2 : p == pull->fall.axis ? 1 : 0;
@@ -99,7 +111,7 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
   }
   const auto claim = [&](std::size_t p) {
     return std::tuple(p != grid.interval, is_own_dial(p), claim_in_pull(p),
-                      sounds_like_dial(parameters[p].name), used[p].size());
+                      sounds_like_dial(facts_about(grid).columns[p].key), used[p].size());
   };
   for (const std::size_t p : varying) {
     const auto is_number = [&](std::uint32_t id) { return !std::isnan(grid.values[p][id].number); };
@@ -113,7 +125,10 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
   std::stable_sort(detector.named.begin(), detector.named.end(),
                    [&](std::size_t a, std::size_t b) { return place(a) < place(b); });
   if (!detector.dial) return;
-  std::erase(varying, *detector.dial);
+  const std::size_t dial = *detector.dial, count = used[dial].size();
+  std::erase_if(varying, [&](std::size_t p) {
+    return used[p].size() == count && are_tied(grid, detector, p, dial, count);
+  });
   if (varying.empty()) return;
   const auto interval = std::find(varying.begin(), varying.end(), grid.interval);
   detector.line = interval == varying.end() ? varying.front() : *interval;
@@ -126,7 +141,7 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
 void assign_roles(Grid& grid, const Asked& asked) {
   const std::size_t count = grid.values.size();
   for (std::size_t p = 0; p < count; ++p) round_values(grid.table.parameters[p], grid.values[p]);
-  grid.interval = interval_among(grid.table.parameters);
+  grid.interval = interval_among(facts_about(grid).columns);
   std::vector used(grid.detectors.size(), std::vector<std::set<std::uint32_t>>(count));
   for (const GridPoint& point : grid.points) {
     for (std::size_t p = 0; p < count; ++p) {
@@ -145,10 +160,25 @@ bool has_panels_by_condition(const Grid& grid) {
   return has_lines(grid) || grid.points.size() > grid.conditions.size();
 }
 
-std::string knob_name(const Grid& grid, std::size_t parameter, const GridValue& value) {
+bool share_line(const Grid& grid, const GridPoint& a, const GridPoint& b) {
+  const GridDetector& detector = grid.detectors[a.detector];
+  const auto is_same = [&](std::size_t p) { return grid.id_of(a, p) == grid.id_of(b, p); };
+  return a.detector == b.detector && a.condition == b.condition &&
+         (!detector.line || is_same(*detector.line)) &&
+         std::all_of(detector.panels.begin(), detector.panels.end(), is_same);
+}
+
+std::string exact_value(const Grid& grid, std::size_t parameter, const GridValue& value) {
+  return std::isnan(value.number) ? value.said
+                                  : parameter_value(grid.table.parameters[parameter], value.text);
+}
+
+std::string knob_name(const Grid& grid, std::size_t parameter, const GridValue& value,
+                      bool is_exact) {
   const Parameter& known = grid.table.parameters[parameter];
   if (value.said.empty() || known.column == "watch") return value.said;
-  return (parameter == grid.interval ? "every" : known.name) + " " + value.said;
+  return (parameter == grid.interval ? "every" : known.name) + " " +
+         (is_exact ? exact_value(grid, parameter, value) : value.said);
 }
 
 }  // namespace flatline::report

@@ -9,8 +9,16 @@ namespace flatline::report {
 /// Fills in the rounded values, Grid::interval, and the roles of each detector's parameters.
 void assign_roles(Grid& grid, const Asked& asked);
 
+/// The value with all its digits, and its unit. GridValue::said may be rounded, so only charts use
+/// it.
+std::string exact_value(const Grid& grid, std::size_t parameter, const GridValue& value);
+
 /// "every 250 ms", "window 100".
-std::string knob_name(const Grid& grid, std::size_t parameter, const GridValue& value);
+std::string knob_name(const Grid& grid, std::size_t parameter, const GridValue& value,
+                      bool is_exact = true);
+
+/// Whether two settings lie on one line. A parameter that "where" ties to the dial varies along it.
+bool share_line(const Grid& grid, const GridPoint& a, const GridPoint& b);
 
 /// Whether each condition has its own panels. A single setting under several conditions has just
 /// one panel.

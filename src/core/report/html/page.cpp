@@ -15,7 +15,6 @@ namespace {
 constexpr double kPanelWidth = 518, kLonePanelWidth = 720, kBetweenPanels = 36;
 constexpr std::size_t kOpenPanels = 6;  // further ones wait behind a click
 constexpr std::size_t kListedSettings = 24;
-constexpr const char* kCurvesHeading = "False alarms against the time to notice a crash";
 
 double width_of_panels(const Curves& curves) {
   return curves.panels.size() == 1 && curves.drawn > 1 ? kLonePanelWidth : kPanelWidth;
@@ -219,9 +218,8 @@ ReportPage page_of(const Report& report) {
     page.charts.insert(page.charts.end(), charts.begin(), charts.end());
     return figures_html(charts);
   };
-  const Situation& situation = situation_of(grid);
-  page.charts.push_back(
-      curves_chart(curves, "latency_mistakes.svg", situation.worded(kCurvesHeading)));
+  const Facts& facts = facts_about(grid);
+  page.charts.push_back(curves_chart(curves, "latency_mistakes.svg", curves_heading(grid)));
   std::string body =
       report_header(source, words, frame.title) + curves_html(curves, page.charts.back());
   if (!conclusion.doubts.margins.empty()) body += shown({margins_chart(conclusion)});
@@ -235,10 +233,9 @@ ReportPage page_of(const Report& report) {
     page.charts.push_back({"heat_map.svg", heading, "", grid_tables_svg(settings, heading)});
   body += shown({causes_chart(grid, report.causes)});
   std::vector<Chart> episodes;
-  for (const Episode& episode : report.episodes)
-    episodes.push_back(episode_chart(episode, situation));
+  for (const Episode& episode : report.episodes) episodes.push_back(episode_chart(episode, facts));
   body += shown(episodes);
-  std::string beats = shown({timeline_chart(report.timeline, grid.table.labels, situation)});
+  std::string beats = shown({timeline_chart(report.timeline, grid.table.labels, facts)});
   if (episodes.empty()) body += std::exchange(beats, "");
   if (report.reaction) body += shown({draw_line_chart(*report.reaction)});
   const std::string further = shown(further_charts(report)) + beats;

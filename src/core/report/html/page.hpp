@@ -47,7 +47,7 @@ Chart causes_chart(const Grid& grid, const std::vector<CausesOf>& settings);
 /// REQUIRES: the conclusion has margins.
 Chart margins_chart(const Conclusion& conclusion);
 
-Chart episode_chart(const Episode& episode, const Situation& situation);
+Chart episode_chart(const Episode& episode, const Facts& facts);
 
 /// What was done about nodes that were held dead, of the events in timeline.csv: how many there
 /// were at a time. Nothing if nobody acted.

@@ -6,6 +6,7 @@
 #include "flatline/base/evenly.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/html/page.hpp"
+#include "report/input/recurring.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {
@@ -29,9 +30,10 @@ std::vector<RowColumn> columns_of(const Report& report,
     return [m](const Row& row, std::size_t) { return readable_count(row.of(m).mean); };
   };
   const Rows& rows = report.rows;
+  const Grid& grid = report.conclusion.grid;
   const bool has_pairs = std::count(rows.states.begin(), rows.states.end(), "first") > 0;
   // A disconnect has no length.
-  const bool has_length = !situation_of(report.conclusion.grid).disconnects;
+  const bool has_length = !facts_about(report.conclusion.grid).disconnects();
   return {
       {"detector", [&](const Row& row, std::size_t) { return name_of(rows, row); }, false},
       {"setting", [&](const Row& row, std::size_t) { return setting_text(rows, row); }, true},
@@ -39,16 +41,16 @@ std::vector<RowColumn> columns_of(const Report& report,
        [&](const Row&, std::size_t i) {
          const auto point = points.find(i);
          const bool is_judged = point != points.end() && !report.conclusion.asked.limits.empty();
-         return std::string(is_judged ? standing_word(point->second->counted.standing) : "");
+         return std::string(is_judged ? standing_word(point->second->apart.standing) : "");
        },
        true},
       {"state",
        [&](const Row& row, std::size_t) { return rows.states.size() > 1 ? row.state : ""; }, true},
-      {"crash noticed after",
+      {"mean detection time",
        [](const Row& row, std::size_t) { return readable_time(row.of(Measure::detection_mean)); },
        false},
-      {"99 % within", time(Measure::detection_p99), false},
-      {has_pairs ? "false alarms a month" : "false alarms per node per month",
+      {"p99", time(Measure::detection_p99), false},
+      {has_pairs ? alarm_word(grid) + "s a month" : alarm_word(grid) + "s per node per month",
        [](const Row& row, std::size_t) { return rate_text(row, row.monthly()); }, false},
       {"counted for",
        [=](const Row& row, std::size_t) {
@@ -58,6 +60,11 @@ std::vector<RowColumn> columns_of(const Report& report,
        true},
       {"tripped by", [](const Row& row, std::size_t) { return row.tripped_by; }, true},
       {"seen", count(Measure::mistakes), false},
+      {"seen in one-offs",
+       [](const Row& row, std::size_t) {
+         return readable_count(row.recurring ? row.recurring->one_off_mistakes : 0);
+       },
+       true},
       {"causes", [&](const Row&, std::size_t i) { return causes_in_words(rows, i); }, true},
       {"one lasts",
        [=](const Row& row, std::size_t) {
@@ -99,12 +106,14 @@ std::vector<std::size_t> shown_rows(const Report& report) {
 std::string note_of(const Report& report, std::size_t shown) {
   const std::vector<Row>& rows = report.rows.rows;
   const auto any = [&](auto holds) { return std::any_of(rows.begin(), rows.end(), holds); };
-  const Situation& situation = situation_of(report.conclusion.grid);
+  const Grid& grid = report.conclusion.grid;
   std::string out = "Brackets hold 95 % intervals.";
-  out += situation.disconnects ? " A disconnect closes the connection of a node that was up."
-                               : " A false alarm is a suspicion of a node that was up.";
+  out += facts_about(grid).disconnects()
+             ? " A disconnect closes the connection of a node that was up."
+             : " A false alarm is a suspicion of a node that was up.";
   if (report.conclusion.grid.is_estimated)
-    out += " Rates and causes are estimated; \"seen\" counts the false alarms of the ordinary run.";
+    out += " Rates and causes are estimated; \"seen\" counts the " + alarm_word(grid) +
+           "s of the ordinary run.";
   if (report.conclusion.grid.is_estimated &&
       any([](const Row& row) { return !row.counted_because.empty(); }))
     out +=
@@ -116,7 +125,7 @@ std::string note_of(const Report& report, std::size_t shown) {
            readable_count(static_cast<double>(all)) +
            " rows, the best ones among them; cells.csv has all.";
   }
-  return situation.worded(out);
+  return out;
 }
 
 }  // namespace
@@ -147,7 +156,7 @@ PageTable table_of(const Report& report) {
       return !cell.empty() && cell != "-" && cell != "0";
     });
     if (column.is_optional && !says_something) continue;
-    table.columns.push_back(situation_of(conclusion.grid).worded(column.heading));
+    table.columns.push_back(column.heading);
     for (std::size_t r = 0; r < cells.size(); ++r) table.rows[r].push_back(std::move(cells[r]));
   }
   for (std::size_t r = 0; r < shown.size(); ++r) {

@@ -58,12 +58,10 @@ Result<std::monostate> read_whole_rows(Report& report) {
   report.rows.parameters = conclusion.grid.table.parameters;
   const Result<OneOffAlarms> one_offs = OneOffAlarms::read(conclusion.input, conclusion.asked);
   if (!one_offs) return one_offs.problems();
+  for (Row& row : report.rows.rows) one_offs.value().take_out(row, report.rows.causes);
   for (const GridPoint& point : report.featured) {
-    const auto at = row_of(report.rows, point);
-    if (!at) continue;
-    Row row = report.rows.rows[*at];
-    one_offs.value().take_out(row, report.rows.causes);
-    report.causes.push_back({point, row.cause_shares()});
+    if (const auto at = row_of(report.rows, point))
+      report.causes.push_back({point, report.rows.rows[*at].cause_shares()});
   }
   return std::monostate{};
 }

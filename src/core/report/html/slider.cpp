@@ -149,7 +149,7 @@ std::string caption_of(const Slider& slider) {
                                 [](const Stop& stop) { return !(stop.monthly.mean > 0); });
   std::string out = "Each point of the line is " +
                     (slider.setting == "setting" ? "a setting" : "a value of " + slider.setting) +
-                    ": how soon it notices a crash, and how often it calls a healthy node dead. "
+                    ": how soon it detects a crash, and how often it calls a healthy node dead. "
                     "Further down and further left is better";
   if (slider.within_s > 0 || slider.monthly > 0) out += "; the shaded corner is what was asked for";
   if (slider.spread == Slider::Spread::assumed) return out + ". The rates rest on assumptions.";
@@ -169,8 +169,8 @@ Svg draw(const Slider& given, const Paper& paper) {
   Svg svg(paper.width, paper.height, kHeading, caption_of(slider));
   const SliderAxes axes = axes_of(slider, f);
   draw_corner(svg, slider, axes, f);
-  draw_axes(svg, f, axes.x, TickText::seconds, "99 % of crashes noticed within", axes.y,
-            TickText::number, rate_name(slider));
+  draw_axes(svg, f, axes.x, TickText::seconds, "Detection time (p99)", axes.y, TickText::number,
+            rate_name(slider));
   draw_curve(svg, slider, axes, f);
   draw_estimate(svg, slider, axes);
   draw_names(svg, slider, axes, f);
@@ -262,7 +262,7 @@ std::string slider_html(const Slider& slider) {
          format_number(slider.stops.back().value, 9) + "\" step=\"" +
          format_number(step_of(slider), 9) + "\" value=\"" + format_number(stop.value, 9) +
          "\"></div>\n<div class=\"cards\" aria-live=\"polite\">\n";
-  out += card("a crash is noticed within", "within",
+  out += card("a crash is detected within", "within",
               stop.within.empty() ? readable_time(stop.p99_s) : stop.within,
               "in 99 % of cases; " +
                   (stop.on_average.empty() ? readable_time(stop.mean_s) : stop.on_average) +

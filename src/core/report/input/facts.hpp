@@ -1,56 +1,68 @@
+// What an answer needs to know beyond its rows. The plan supplies these facts
+// (study/plan_facts.hpp). For results without a plan, the folder adapter/ reads them from the
+// stored scenario.
 #pragma once
-// What the words of an answer take from the scenario: how nodes are watched, and over what.
 
-#include <cstddef>
-#include <functional>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "flatline/report/rows.hpp"
-#include "flatline/report/text.hpp"
+#include "flatline/report/grid.hpp"
 
 namespace flatline::report {
+
+struct ColumnFacts {
+  Parameter parameter;
+  std::string key;  ///< The scenario's key that the column sets, whatever its axis is called.
+  bool is_count = false;
+};
 
 /// A key of `pull`.
 struct PullKey {
   std::optional<std::size_t> axis;  ///< In Rows::parameters. Empty if no axis sets the key.
-  std::string said;                 ///< Its value without an axis: "25 s".
+  std::string text;                 ///< Its value without an axis: "25 s".
 };
 
 /// Monitors send pings or checks, and wait for the answers.
 struct Pulling {
   PullKey interval, wait, fall, rise;
-  bool is_ping = false;  ///< The first answer that fails ends it, in all settings.
-  /// The scenario names detectors, and says nothing that is meant for the counter of failures.
+  bool is_ping = false;  ///< `fall` is 1 in all settings.
+  /// The scenario names detectors, and sets nothing for the counter of failures.
   bool is_counter_idle = false;
 };
 
 struct Facts {
-  std::optional<Pulling> pull;  ///< Empty unless all rows are of one `pull`.
-  bool names_pull = false;      ///< One of the scenario's detectors has the label "pull".
-  bool disconnects = false;     ///< A false alarm closes the connection, so it has no length.
-  /// A sentence on TCP and UDP. Empty if nothing is lost or cut, or if an axis sets the transport.
-  std::string transport;
-  std::string sample_nodes;  ///< The value of that key, if the scenario has it.
+  std::vector<ColumnFacts> columns;  ///< As Rows::parameters.
+  std::optional<Pulling> pull;       ///< Empty unless all rows are of one `pull`.
+  bool names_pull = false;           ///< One of the scenario's detectors has the label "pull".
+  bool is_connected = false;         ///< All pings go over TCP.
+  /// Both are false if nothing is lost or cut, or if the transport varies with an axis.
+  bool has_tcp = false, has_udp = false;
+  std::optional<std::int64_t> sample_nodes;
+  double fewest_nodes = kAbsent;  ///< Of any world. Source::nodes has the most.
+  double down_to = kAbsent;       ///< Per second.
 
-  /// `text` with "disconnect" in place of "false alarm", if that is what happens.
-  [[nodiscard]] std::string worded(std::string text) const;
+  /// Whether a false alarm closes the connection. A custom detector's suspicion also does.
+  [[nodiscard]] bool disconnects() const {
+    return is_connected && pull && (pull->is_ping || pull->is_counter_idle);
+  }
+  [[nodiscard]] std::string alarm() const { return disconnects() ? "disconnect" : "false alarm"; }
 };
 
-using Situation = Facts;
+/// The facts of `input` if they fit these parameters, which they then correct. Otherwise those of
+/// the adapter.
+std::shared_ptr<const Facts> facts_for(const GridInput& input, std::vector<Parameter>& parameters);
 
-/// Of the scenario in a results folder, and the parameters of its table. Any other text gives the
-/// default.
-Situation situation_in(const std::string& scenario_text, const std::vector<Parameter>& parameters);
+/// The part of a Source that the manifest has. `scenario` is only kept as text.
+Source source_of(const results::Manifest& manifest, const std::string& scenario);
 
 /// Whether rows of this kind and label can be those of the counter that `pull` brings along.
-bool may_be_counter(std::string_view kind, std::string_view label);
+inline bool may_be_counter(std::string_view kind, std::string_view label) {
+  return kind == "health_check" && label == "pull";
+}
 
-/// print_text_table() in the words of this scenario. Gives its situation.
-Result<Situation> print_rows_of(const std::string& scenario, const TableLots& lots,
-                                const std::function<void(std::string_view)>& print,
-                                TableStyle style);
+/// print_text_table() in the words of the input's facts, which it returns.
+Result<Facts> print_rows_of(const GridInput& input,
+                            const std::function<void(std::string_view)>& print, TableStyle style);
 
 }  // namespace flatline::report

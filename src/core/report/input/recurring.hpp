@@ -25,7 +25,7 @@ inline Row without_one_offs(Row row) {
   for (const auto& [measure, value] : row.recurring->measures)
     row.measures[static_cast<std::size_t>(measure)] = value;
   row.causes = row.recurring->causes;
-  row.targets = row.recurring->targets;
+  if (!row.recurring->targets.empty()) row.targets = row.recurring->targets;
   return row;
 }
 

@@ -4,12 +4,14 @@
 #include <cmath>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/judged_state.hpp"
-#include "report/input/recurring.hpp"
+#include "report/adapter/stored_facts.hpp"
 #include "report/input/facts.hpp"
+#include "report/input/recurring.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
 
@@ -378,6 +380,21 @@ Result<Rows> read_rows(const results::Table& table, const std::vector<std::strin
   return reader.take();
 }
 
+std::shared_ptr<const Facts> facts_for(const GridInput& input, std::vector<Parameter>& parameters) {
+  const auto is_same = [](const Parameter& a, const ColumnFacts& b) {
+    return a.column == b.parameter.column;
+  };
+  if (!input.facts ||
+      !std::equal(parameters.begin(), parameters.end(), input.facts->columns.begin(),
+                  input.facts->columns.end(), is_same))
+    return std::make_shared<const Facts>(
+        stored_facts(input.source.replayed ? "" : input.source.scenario, parameters));
+  for (std::size_t p = 0; p < parameters.size(); ++p)
+    parameters[p].varies = std::exchange(parameters[p], input.facts->columns[p].parameter).varies;
+  name_pointers(parameters);
+  return input.facts;
+}
+
 std::string name_of(const Rows& rows, const Row& row) {
   const std::string way = way_of(rows, row);
   return way.empty() || way == row.label ? row.label : way + ", " + row.label;
@@ -397,7 +414,12 @@ std::string parameter_value(const Parameter& parameter, const std::string& text)
 std::string short_parameter_value(const Parameter& parameter, const std::string& text) {
   const Result<double> value = parse_number(text);
   if (!value) return text;
-  if (parameter.is_time) return exact_time(value.value(), 4);
+  // A value that was typed keeps its digits, and so does a probability just below 1.
+  constexpr int kTyped = 7;
+  const double number = value.value();
+  if (in_digits(number, kTyped) == number || (!parameter.is_time && number > 0.99 && number < 1))
+    return parameter_value(parameter, text);
+  if (parameter.is_time) return exact_time(number, 4);
   // A whole number is a count: 12345 is not 1.235e+04.
   return text.find_first_not_of("0123456789") == std::string::npos
              ? text

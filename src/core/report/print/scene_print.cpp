@@ -6,7 +6,6 @@
 #include "flatline/base/text.hpp"
 #include "flatline/report/printed_curves.hpp"
 #include "report/charts/curves.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/print/figure_layout.hpp"
 
 namespace flatline::report {
@@ -141,9 +140,7 @@ std::vector<PrintedCurves> print_curves(const Grid& grid, const Conclusion& conc
   const double whole = (has_two_columns ? kTwoColumns : kOneColumn) / kPointsOfPixel;
   const std::vector<Scene> scenes =
       panel_scenes(curves, across == 2 ? (whole - kPrintGap) / 2 : whole);
-  const std::string caption =
-      situation_of(grid).worded("False alarms against the time to notice a crash. ") +
-      curves_caption(curves);
+  const std::string caption = curves_heading(grid) + ". " + curves_caption(curves);
   std::vector<PrintedCurves> out;
   // Two rows of panels fit on a page.
   for (auto first = scenes.begin(); first != scenes.end();) {

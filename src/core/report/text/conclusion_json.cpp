@@ -36,7 +36,12 @@ OrderedJson choice_json(const Conclusion& c) {
   return {{"cell", best.cell},
           {"setting", setting_name(c.grid, best)},
           {"targets",
-           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.apart.standing))}};
+           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.apart.standing))},
+          {"label", c.grid.detectors[best.detector].label},
+          {"set", c.choice.set ? OrderedJson(*c.choice.set) : OrderedJson()},
+          {"tripped_by", c.grid.trips[best.tripped]},
+          {"targets_with_one_offs",
+           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.counted.standing))}};
 }
 
 }  // namespace

@@ -13,7 +13,4 @@ std::string average_note(const Conclusion& conclusion);
 
 std::vector<std::string> facts_of(const Conclusion& conclusion);
 
-/// Makes the first letter a capital.
-std::string capitalised(std::string text);
-
 }  // namespace flatline::report

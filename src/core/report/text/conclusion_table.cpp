@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "flatline/base/evenly.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
@@ -21,7 +23,7 @@ void add_setting_row(const Conclusion& c, const std::string& name, const GridPoi
 
 // Lists all settings if there are few. Otherwise lists the trade-offs around the choice, and the
 // next best setting.
-std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few) {
+std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::size_t most) {
   std::vector<GridPoint> shown = c.choice.trade_offs;
   if (are_few) shown.assign(c.grid.points.begin(), c.grid.points.end());
   const auto add = [&](const GridPoint& other) {
@@ -34,51 +36,79 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few) {
   for (const GridPoint& rival : c.choice.rivals) {
     if (shown.size() < kShortList) add(rival);
   }
+  constexpr std::size_t kMostPrograms = 4;
+  std::vector<std::uint32_t> kept;
+  for (const GridPoint& program : c.choice.programs) {
+    add(program);
+    if (kept.size() < kMostPrograms && program.index != c.choice.best->index)
+      kept.push_back(program.index);
+  }
+  if (most > 0 || !kept.empty()) kept.push_back(c.choice.best->index);
+  if (c.choice.survivor) add(*c.choice.survivor);
   std::stable_sort(shown.begin(), shown.end(), is_sooner);
+  // The rows that are furthest from the choice go first.
+  const auto may_go = [&](const GridPoint& point) { return !holds(kept, point.index); };
+  while (shown.size() > std::max(most, kept.size())) {
+    const auto best = std::find_if(shown.begin(), shown.end(), [&](const GridPoint& point) {
+      return point.index == c.choice.best->index;
+    });
+    const auto first = std::find_if(shown.begin(), shown.end(), may_go);
+    const auto last = std::prev(std::find_if(shown.rbegin(), shown.rend(), may_go).base());
+    shown.erase(best - first >= last - best ? first : last);
+  }
   return shown;
 }
 
-}  // namespace
-
-void update_condition_heading(const Conclusion& c, PageTable& table) {
-  if (c.by_condition.empty()) return;
+void add_conditions(const Conclusion& c, std::size_t most, PageTable& table) {
+  const Grid& grid = c.grid;
+  const std::optional<GridPoint>& choice = c.choice.best;
+  std::vector<const ConditionChoice*> known;
+  bool is_one_setting = c.choice.settings == 1;
+  for (const ConditionChoice& one : c.by_condition) {
+    if (one.choice.best) known.push_back(&one);
+    is_one_setting = is_one_setting && one.choice.settings == 1;
+  }
+  if (!is_one_setting && choice) {
+    if (most < 2) return;
+    table.marked = {0};
+    add_setting_row(c, "all conditions: " + setting_name(grid, *choice), *choice, table);
+  }
+  if (most == 0) return;
+  for (const std::size_t i : evenly(known.size(), most - table.rows.size())) {
+    const GridPoint& best = *known[i]->choice.best;
+    add_setting_row(c,
+                    grid.conditions[known[i]->condition] +
+                        (is_one_setting ? "" : ": " + setting_name(grid, best)),
+                    best, table);
+  }
   const std::size_t all = c.grid.conditions.size(), shown = table.rows.size() - table.marked.size();
   const std::string some = std::to_string(shown) + " of " + plural(all, "condition");
-  if (c.choice.settings == 1) {
+  if (is_one_setting) {
     table.columns.front() = shown == all ? "condition" : some;
   } else {
     table.columns.front() = "best under " + (shown == all ? "each condition" : some);
   }
 }
 
-PageTable short_table(const Conclusion& c, std::size_t few) {
+}  // namespace
+
+PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
   const Grid& grid = c.grid;
   const bool is_single = c.choice.settings == 1, are_few = grid.points.size() <= few;
   PageTable table;
   table.columns = {are_few ? "setting" : "best trade-offs",
-                   "noticed\n(" + std::string(time_heading(grid)) + ")",
-                   situation_of(grid).worded("false alarms\nof ") + rate_unit(grid)};
+                   "detection\ntime (" + percentile_name(grid) + ")",
+                   alarm_word(grid) + "s\nof " + rate_unit(grid)};
   if (has_two_states(grid)) {
-    table.columns[1] = "noticed (" + std::string(time_heading(grid)) + ")\nof " + grid.time_state;
-    table.columns[2] = situation_of(grid).worded("false alarms\nof ") + grid.state;
+    table.columns[1] = "detection (" + percentile_name(grid) + ")\nof " + grid.time_state;
+    table.columns[2] = alarm_word(grid) + "s\nof " + grid.state;
   }
   if (c.asked.survives) table.columns.emplace_back("survives\npauses of");
   if (!c.input.source.replayed) table.columns.emplace_back("messages\na second");
   if (!c.asked.limits.empty()) table.columns.emplace_back("targets");
-  if (!c.by_condition.empty() && !is_single && c.choice.best) {
-    table.marked = {0};
-    add_setting_row(c, "all conditions: " + setting_name(grid, *c.choice.best), *c.choice.best,
-                    table);
-  }
-  for (const ConditionChoice& one : c.by_condition) {
-    if (const auto& best = one.choice.best)
-      add_setting_row(
-          c, grid.conditions[one.condition] + (is_single ? "" : ": " + setting_name(grid, *best)),
-          *best, table);
-  }
-  update_condition_heading(c, table);
+  if (!c.by_condition.empty()) add_conditions(c, most, table);
   if (!c.by_condition.empty() || is_single || !c.choice.best) return table;
-  for (const GridPoint& point : settings_to_list(c, are_few)) {
+  for (const GridPoint& point : settings_to_list(c, are_few, most)) {
     if (point.index == c.choice.best->index) table.marked = {table.rows.size()};
     add_setting_row(c, setting_name(grid, point), point, table);
   }

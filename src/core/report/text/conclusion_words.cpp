@@ -11,13 +11,12 @@
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/doubt_words.hpp"
 #include "report/text/fleet_words.hpp"
+#include "report/text/next_step.hpp"
+#include "report/text/one_off_words.hpp"
 #include "report/text/setting_comparison.hpp"
-#include "results/outside_kind.hpp"
 
 namespace flatline::report {
 namespace {
-
-constexpr std::size_t kFewSettings = 6;
 
 class ConclusionWriter {
  public:
@@ -26,32 +25,46 @@ class ConclusionWriter {
   ConclusionWords words() {
     if (choice_.best) {
       out_.headline = headline(*choice_.best);
+      if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
+        out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
       add_figures(*choice_.best);
+      if (std::string text = outlasting_sentences(c_); !text.empty())
+        out_.answer.push_back({Priority::essential, std::move(text)});
       add_alternatives(*choice_.best);
       add_rule();
-      add_advice(*choice_.best);
+      if (std::string text = next_step(c_); !text.empty())
+        out_.grounds.insert(out_.grounds.begin() + (has_rule() ? 1 : 0),
+                            {Priority::important, std::move(text)});
     } else {
       add_nothing();
     }
-    out_.doubts = doubts_said(c_);
+    out_.doubts = format_doubts(c_);
     for (Remark& caution : cautions_of(c_)) out_.grounds.push_back(std::move(caution));
-    out_.table = short_table(c_, kFewSettings);
     out_.facts = facts_of(c_);
-    const Situation& situation = situation_of(grid_);
-    out_.headline = situation.worded(out_.headline);
-    for (std::vector<Remark>* remarks : {&out_.answer, &out_.grounds, &out_.doubts}) {
-      for (Remark& remark : *remarks) remark.text = situation.worded(remark.text);
-    }
     return std::move(out_);
+  }
+
+  std::string verdict() {
+    std::vector<std::string> parts;
+    if (!choice_.best) {
+      add_nothing();
+      parts = {out_.headline + ".", out_.answer.empty() ? "" : out_.answer.front().text};
+    } else if (choice_.ground == Ground::met) {
+      parts = {format_meeting(*choice_.best), outlasting_sentences(c_)};
+    } else {
+      const GridPoint& best = *choice_.best;
+      parts = {headline(best) + ".", is_single() ? "" : "The nearest is " + name(best) + ".",
+               format_miss(best.apart), outlasting_sentences(c_), next_step(c_)};
+    }
+    parts.push_back(exit_code_sentence(c_));
+    std::string out;
+    for (const std::string& part : parts) out += (out.empty() || part.empty() ? "" : " ") + part;
+    return out;
   }
 
  private:
   [[nodiscard]] std::string name(const GridPoint& point) const {
-    const std::string whole = setting_name(grid_, point);
-    const std::string detector = detector_said(grid_.detectors[point.detector]);
-    return whole.starts_with(detector + ": ")
-               ? detector + " with" + whole.substr(detector.size() + 1)
-               : whole;
+    return name_in_sentence(grid_, point);
   }
   [[nodiscard]] bool has_conditions() const { return !c_.by_condition.empty(); }
   [[nodiscard]] bool is_single() const { return choice_.settings == 1; }
@@ -64,7 +77,7 @@ class ConclusionWriter {
 
   // "Send every 250 ms, with a timeout of 5 s"
   [[nodiscard]] std::string order(const GridPoint& point) const {
-    if (pulling_of(grid_, point) != nullptr) return counter_order(grid_, point);
+    if (pulling_of(grid_, point) != nullptr) return ping_recommendation(grid_, point);
     const GridDetector& detector = grid_.detectors[point.detector];
     std::string every;
     std::vector<std::string> knobs;
@@ -73,10 +86,12 @@ class ConclusionWriter {
       if (value.said.empty()) continue;
       const std::string& knob = grid_.table.parameters[p].name;
       if (p == grid_.interval) {
-        every = (situation_of(grid_).pull ? "Ping every " : "Send every ") + value.said;
+        every = (facts_about(grid_).pull ? "Ping every " : "Send every ") +
+                exact_value(grid_, p, value);
       } else {
-        knobs.push_back(knob == "timeout" || knob == "wait" ? "a " + knob + " of " + value.said
-                                                            : knob_name(grid_, p, value));
+        knobs.push_back(knob == "timeout" || knob == "wait"
+                            ? "a " + knob + " of " + exact_value(grid_, p, value)
+                            : knob_name(grid_, p, value));
       }
     }
     const std::string with = joined(knobs, " and ");
@@ -86,9 +101,29 @@ class ConclusionWriter {
            (with.empty() ? "" : " with " + with);
   }
 
-  [[nodiscard]] std::string one_offs_of(const GridPoint& point) const {
-    const std::vector<std::string>& trips = grid_.trips[point.tripped];
-    return trips.size() == 1 ? trips.front() : "the scripted faults";
+  [[nodiscard]] std::string format_meeting(const GridPoint& best) const {
+    const std::string always = has_conditions() ? " under every condition" : "";
+    if (is_single())
+      return "The targets are met" + always +
+             (best.has_two_states ? ", but in different states." : ".");
+    std::string out = readable_count(static_cast<double>(choice_.meeting)) + " of " +
+                      plural(choice_.settings, "setting") +
+                      (choice_.meeting == 1 ? " meets" : " meet") + " the targets" + always +
+                      ". The choice is " + name(best) + ".";
+    if (std::isfinite(best.time.mean))
+      out += " " + capitalised(in_state(best, grid_.time_state) + "it detects " +
+                               time_words(grid_) + " " + format_time(best) + ".");
+    return out;
+  }
+
+  [[nodiscard]] std::string format_miss(const Fit& fit) const {
+    const Limit& limit = c_.asked.limits[fit.limit];
+    if (fit.standing != Standing::missed || !std::isfinite(fit.excess)) return "";
+    const double unit = limit.measure == Measure::alarms_of_cluster ? kOnceAWeek : kOnceAMonth;
+    const double value = fit.excess * limit.most;
+    return "Asked: " + limit_words(grid_, limit) +
+           ". Measured: " + (limit.is_rate() ? times_said(value * unit) : readable_time(value)) +
+           ".";
   }
 
   [[nodiscard]] std::string headline(const GridPoint& best) const {
@@ -109,20 +144,22 @@ class ConclusionWriter {
         break;
     }
     if (is_single() && best.time.has_mean() && std::isfinite(best.time.mean))
-      return "The setting notices " + time_words(grid_) + " " + time_said(best);
-    if (!best.time.has_mean()) return "The run cannot tell how soon a crash is noticed";
-    if (is_single()) return "The setting never notices some crashes";
+      return "The setting detects " + time_words(grid_) + " " + format_time(best);
+    if (!best.time.has_mean()) return "The run cannot tell the detection time";
+    if (is_single()) return "The setting never detects some crashes";
     if (choice_.ground == Ground::surely_quiet) return order(best);
     if (choice_.ground == Ground::too_noisy)
-      return "No setting made fewer than one false alarm a day" + always;
+      return "No setting made fewer than one " + alarm_word(grid_) + " a day" + always;
     if (choice_.ground == Ground::quietest) return "The best of these is " + name(best);
     return std::string(choice_.faster ? "Nearly the fastest" : "Fastest") +
-           (best.rate.has_mean() ? " with few false alarms: " : " without a false alarm: ") +
-           name(best);
+           (best.rate.has_mean() ? " with few " + alarm_word(grid_) + "s"
+                                 : " without a " + alarm_word(grid_)) +
+           (best.outlasts || best.tripped == 0 ? "" : ", apart from " + format_trips(grid_, best)) +
+           ": " + name(best);
   }
 
   // Mentions the confidence interval only if it is wider than two bins of the histogram.
-  [[nodiscard]] std::string time_said(const GridPoint& point) const {
+  [[nodiscard]] std::string format_time(const GridPoint& point) const {
     constexpr double kNarrow = 1.04;
     const Estimate& time = point.time;
     if (!time.has_hi() && time.has_lo())
@@ -141,19 +178,20 @@ class ConclusionWriter {
     return point.has_two_states ? "in the state " + state + ", " : "";
   }
 
-  [[nodiscard]] std::string alarms_said(const GridPoint& point) const {
+  [[nodiscard]] std::string format_alarms(const GridPoint& point) const {
     if (!point.rate.has_mean() && !point.rate.has_hi())
-      return "The run cannot tell how often it errs.";
-    const std::string who = grid_.is_of_cluster ? "some healthy node of the cluster is called dead "
+      return "The run cannot tell its rate of " + alarm_word(grid_) + "s.";
+    const std::string fate = facts_about(grid_).disconnects() ? "disconnected " : "called dead ";
+    const std::string who = grid_.is_of_cluster ? "some healthy node of the cluster is " + fate
                             : point.is_of_pair  ? "one monitor calls a given healthy node dead "
-                                                : "a healthy node is called dead ";
+                                                : "a healthy node is " + fate;
     const std::string claim = in_state(point, grid_.state) +
-                              (grid_.is_of_cluster && is_fleet(c_) ? fleet_rate_said(point)
+                              (grid_.is_of_cluster && is_fleet(c_) ? format_fleet_rate(grid_, point)
                                                                    : who + times_said(point.rate)) +
                               ".";
     if (point.rate.has_mean() || point.is_estimated) return capitalised(claim);
-    return (point.tripped == 0 ? "No" : "Apart from " + one_offs_of(point) + ", no") +
-           " false alarm was seen. That shows only that " + claim;
+    return (point.tripped == 0 ? "No" : "Apart from " + format_trips(grid_, point) + ", no") + " " +
+           alarm_word(grid_) + " was seen. That shows only that " + claim;
   }
 
   void add_figures(const GridPoint& best) {
@@ -167,17 +205,17 @@ class ConclusionWriter {
       text = "Among the quietest is " + name(best) + ". ";
     }
     if (!best.time.has_mean()) {
-      if (!c_.asked.limits.empty()) text += "The run cannot tell how soon it notices a crash. ";
+      if (!c_.asked.limits.empty()) text += "The run cannot tell its detection time. ";
     } else if (std::isinf(best.time.mean)) {
-      text += "It never notices some crashes. ";
+      text += "It never detects some crashes. ";
     } else if (!is_single() || !c_.asked.limits.empty()) {
-      text += capitalised(in_state(best, grid_.time_state) + "it notices " + time_words(grid_) +
-                          " " + time_said(best) + ". ");
+      text += capitalised(in_state(best, grid_.time_state) + "it detects " + time_words(grid_) +
+                          " " + format_time(best) + ". ");
     }
     // A single setting has no table.
     if (is_single() && !has_conditions() && c_.asked.survives)
       text += "It survives a pause of " + c_.asked.survives(best.cell) + ". ";
-    text += alarms_said(best);
+    text += format_alarms(best);
     if (const std::string note = average_note(c_); !note.empty()) text += " " + note;
     if (!is_fleet(c_) && best.messages > 0)
       text += " All nodes together send " + messages_cell(best) +
@@ -212,7 +250,7 @@ class ConclusionWriter {
     if (best.cause_share > 0) {
       const std::string cause = cause_in_words(grid_.table.causes[best.cause]);
       out_.grounds.push_back({is_single() ? Priority::useful : Priority::page_only,
-                              "The main cause of its false alarms: " + cause + " (" +
+                              "The main cause of its " + alarm_word(grid_) + "s: " + cause + " (" +
                                   readable_percent(best.cause_share) + ")."});
     }
   }
@@ -254,19 +292,19 @@ class ConclusionWriter {
 
   [[nodiscard]] std::string asked_words() const {
     std::vector<std::string> limits;
-    for (const Limit& limit : c_.asked.limits) limits.push_back(limit_words(limit));
+    for (const Limit& limit : c_.asked.limits) limits.push_back(limit_words(grid_, limit));
     return "Asked: " + joined(limits, ", and ") + ".";
   }
 
   void add_rule() {
     const std::string simpler =
         choice_.is_simpler ? " No other detector is more than 10 % faster." : "";
-    const std::string tie = tie_said(choice_);
+    const std::string tie = format_tie(c_);
     const std::string fastest = choice_.is_simpler ? "the fastest fixed timeout"
                                 : tie.empty()      ? "the fastest"
                                                    : tie;
     const std::string of_quietest =
-        "those with about the fewest false alarms, this is " + fastest + ".";
+        "those with about the fewest " + alarm_word(grid_) + "s, this is " + fastest + ".";
     if (!c_.asked.limits.empty()) {
       std::string text = asked_words();
       if (choice_.ground == Ground::met && choice_.meeting > 1) {
@@ -276,7 +314,8 @@ class ConclusionWriter {
                                                          : "; this is " + fastest + ".");
       } else if (choice_.ground == Ground::met && !is_single()) {
         text += " Only this one of " + plural(choice_.settings, "setting") + " surely meets that.";
-      } else if (choice_.ground != Ground::met && c_.meeting > grid_.unasked_meeting) {
+      } else if (choice_.ground != Ground::met &&
+                 std::any_of(grid_.points.begin(), grid_.points.end(), is_met)) {
         text += " Some settings meet that under some conditions.";
       }
       out_.grounds.insert(out_.grounds.begin(), {Priority::essential, text + simpler});
@@ -284,78 +323,20 @@ class ConclusionWriter {
     }
     if (!has_rule()) return;
     const std::string how = " Set your own targets with --within and --at-most.";
-    std::string text =
-        "Among the settings that surely make at most one false alarm per node per month, this is " +
-        fastest + "." + simpler + how;
+    std::string text = "Among the settings that surely make at most one " + alarm_word(grid_) +
+                       " per node per month, this is " + fastest + "." + simpler + how;
     if (choice_.ground == Ground::seems_quiet)
       text = std::string(c_.input.source.replayed ? "The trace" : "The run") +
-             " is too short to prove that any setting makes at most one false alarm a node and "
+             " is too short to prove that any setting makes at most one " + alarm_word(grid_) +
+             " a node and "
              "month." +
              (tie.empty() ? "" : " This one is " + tie + ".");
     if (choice_.ground == Ground::quietest)
-      text =
-          "No setting stayed below one false alarm per node per month. Among " + of_quietest + how;
+      text = "No setting stayed below one " + alarm_word(grid_) + " per node per month. Among " +
+             of_quietest + how;
     if (choice_.ground == Ground::too_noisy)
-      text = "Try longer timeouts. flatline explain causes shows which trouble to cure.";
+      text = "Try longer timeouts. flatline explain causes shows what to cure.";
     out_.grounds.insert(out_.grounds.begin(), {Priority::important, text});
-  }
-
-  [[nodiscard]] bool can_estimate() const {
-    return !grid_.is_estimated && only_counted(grid_) == 0 && !c_.input.source.replayed &&
-           c_.asked.can_estimate;
-  }
-
-  [[nodiscard]] std::string to_decide(const GridPoint& best) const {
-    const Limit& limit = c_.asked.limits[best.apart.limit];
-    if (!limit.is_rate() && !best.time.has_mean()) return "";
-    const std::string open = "Still open: " + limit_words(limit) + ". ";
-    if (limit.is_rate() && best.is_estimated)
-      return open + (limit.most * kOnceAMonth < grid_.down_to
-                         ? "Give --down-to a lower rate."
-                         : "The limit lies within the interval: take a slower setting to be sure.");
-    if (limit.is_rate() && can_estimate())
-      return open +
-             (limit.most * kOnceAMonth < kOnceAYear / 1.01 ? "Add --down-to with that rate"
-                                                           : "Add --down-to 1/year") +
-             " to measure rare false alarms.";
-    const bool is_drawn = limit.is_rate()
-                              ? grid_.is_of_cluster == (limit.measure == Measure::alarms_of_cluster)
-                              : limit.measure == grid_.time_measure;
-    if (!is_drawn || !c_.asked.to_decide) return open + "A longer run can tell.";
-    const double unit = grid_.is_of_cluster ? kOnceAWeek : kOnceAMonth;
-    const Estimate rate{best.rate.mean / unit, best.rate.lo / unit, best.rate.hi / unit};
-    return open +
-           capitalised(c_.asked.to_decide(best.apart.limit, limit.is_rate() ? rate : best.time)) +
-           ".";
-  }
-
-  [[nodiscard]] std::string both_ends() const {
-    std::string text;
-    if (choice_.in_time)
-      text += "Fast enough: " + name(*choice_.in_time) +
-              " (false alarms: " + rate_cell(*choice_.in_time) + "). ";
-    if (choice_.quiet_enough)
-      text += std::string(surely_keeps(*choice_.quiet_enough, rate_limit(grid_, c_.asked))
-                              ? "Quiet enough: "
-                              : "Perhaps quiet enough: ") +
-              name(*choice_.quiet_enough) + " (" + time_of(*choice_.quiet_enough) + "). ";
-    const auto is_outside = [](const auto& one) { return results::is_outside_kind(one.kind); };
-    const bool can_tune = std::none_of(grid_.detectors.begin(), grid_.detectors.end(), is_outside);
-    return (is_single() ? "" : text) + "Relax a target, or " +
-           (can_tune ? "let flatline tune search further." : "try other settings.");
-  }
-
-  void add_advice(const GridPoint& best) {
-    std::string text;
-    if (choice_.ground == Ground::open) text = to_decide(best);
-    if (choice_.ground == Ground::nearest) text = both_ends();
-    if (choice_.ground == Ground::unproven)
-      text = "Only a longer record of the network can tell, not a longer simulation.";
-    if (choice_.ground == Ground::seems_quiet && can_estimate())
-      text = "Add --down-to 1/year to measure rare false alarms.";
-    if (!best.time.has_mean() && !c_.asked.no_crashes.empty()) text = c_.asked.no_crashes;
-    if (!text.empty())
-      out_.grounds.insert(out_.grounds.begin() + (has_rule() ? 1 : 0), {Priority::important, text});
   }
 
   void add_nothing() {
@@ -363,15 +344,23 @@ class ConclusionWriter {
       out_.headline = "The results hold no setting";
     } else if (choice_.settings == 0) {
       out_.headline = "No setting was tried under every condition";
+    } else if (const Limit* limit = limit_without_state(grid_, c_.asked)) {
+      const std::string& state = limit->state;
+      out_.headline = "No setting has the state " + state + ", which a target judges";
+      const char* const cure = state == "dead" ? "detectors with dead_after"
+                               : state == "first" || state == "majority" || state == "all"
+                                   ? "several monitors"
+                                   : "another way to watch";
+      out_.answer.push_back({Priority::essential, "That state needs " + std::string(cure) +
+                                                      ". These results have only " +
+                                                      joined(grid_.table.states, " and ") + "."});
     } else {
-      out_.headline = choice_.meeting > 0
-                          ? "Only settings that suspect healthy nodes all the time meet the targets"
-                      : is_single() ? "The setting suspects healthy nodes all the time"
-                                    : "Every setting suspects healthy nodes all the time";
+      out_.headline = is_single() ? "The setting suspects healthy nodes all the time"
+                                  : "Every setting suspects healthy nodes all the time";
       if (has_conditions()) out_.headline += " under some condition";
-      out_.answer.push_back({Priority::essential,
-                             "That is more than one false alarm in ten heartbeats, or suspicion "
-                             "most of the time. Try longer timeouts."});
+      out_.answer.push_back({Priority::essential, "That is more than one " + alarm_word(grid_) +
+                                                      " in ten heartbeats, or suspicion "
+                                                      "most of the time. Try longer timeouts."});
     }
     if (!c_.asked.limits.empty()) out_.grounds.push_back({Priority::essential, asked_words()});
   }
@@ -383,6 +372,10 @@ class ConclusionWriter {
 };
 
 }  // namespace
+
+std::string verdict_sentences(const Conclusion& conclusion) {
+  return ConclusionWriter(conclusion).verdict();
+}
 
 ConclusionWords words_of(const Conclusion& conclusion) {
   return ConclusionWriter(conclusion).words();

@@ -25,18 +25,17 @@ struct ConclusionWords {
   std::vector<Remark> answer;   ///< The figures of the choice, and the alternatives.
   std::vector<Remark> grounds;  ///< The rule of the choice, cautions and advice.
   std::vector<Remark> doubts;   ///< What the choice rests on, and what the grid leaves open.
-  /// The best trade-offs, or the choice under each condition. It has no rows for a single setting.
-  PageTable table;
   std::vector<std::string> facts;  ///< "52 settings", "21 nodes"
 };
 
 ConclusionWords words_of(const Conclusion& conclusion);
 
-/// The table of ConclusionWords. It lists all settings if there are at most `few`.
-PageTable short_table(const Conclusion& conclusion, std::size_t few);
+/// The few sentences below a table of all rows. REQUIRES: there are targets.
+std::string verdict_sentences(const Conclusion& conclusion);
 
-/// Makes the first heading of a short_table() say how many conditions its rows show. Does nothing
-/// if no condition varies.
-void update_condition_heading(const Conclusion& conclusion, PageTable& table);
+/// The best trade-offs, or the choice under each condition. It has no rows for a single setting,
+/// and lists all settings if there are at most `few`. Rows beyond `most` are left out, but never
+/// the best setting of a program.
+PageTable short_table(const Conclusion& conclusion, std::size_t few, std::size_t most = SIZE_MAX);
 
 }  // namespace flatline::report

@@ -6,18 +6,19 @@
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "report/choice/grid_gap.hpp"
+#include "report/grid/grid_roles.hpp"
 
 namespace flatline::report {
 namespace {
 
-std::string examples_said(const Doubts& doubts) {
-  if (doubts.has_only_examples) return "This rests on the example troubles of flatline init.";
+std::string format_examples(const Doubts& doubts) {
+  if (doubts.has_only_examples) return "This rests on the example faults of flatline init.";
   if (doubts.examples.empty()) return "";
   return "The " + joined(doubts.examples, " and ") + " are still the examples of flatline init.";
 }
 
 // "1.2 times as long", "slightly higher"
-std::string worse_said(const Margin& margin) {
+std::string format_worse(const Margin& margin) {
   if (margin.factor > 1) return times_as(margin);
   return margin.aspect == Margin::Aspect::rate     ? "slightly more frequent"
          : margin.aspect == Margin::Aspect::length ? "slightly longer"
@@ -25,11 +26,12 @@ std::string worse_said(const Margin& margin) {
 }
 
 std::string with_verb(const Margin& margin) {
-  return margin.trouble + (margin.trouble == "loss" ? " is " : " are ") + worse_said(margin);
+  return margin.trouble + (margin.aspect == Margin::Aspect::level ? " is " : " are ") +
+         format_worse(margin);
 }
 
 // Names the two tightest margins.
-std::string margins_said(const Conclusion& c) {
+std::string format_margins(const Conclusion& c) {
   std::vector<Margin> found;
   double sure = HUGE_VAL;  // All margins that were not found are at least as wide.
   for (const Margin& margin : c.doubts.margins) {
@@ -42,27 +44,28 @@ std::string margins_said(const Conclusion& c) {
   if (c.doubts.margins.empty()) return "";
   const std::string holds = c.choice.settings == 1 ? "The setting holds " : "The choice holds ";
   if (found.empty())
-    return sure > 1 ? holds + "even if any one trouble is " + format_number(sure) + " times as bad."
-                    : "How much worse the troubles may be is not fully known.";
+    return sure > 1 ? holds + "even if any one fault or loss is " + format_number(sure) +
+                          " times as bad."
+                    : "How much worse faults and loss may be is not fully known.";
   std::string text = holds + "until " + with_verb(found[0]);
   if (found.size() > 1)
     text += ", or " +
-            (found[1].trouble == found[0].trouble ? worse_said(found[1]) : with_verb(found[1]));
+            (found[1].trouble == found[0].trouble ? format_worse(found[1]) : with_verb(found[1]));
   return text + (sure < found[0].factor ? ". Some margins are unknown, and may be tighter." : ".");
 }
 
-std::string gap_said(const Grid& grid, const GridGap& gap) {
+std::string format_gap(const Grid& grid, const GridGap& gap) {
   const Parameter& parameter = grid.table.parameters[gap.parameter];
   if (gap.neighbour) {
     const GridValue& low = gap.is_below ? *gap.neighbour : gap.chosen;
     const GridValue& high = gap.is_below ? gap.chosen : *gap.neighbour;
-    return "The grid jumps from " + parameter.name + " " + low.said + " to " + high.said +
-           ". A value in between may be better";
+    return "The grid jumps from " + parameter.name + " " + exact_value(grid, gap.parameter, low) +
+           " to " + exact_value(grid, gap.parameter, high) + ". A value in between may be better";
   }
   const char* const further = parameter.is_time ? (gap.is_below ? "shorter" : "longer")
                                                 : (gap.is_below ? "lower" : "higher");
-  return "The grid ends at " + parameter.name + " " + gap.chosen.said + ". A " + further +
-         " one may be better";
+  return "The grid ends at " + parameter.name + " " + exact_value(grid, gap.parameter, gap.chosen) +
+         ". A " + further + " one may be better";
 }
 
 }  // namespace
@@ -74,9 +77,9 @@ std::string times_as(const Margin& margin) {
                                                     : " as high");
 }
 
-std::vector<Remark> doubts_said(const Conclusion& c) {
+std::vector<Remark> format_doubts(const Conclusion& c) {
   std::vector<Remark> out;
-  const std::string examples = examples_said(c.doubts), margins = margins_said(c);
+  const std::string examples = format_examples(c.doubts), margins = format_margins(c);
   const auto is_known = [](const Margin& margin) {
     return margin.end == Margin::End::found || margin.factor > 1;
   };
@@ -91,7 +94,7 @@ std::vector<Remark> doubts_said(const Conclusion& c) {
   if (const std::optional<GridGap> gap = gap_beside_choice(c)) {
     const std::string& command = c.doubts.tune_command;
     out.push_back(
-        {Priority::important, gap_said(c.grid, *gap) + (command.empty() ? "." : ":"), command});
+        {Priority::important, format_gap(c.grid, *gap) + (command.empty() ? "." : ":"), command});
   }
   return out;
 }

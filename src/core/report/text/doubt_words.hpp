@@ -8,7 +8,7 @@
 
 namespace flatline::report {
 
-std::vector<Remark> doubts_said(const Conclusion& conclusion);
+std::vector<Remark> format_doubts(const Conclusion& conclusion);
 
 /// "1.2 times as long", "twice as frequent"
 std::string times_as(const Margin& margin);

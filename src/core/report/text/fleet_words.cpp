@@ -29,15 +29,15 @@ bool is_fleet(const Conclusion& c) {
   // An axis may add nodes to those of the scenario.
   const std::optional<GridPoint>& best = c.choice.best;
   return !c.input.source.replayed &&
-         (c.input.source.nodes > kLargestCluster || !sample_said(c).empty() ||
+         (c.input.source.nodes > kLargestCluster || !format_sample(c).empty() ||
           (best && !best->is_of_pair && best->watched > kLargestCluster));
 }
 
-std::string fleet_rate_said(const GridPoint& point) {
+std::string format_fleet_rate(const Grid& grid, const GridPoint& point) {
   const Estimate& rate = point.cluster_rate;
   const std::string most = daily_count(rate.hi, [](double steps) { return std::ceil(steps); });
-  const auto so_many = [](const std::string& count) {
-    return count + (count == "1" ? " false alarm a day" : " false alarms a day");
+  const auto so_many = [&](const std::string& count) {
+    return count + " " + alarm_word(grid) + (count == "1" ? " a day" : "s a day");
   };
   if (!rate.has_mean()) return "the whole fleet has fewer than " + so_many(most);
   const std::string least = daily_count(rate.lo, [](double steps) { return std::floor(steps); });
@@ -53,18 +53,21 @@ std::string fleet_figures(const Conclusion& c, const GridPoint& point) {
   const Estimate& rate = point.cluster_rate;
   // With a target for the cluster, the answer has given this rate already.
   if (!c.grid.is_of_cluster && (rate.has_mean() || (rate.hi > 0 && std::isfinite(rate.hi))))
-    out = " " + capitalised(fleet_rate_said(point)) + ".";
+    out = " " + capitalised(format_fleet_rate(c.grid, point)) + ".";
+  const auto nodes = static_cast<double>(c.input.watched_nodes);
+  const double each = nodes > 0 ? point.bytes / nodes / kOnceAMonth : kAbsent;
   if (point.messages > 0)
     out += " Its traffic is " + messages_cell(point) + " messages" +
-           (point.bytes > 0 ? " and " + format_bytes(point.bytes) : "") + " a second.";
+           (point.bytes > 0 ? " and " + format_bytes(point.bytes) : "") + " a second" +
+           (each > 0 ? ", or " + format_bytes(each) + " per node a month." : ".");
   return out;
 }
 
-std::string sample_said(const Conclusion& c) {
-  const std::string& most = situation_of(c.grid).sample_nodes;
+std::string format_sample(const Conclusion& c) {
+  const std::optional<std::int64_t> most = facts_about(c.grid).sample_nodes;
   const GridInput& input = c.input;
-  if (input.watched_nodes == 0 && !most.empty())
-    return "Of each group of alike nodes, at most " + most + " were simulated.";
+  if (input.watched_nodes == 0 && most)
+    return "Of each group of alike nodes, at most " + std::to_string(*most) + " were simulated.";
   if (input.simulated_nodes == input.watched_nodes) return "";
   return readable_count(static_cast<double>(input.simulated_nodes)) + " of " +
          plural(input.watched_nodes, "node") + (input.simulated_nodes == 1 ? " was" : " were") +

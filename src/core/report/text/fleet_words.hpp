@@ -11,12 +11,12 @@ bool is_fleet(const Conclusion& conclusion);
 
 /// "the whole fleet has about 1,200 false alarms a day (1,100 to 1,300)". REQUIRES: the rate of the
 /// cluster has a mean or an upper end.
-std::string fleet_rate_said(const GridPoint& point);
+std::string format_fleet_rate(const Grid& grid, const GridPoint& point);
 
 /// Sentences on the fleet's false alarms and its traffic, each after a space.
 std::string fleet_figures(const Conclusion& conclusion, const GridPoint& point);
 
 /// "200 of 50,000 nodes were simulated." Empty if all were.
-std::string sample_said(const Conclusion& conclusion);
+std::string format_sample(const Conclusion& conclusion);
 
 }  // namespace flatline::report

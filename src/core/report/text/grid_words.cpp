@@ -4,6 +4,7 @@
 
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/grid/grid_counter.hpp"
 
 namespace flatline::report {
 namespace {
@@ -17,15 +18,15 @@ TimePart time_part(Measure measure) {
     case Measure::detection_mean:
       return {"a crash on average", "mean"};
     case Measure::detection_p50:
-      return {"half of crashes", "50 %"};
+      return {"half of crashes", "p50"};
     case Measure::detection_p90:
-      return {"90 % of crashes", "90 %"};
+      return {"90 % of crashes", "p90"};
     case Measure::detection_p999:
-      return {"99.9 % of crashes", "99.9 %"};
+      return {"99.9 % of crashes", "p99.9"};
     case Measure::detection_max:
-      return {"all simulated crashes", "all"};
+      return {"all simulated crashes", "max"};
     default:
-      return {"99 % of crashes", "99 %"};
+      return {"99 % of crashes", "p99"};
   }
 }
 
@@ -35,12 +36,12 @@ std::string crashes_within(Measure measure) {
 
 }  // namespace
 
-std::string limit_words(const Limit& limit) {
+std::string limit_words(const Grid& grid, const Limit& limit) {
   const std::string state = limit.state.empty() ? "" : " (state " + limit.state + ")";
   if (!limit.is_rate()) return crashes_within(limit.measure) + " " + exact_time(limit.most) + state;
-  if (!limit.said.empty()) return "a false alarm at most " + limit.said + state;
+  if (!limit.said.empty()) return "a " + alarm_word(grid) + " at most " + limit.said + state;
   const bool of_cluster = limit.measure == Measure::alarms_of_cluster;
-  return "a false alarm at most " +
+  return "a " + alarm_word(grid) + " at most " +
          limit_said(limit.most * (of_cluster ? kOnceAWeek : kOnceAMonth)) +
          (of_cluster ? " in the cluster" : "") + state;
 }
@@ -88,8 +89,10 @@ std::string messages_cell(const GridPoint& point) {
   return plain_number(in_digits(point.messages, kDigits));
 }
 
-std::string_view crashes_words(const Grid& grid) {
-  return time_part(grid.time_measure).crashes;
+std::string capitalised(std::string text) {
+  if (!text.empty() && text[0] >= 'a' && text[0] <= 'z')
+    text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  return text;
 }
 
 std::string_view standing_word(Standing standing) {
@@ -103,8 +106,8 @@ std::string time_cell(const Conclusion& conclusion, const GridPoint& point) {
   return is_just_within ? exact_time(within) : time_cell(point);
 }
 
-std::string_view time_heading(const Grid& grid) {
-  return time_part(grid.time_measure).column;
+std::string percentile_name(const Grid& grid) {
+  return std::string(time_part(grid.time_measure).column);
 }
 
 }  // namespace flatline::report

@@ -22,17 +22,19 @@ std::size_t only_counted(const Grid& grid);
 bool has_two_states(const Grid& grid);
 /// Messages per second, with two digits.
 std::string messages_cell(const GridPoint& point);
-/// "99 % of crashes"
-std::string_view crashes_words(const Grid& grid);
 std::string_view standing_word(Standing standing);
 /// A hint at --axis if this is the setting of a program, and nobody has given it. Otherwise empty.
 std::string missing_axis(const Parameter& parameter, const std::string& value);
 
 /// Like time_cell(point), but a time within the limit is never rounded up beyond the limit.
 std::string time_cell(const Conclusion& conclusion, const GridPoint& point);
-/// "99 %", "mean"
-std::string_view time_heading(const Grid& grid);
+/// "p99", "mean"
+std::string percentile_name(const Grid& grid);
+/// setting_name() for use within a sentence.
+std::string name_in_sentence(const Grid& grid, const GridPoint& point);
+/// Makes the first letter a capital.
+std::string capitalised(std::string text);
 /// "99 % of crashes within 5 s", "a false alarm at most once a month".
-std::string limit_words(const Limit& limit);
+std::string limit_words(const Grid& grid, const Limit& limit);
 
 }  // namespace flatline::report

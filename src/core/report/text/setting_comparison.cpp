@@ -5,6 +5,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/grid/grid_counter.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {
@@ -28,12 +29,12 @@ std::string share_of_messages(double share) {
   return readable_percent(share) + " of the messages";
 }
 
-// "errs less (3 a year)", or "seems to err less" if the confidence intervals overlap.
-std::string errs_said(const GridPoint& next, const GridPoint& best) {
+// "has fewer false alarms (3 a year)", or "seems to have" if the confidence intervals overlap.
+std::string compare_rates(const Grid& grid, const GridPoint& next, const GridPoint& best) {
   const bool is_less = is_quieter(next, best);
   const bool is_sure = is_less ? next.rate.hi < best.rate.lo : next.rate.lo > best.rate.hi;
-  return std::string(is_sure ? "errs " : "seems to err ") + (is_less ? "less (" : "more (") +
-         rate_cell(next) + ")";
+  return std::string(is_sure ? "has " : "seems to have ") + (is_less ? "fewer " : "more ") +
+         alarm_word(grid) + "s (" + rate_cell(next) + ")";
 }
 
 }  // namespace
@@ -44,10 +45,10 @@ std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
   const std::string time = time_cell(conclusion, next);
   if (is_faster(next, best)) gains.push_back("takes only " + time);
   if (is_faster(best, next))
-    prices.push_back(std::isfinite(next.time.mean) ? "takes " + time : "may never notice a crash");
+    prices.push_back(std::isfinite(next.time.mean) ? "takes " + time : "may never detect a crash");
   if (std::isfinite(measured_rate(next)) && std::isfinite(measured_rate(best)) &&
       (is_quieter(next, best) || is_quieter(best, next)))
-    (is_quieter(next, best) ? gains : prices).push_back(errs_said(next, best));
+    (is_quieter(next, best) ? gains : prices).push_back(compare_rates(conclusion.grid, next, best));
   if (best.messages > 0 && (is_cheaper(next, best) || is_cheaper(best, next)))
     (is_cheaper(next, best) ? gains : prices)
         .push_back("needs " + share_of_messages(next.messages / best.messages));
@@ -58,17 +59,16 @@ std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
          (prices.empty() ? "" : ", but " + joined(prices, " and ")) + ".";
 }
 
-std::string tie_said(const Choice& choice) {
+std::string format_tie(const Conclusion& conclusion) {
+  const Choice& choice = conclusion.choice;
+  const Grid& grid = conclusion.grid;
   if (!choice.best || !choice.faster || choice.is_simpler) return "";
   const GridPoint &best = *choice.best, &faster = *choice.faster;
-  // A tie between detectors goes to the one that the scenario lists first. The text omits that
-  // reason.
-  const bool errs_less =
-      best.detector == faster.detector && measured_rate(best) < measured_rate(faster);
-  return std::string("within 3 % of the fastest") + (is_cheaper(best, faster)
-                                                         ? ", with fewer messages"
-                                                     : errs_less ? ", with fewer false alarms"
-                                                                 : "");
+  const bool has_fewer = measured_rate(best) < measured_rate(faster);
+  return std::string("within 3 % of the fastest") +
+         (is_cheaper(best, faster) ? ", with fewer messages"
+          : has_fewer              ? ", with fewer " + alarm_word(grid) + "s"
+                                   : "");
 }
 
 }  // namespace flatline::report

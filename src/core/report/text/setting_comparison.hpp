@@ -12,6 +12,6 @@ std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
                            const GridPoint& best);
 
 /// Why the choice won a tie: "within 3 % of the fastest, with fewer messages". Empty without a tie.
-std::string tie_said(const Choice& choice);
+std::string format_tie(const Conclusion& conclusion);
 
 }  // namespace flatline::report

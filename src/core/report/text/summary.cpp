@@ -11,7 +11,7 @@ namespace flatline::report {
 namespace {
 
 constexpr std::size_t kSummaryLines = 20, kSummaryWidth = 80;
-constexpr std::size_t kUsualRows = 5, kRowsBesideDoubts = 3;
+constexpr std::size_t kFewSettings = 6, kUsualRows = 5, kRowsBesideDoubts = 3;
 
 std::string summary_lines(const std::string& text, std::size_t width) {
   std::string out;
@@ -19,7 +19,7 @@ std::string summary_lines(const std::string& text, std::size_t width) {
   return out;
 }
 
-std::string laid_out(const ConclusionWords& words, std::size_t width) {
+std::string laid_out(const ConclusionWords& words, const PageTable& rows, std::size_t width) {
   std::string out = summary_lines(words.headline + ".", width), below;
   for (const Remark& remark : words.answer) out += summary_lines(remark.text, width);
   for (const Remark& remark : words.grounds) below += summary_lines(remark.text, width);
@@ -32,28 +32,8 @@ std::string laid_out(const ConclusionWords& words, std::size_t width) {
           summary_lines(remark.text, width) + layout::command(printable(remark.command), width, 2);
     }
   }
-  const std::string table =
-      words.table.rows.empty() ? "" : fitted_table(words.table, TableKind::summary, width);
+  const std::string table = rows.rows.empty() ? "" : fitted_table(rows, TableKind::summary, width);
   return out + (table.empty() ? "" : "\n" + table) + (below.empty() ? "" : "\n" + below);
-}
-
-// Drops the row that is furthest from the marked row. In a table of conditions, drops a row from
-// the middle. Returns false if at most `keep` rows are left.
-bool drop_row(const Conclusion& conclusion, PageTable& table, std::size_t keep) {
-  if (table.rows.size() <= keep) return false;
-  std::size_t row = (table.rows.size() + table.marked.size()) / 2;
-  if (!conclusion.by_condition.empty() && table.rows.size() <= table.marked.size() + 1) {
-    table.rows.clear();
-    return true;
-  }
-  if (conclusion.by_condition.empty() && !table.marked.empty()) {
-    std::size_t& marked = table.marked.front();
-    row = 2 * marked >= table.rows.size() - 1 ? 0 : table.rows.size() - 1;
-    if (row < marked) --marked;
-  }
-  table.rows.erase(table.rows.begin() + static_cast<std::ptrdiff_t>(row));
-  update_condition_heading(conclusion, table);
-  return true;
 }
 
 bool drop_remark(ConclusionWords& words, Priority priority) {
@@ -76,20 +56,36 @@ std::string summary_text(const Conclusion& conclusion, std::size_t width) {
   if (!source.complete)
     words.answer.push_back(
         {Priority::essential, "These results are incomplete: rows are missing."});
+  // A replay and a product bring texts that no user wrote.
+  if (!source.replayed && !conclusion.asked.survives) {
+    for (const auto& [lead, text] :
+         {std::pair("The question: ", source.why), std::pair("Expected: ", source.expect)}) {
+      constexpr std::size_t kLongest = 300;
+      if (!text.empty())
+        words.grounds.push_back(
+            {Priority::important, lead + layout::shortened(printable(text), kLongest)});
+    }
+  }
   words.grounds.push_back({Priority::useful, (source.name.empty() ? "" : source.name + ": ") +
                                                  joined(words.facts, ", ") + "."});
   while (drop_remark(words, Priority::page_only)) {
   }
+  PageTable table = short_table(conclusion, kFewSettings);
+  std::size_t rows = table.rows.size();
+  const auto drop_row = [&](std::size_t keep) {
+    if (rows <= keep) return false;
+    table = short_table(conclusion, kFewSettings, --rows);
+    return true;
+  };
   const auto fits = [&] {
-    const std::string text = laid_out(words, std::max(width, kSummaryWidth));
+    const std::string text = laid_out(words, table, std::max(width, kSummaryWidth));
     return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) <= kSummaryLines;
   };
   const std::size_t usual_rows = words.doubts.empty() ? kUsualRows : kRowsBesideDoubts;
-  while (!fits() &&
-         (drop_row(conclusion, words.table, usual_rows) || drop_remark(words, Priority::useful) ||
-          drop_row(conclusion, words.table, 0) || drop_remark(words, Priority::important))) {
+  while (!fits() && (drop_row(usual_rows) || drop_remark(words, Priority::useful) || drop_row(0) ||
+                     drop_remark(words, Priority::important))) {
   }
-  return laid_out(words, width);
+  return laid_out(words, table, width);
 }
 
 }  // namespace flatline::report

@@ -11,6 +11,7 @@
 #include "base/time_units.hpp"
 #include "flatline/report/rows.hpp"
 #include "report/input/facts.hpp"
+#include "report/input/recurring.hpp"
 #include "report/text/columns.hpp"
 #include "report/text/grid_words.hpp"
 
@@ -28,12 +29,14 @@ struct Shape {
   bool has_cluster = false;   // more than one node is watched
   bool has_assumed = false;   // rates that no record knows
   bool has_together = false;  // states that several monitors of a node have together
-  bool has_trips = false;     // by faults that the estimated rates leave out
+  bool has_trips = false;     // by faults that the rates leave out
+  bool has_one_offs = false;  // their false alarms have a column
+  bool has_two_verdicts = false;  // with them and without
   std::string estimated;      // "down to 1/year"
   std::size_t counted = 0;    // rows for which the estimate cannot vouch
   std::set<std::string> states;
   std::map<std::string, Row> distrusting;  // by label, a row with a P_A surely below 0.5
-  Situation situation;
+  Facts facts;
 };
 
 // In the order in which it happens.
@@ -79,8 +82,13 @@ std::string weekly_text(const Row& row) {
   return weekly.mean > 0 ? plain_number(weekly.mean) : readable_number(weekly);
 }
 
-std::vector<Column> columns_of(const Rows& rows, const Shape& shape) {
+std::vector<Column> columns_of(Rows rows, const Shape& shape) {
   std::vector<Column> columns;
+  Column with_one_offs{"targets with\none-offs", false, {}};
+  for (Row& row : rows.rows) {
+    with_one_offs.values.push_back(standing_in_words(row));
+    row = without_one_offs(std::move(row));
+  }
   const auto add = [&](const std::string& heading, bool right, const auto& text) {
     columns.push_back({heading, right, {}});
     columns.back().values.reserve(rows.rows.size());
@@ -96,20 +104,25 @@ std::vector<Column> columns_of(const Rows& rows, const Shape& shape) {
     add("setting", false, [&](const Row& row) { return printable(setting_text(rows, row)); });
   }
   add("state", false, [](const Row& row) { return printable(row.state); });
-  add("crash noticed\nafter [95 %]", true,
+  add("detection time\nmean [95 %]", true,
       [](const Row& row) { return readable_time(row.of(Measure::detection_mean)); });
-  add_time("99 %\nwithin", Measure::detection_p99);
-  add(shape.situation.worded("false alarms per\nnode per month"), true,
+  add_time("detection\ntime (p99)", Measure::detection_p99);
+  add(shape.facts.alarm() + "s per\nnode per month", true,
       [](const Row& row) { return rate_text(row, row.monthly()); });
   if (shape.has_cluster) add("per week,\ncluster", true, weekly_text);
-  if (!shape.situation.disconnects) add_time("one\nlasts", Measure::mistake_duration);
+  if (!shape.facts.disconnects()) add_time("one\nlasts", Measure::mistake_duration);
   add("seen", true, [](const Row& row) { return readable_count(row.mistakes()); });
-  if (!shape.situation.disconnects) {
+  if (!shape.facts.disconnects()) {
     add("P_A", true,
         [](const Row& row) { return readable_share(row.of(Measure::query_accuracy).mean); });
   }
   add("messages\nper s", true,
       [](const Row& row) { return plain_number(row.of(Measure::messages).mean); });
+  if (shape.has_one_offs)
+    add("seen in\none-offs", true, [](const Row& row) {
+      return readable_count(row.recurring ? row.recurring->one_off_mistakes : kAbsent);
+    });
+  if (shape.has_two_verdicts) columns.push_back(std::move(with_one_offs));
   if (shape.has_trips)
     add("also tripped by", false, [](const Row& row) { return printable(row.tripped_by); });
   return columns;
@@ -148,7 +161,11 @@ class Sample {
     shape_.has_together = shape_.has_together || is_together;
     shape_.states.insert(row.state);
     shape_.has_assumed = shape_.has_assumed || row.assumed;
-    if (row.of(Measure::query_accuracy).hi < 0.5) shape_.distrusting.try_emplace(row.label, row);
+    if (row.recurring) {
+      shape_.has_one_offs = shape_.has_one_offs || row.recurring->one_off_mistakes > 0;
+      shape_.has_two_verdicts = shape_.has_two_verdicts || row.recurring->targets != row.targets;
+    }
+    if (row.mostly_suspects()) shape_.distrusting.try_emplace(row.label, row);
     shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();
     if (row.is_estimated()) shape_.estimated = row.estimated;
     shape_.counted += row.counted_because.empty() ? 0U : 1U;
@@ -183,7 +200,7 @@ Result<std::vector<Column>> columns_of(const results::Table& lot, const Shape& s
   Result<Rows> rows = read_rows(lot);
   if (!rows) return rows.problems();
   rows.value().parameters = shape.parameters;
-  std::vector<Column> columns = columns_of(rows.value(), shape);
+  std::vector<Column> columns = columns_of(std::move(rows).value(), shape);
   if (const auto survives = lot.index_of("survives_s")) {
     columns.push_back({"survives\npauses of", true, {}});
     for (const auto& row : lot.rows)
@@ -223,17 +240,17 @@ std::string state_in_words(std::string_view state) {
 Result<std::monostate> print_text_table(const TableLots& lots,
                                         const std::function<void(std::string_view)>& print,
                                         TableStyle style) {
-  const Result<Situation> done = print_rows_of("", lots, print, style);
+  const Result<Facts> done = print_rows_of({lots, {}, {}}, print, style);
   if (!done) return done.problems();
   return std::monostate{};
 }
 
-Result<Situation> print_rows_of(const std::string& scenario, const TableLots& lots,
-                                const std::function<void(std::string_view)>& print,
-                                TableStyle style) {
+Result<Facts> print_rows_of(const GridInput& input,
+                            const std::function<void(std::string_view)>& print, TableStyle style) {
+  const TableLots& lots = input.cells;
   Result<Shape> shape = shape_of(lots);
   if (!shape) return shape.problems();
-  shape.value().situation = situation_in(scenario, shape.value().parameters);
+  shape.value().facts = *facts_for(input, shape.value().parameters);
   const auto for_each_lot = [&](const auto& use) {
     return lots([&](const results::Table& lot) -> Result<std::monostate> {
       auto columns = columns_of(lot, shape.value());
@@ -262,13 +279,15 @@ Result<Situation> print_rows_of(const std::string& scenario, const TableLots& lo
   if (rows > kMostRowsKept) done = for_each_lot(print_lot);
   // A table of disconnects has no column P_A.
   const std::string distrust =
-      shape.value().situation.disconnects ? "" : distrust_text(shape.value());
+      shape.value().facts.disconnects() ? "" : distrust_text(shape.value());
   if (done && style == TableStyle::markdown &&
-      (shape.value().has_together || shape.value().has_assumed ||
+      (shape.value().has_together || shape.value().has_one_offs || shape.value().has_assumed ||
        !shape.value().estimated.empty() || !distrust.empty()))
     print("\n");
   if (done && !distrust.empty()) print(distrust);
   if (done && shape.value().has_together) print(states_text(shape.value().states));
+  if (done && shape.value().has_one_offs)
+    print("Rates and \"seen\" leave out the faults that happen once.\n");
   if (done && shape.value().has_assumed) {
     print("assumed: the record behind this scenario is too short to know so rare a rate.\n");
   }
@@ -279,7 +298,7 @@ Result<Situation> print_rows_of(const std::string& scenario, const TableLots& lo
                : "") +
           "; \"seen\" counts the ordinary run.\n");
   if (!done) return done.problems();
-  return shape.value().situation;
+  return shape.value().facts;
 }
 
 Result<std::string> name_of_row(const TableLots& lots, const results::Table& row) {

@@ -1,0 +1,21 @@
+// The one decision on the rows of a plan. Text, page, JSON, the exit code and `tune` all read it.
+#pragma once
+
+#include <string>
+
+#include "flatline/sweep/plan.hpp"
+#include "flatline/tune/conclusion.hpp"
+
+namespace flatline::study {
+
+/// Of rows in memory. REQUIRES: make_plan() made the plan. Throws Failure.
+report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& cells,
+                            const Judging& judging);
+/// Of a results folder. `plan` is null if it is unknown. Throws Failure.
+report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
+                            const Judging& judging);
+
+/// What stands below a table of all rows.
+Outcome outcome_of(const report::Conclusion& conclusion);
+
+}  // namespace flatline::study

@@ -1,0 +1,91 @@
+#include "report/text/next_step.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/text.hpp"
+#include "flatline/report/rates.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/text/grid_words.hpp"
+#include "results/outside_kind.hpp"
+
+namespace flatline::report {
+
+namespace {
+
+bool can_estimate(const Conclusion& c) {
+  return !c.grid.is_estimated && only_counted(c.grid) == 0 && !c.input.source.replayed &&
+         c.asked.can_estimate;
+}
+
+// Per second, as --down-to counts. Of several conditions, the largest cluster decides.
+double limit_of_one_node(const Conclusion& c, const Limit& limit) {
+  if (limit.measure != Measure::alarms_of_cluster) return limit.most * kOnceAMonth;
+  double watched = 1;
+  for (const GridPoint& point : c.grid.points) {
+    if (is_same_setting(c.grid, point, *c.choice.best)) watched = std::fmax(watched, point.watched);
+  }
+  return limit.most * kOnceAWeek / watched;
+}
+
+// A round rate for --down-to that is at most this one per second, or else the lowest that it takes.
+std::string format_depth(double most) {
+  for (const double yearly : {1., .5, .2, .1, .05, .02, .01, .005, .002}) {
+    if (yearly * kOnceAYear <= most) return format_number(yearly) + "/year";
+  }
+  return "0.001/year";
+}
+
+std::string to_decide(const Conclusion& c, const GridPoint& best) {
+  constexpr double kSame = 1.01, kMostYears = 1000;
+  const Limit& limit = c.asked.limits[best.apart.limit];
+  if (!limit.is_rate() && !best.time.has_mean()) return "";
+  const std::string open = "Still open: " + limit_words(c.grid, limit) + ". ";
+  if (limit.is_rate() && (best.is_estimated || can_estimate(c))) {
+    const double most = kSame * limit_of_one_node(c, limit);
+    if (most >= c.grid.down_to)
+      return open + "The limit lies within the interval: take a slower setting to be sure.";
+    if (kSame * kOnceAYear / kMostYears >= c.grid.down_to)
+      return open + "No estimate reaches so low a rate.";
+    return open + (best.is_estimated ? "Use" : "Add") + " --down-to " + format_depth(most) +
+           " to measure rare " + alarm_word(c.grid) + "s.";
+  }
+  if (!c.asked.to_decide) return open + "A longer run can tell.";
+  return open + capitalised(c.asked.to_decide(best.apart.limit, best.apart.measured)) + ".";
+}
+
+std::string both_ends(const Conclusion& c) {
+  const Choice& choice = c.choice;
+  std::string text;
+  if (choice.in_time)
+    text += "Fast enough: " + name_in_sentence(c.grid, *choice.in_time) + " (" +
+            alarm_word(c.grid) + "s: " + rate_cell(*choice.in_time) + "). ";
+  if (choice.quiet_enough)
+    text += (choice.quiet_enough->is_surely_quiet ? "Quiet enough: " : "Perhaps quiet enough: ") +
+            name_in_sentence(c.grid, *choice.quiet_enough) + " (" +
+            time_cell(c, *choice.quiet_enough) + "). ";
+  const auto is_outside = [](const auto& one) { return results::is_outside_kind(one.kind); };
+  const bool can_tune = std::none_of(c.grid.detectors.begin(), c.grid.detectors.end(), is_outside);
+  return (choice.settings == 1 ? "" : text) + "Relax a target, or " +
+         (can_tune ? "let flatline tune search further." : "try other settings.");
+}
+
+}  // namespace
+
+std::string next_step(const Conclusion& c) {
+  const GridPoint& best = *c.choice.best;
+  const Ground ground = c.choice.ground;
+  if (!best.time.has_mean() && !c.asked.no_crashes.empty()) return c.asked.no_crashes;
+  if (ground == Ground::open) return to_decide(c, best);
+  if (ground == Ground::nearest) return both_ends(c);
+  if (ground == Ground::unproven) {
+    const double times = std::ceil(best.apart.rarest / c.asked.limits[best.apart.limit].most);
+    return "Only a longer record of the network can tell, not a longer simulation." +
+           (times > 0 ? " Record " + plain_number(std::max(2.0, times)) + " times as long." : "");
+  }
+  if (ground == Ground::seems_quiet && can_estimate(c))
+    return "Add --down-to 1/year to measure rare " + alarm_word(c.grid) + "s.";
+  return "";
+}
+
+}  // namespace flatline::report

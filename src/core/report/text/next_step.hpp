@@ -1,0 +1,14 @@
+// What to do if a conclusion proves nothing.
+#pragma once
+
+#include <string>
+
+#include "flatline/report/conclusion.hpp"
+
+namespace flatline::report {
+
+/// Sentences that name a longer run, an estimate, or settings that meet one target. May be empty.
+/// REQUIRES: the conclusion has a choice.
+std::string next_step(const Conclusion& conclusion);
+
+}  // namespace flatline::report

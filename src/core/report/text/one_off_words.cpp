@@ -1,0 +1,128 @@
+#include "report/text/one_off_words.hpp"
+
+#include <cmath>
+#include <map>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
+#include "report/adapter/one_offs.hpp"
+#include "report/choice/grid_gap.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/grid/grid_roles.hpp"
+#include "results/one_off_columns.hpp"
+
+namespace flatline::report {
+
+namespace {
+
+std::string format_faults(const std::vector<std::string>& names) {
+  constexpr std::size_t kMostNamed = 2;
+  return names.size() <= kMostNamed ? joined(names, " and ")
+                                    : names.front() + " and other one-off faults";
+}
+
+// The names of the faults that a setting can outlast.
+std::vector<std::string> one_off_names(const Conclusion& c) {
+  std::vector<std::string> names;
+  for (const OneOffs& faults : c.input.source.one_offs) {
+    if (!holds(faults.causes, std::string(results::kRestart))) names.push_back(faults.name);
+  }
+  // An estimate also leaves out faults that repeat a few times.
+  for (std::size_t i = 0; names.empty() && i < c.grid.trips.size(); ++i) {
+    names = c.grid.trips[i];
+    std::erase(names, kRestarts);
+  }
+  return names;
+}
+
+std::string survivor_sentences(const Conclusion& c) {
+  if (c.choice.settings == 1) return "";
+  if (!c.choice.survivor) return " No setting that was tried does.";
+  const GridPoint& survivor = *c.choice.survivor;
+  std::string out = " The fastest setting that does is " + name_in_sentence(c.grid, survivor);
+  if (survivor.time.has_mean()) out += " (" + time_cell(c, survivor) + ")";
+  if (!c.asked.limits.empty())
+    out += survivor.apart.standing == Standing::met      ? ", which meets the targets"
+           : survivor.apart.standing == Standing::missed ? ", which misses the targets"
+                                                         : ", which may miss the targets";
+  if (const std::optional<GridGap> gap = gap_beside_survivor(c))
+    out += ". Nothing between " + exact_value(c.grid, gap->parameter, *gap->neighbour) + " and " +
+           exact_value(c.grid, gap->parameter, gap->chosen) + " was tried";
+  return out + ".";
+}
+
+// No table has detection times without the one-off faults. Names those that touch enough of the
+// run to move the time.
+void add_one_offs_in_time(const Conclusion& c, std::vector<Remark>& out) {
+  const auto duration = parse_duration(c.input.source.duration);
+  if (!c.choice.best || !std::isfinite(c.choice.best->time.mean) || !duration.ok()) return;
+  // Half the share of the crashes that may take longer than the time.
+  const double notable = c.grid.time_measure == Measure::detection_max    ? 0
+                         : c.grid.time_measure == Measure::detection_p999 ? 0.0005
+                                                                          : 0.005;
+  std::vector<std::string> names;
+  for (const OneOffs& faults : c.input.source.one_offs) {
+    double touched = 0;
+    for (const auto& [from, to] : faults.spans) touched += to - from + c.choice.best->time.mean;
+    if (!holds(faults.causes, std::string(results::kRestart)) &&
+        (faults.spans.empty() || touched > notable * duration.value().seconds()))
+      names.push_back(faults.name);
+  }
+  if (!names.empty())
+    out.push_back({Priority::essential,
+                   "The detection times include crashes during " + joined(names, " and ") + "."});
+}
+
+}  // namespace
+
+std::string format_trips(const Grid& grid, const GridPoint& point) {
+  return format_faults(grid.trips[point.tripped]);
+}
+
+std::string outlasting_sentences(const Conclusion& c) {
+  if (!c.choice.best) return "";
+  const GridPoint& best = *c.choice.best;
+  std::vector<std::string> names = best.outlasts ? one_off_names(c) : c.grid.trips[best.tripped];
+  std::erase(names, kRestarts);
+  if (names.empty()) return "";
+  if (best.outlasts) return "This setting outlasts " + format_faults(names) + ".";
+  return "This setting does not outlast " + format_faults(names) + ", which the rates leave out." +
+         survivor_sentences(c);
+}
+
+std::string exit_code_sentence(const Conclusion& c) {
+  if (c.asked.limits.empty()) return "";
+  if (c.meeting > 0 && c.meeting == c.grid.unasked_meeting)
+    return "The exit code is 0 because the rows \"pull\" meet the targets. They count failed "
+           "pings, and take no part in the choice.";
+  const bool is_met = c.choice.ground == Ground::met;
+  if (is_met == (c.meeting > 0)) return "";
+  return is_met ? "The exit code is 10, because it counts one-off faults. With them, no setting "
+                  "surely meets the targets."
+                : "The exit code is 0, because a setting meets the targets in the run with one-off "
+                  "faults.";
+}
+
+void add_one_off_notes(const Conclusion& c, std::vector<Remark>& out) {
+  const Grid& grid = c.grid;
+  std::map<std::string, std::size_t> counts;
+  for (const GridPoint& point : grid.points) {
+    for (const std::string& fault : grid.trips[point.tripped]) ++counts[fault];
+  }
+  for (const auto& [fault, count] : counts) {
+    const bool is_news = fault == kRestarts && !grid.is_estimated && c.choice.best &&
+                         holds(grid.trips[c.choice.best->tripped], fault);
+    out.push_back({is_news ? Priority::important : Priority::page_only,
+                   "Left out of the rates: " + fault + ", with " + alarm_word(grid) + "s in " +
+                       readable_count(static_cast<double>(count)) + " of " +
+                       plural(grid.points.size(), "setting") + "."});
+  }
+  if (grid.mixed > 0)
+    out.push_back(
+        {Priority::important, "The rates of " + plural(grid.mixed, "setting") +
+                                  " may still include a one-off fault. A new run leaves it out."});
+  add_one_offs_in_time(c, out);
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,106 @@
+#include "study/plan_facts.hpp"
+
+#include <algorithm>
+
+#include "flatline/report/rates.hpp"
+#include "flatline/study/answer.hpp"
+#include "flatline/study/failure.hpp"
+#include "report/input/facts.hpp"
+#include "sweep/axes.hpp"
+
+namespace flatline::study {
+
+namespace {
+
+std::optional<report::Pulling> pulling_of(const sweep::Plan& plan,
+                                          const std::vector<sweep::ParameterColumn>& columns) {
+  const auto pull = sweep::only_pull(plan);
+  if (!pull) return std::nullopt;
+  const auto key = [&](const char* name, std::string text) {
+    report::PullKey out{std::nullopt, std::move(text)};
+    for (std::size_t p = 0; p < columns.size(); ++p) {
+      if (columns[p].axis != nullptr && columns[p].axis->sets_in_pull(name)) out.axis = p;
+    }
+    return out;
+  };
+  return report::Pulling{key("interval", report::exact_time(pull->interval.seconds())),
+                         key("timeout", report::exact_time(pull->asks.timeout.seconds())),
+                         key("fall", std::to_string(pull->fall)),
+                         key("rise", std::to_string(pull->rise)),
+                         sweep::summary_of(plan).has_only_pings,
+                         sweep::is_counter_idle(plan)};
+}
+
+report::Facts facts_of(const sweep::Plan& plan) {
+  const sweep::PlanSummary& all = sweep::summary_of(plan);
+  const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
+  report::Facts out;
+  bool sweeps_transport = false;
+  for (const sweep::ParameterColumn& column : columns) {
+    const sweep::PlacedAxis* axis = column.axis;
+    const std::string key = axis != nullptr ? axis->key() : column.name;
+    out.columns.push_back({{column.heading(), column.label, column.name, column.is_time, false,
+                            axis != nullptr && !axis->is_setting},
+                           key,
+                           column.is_count});
+    sweeps_transport = sweeps_transport || key == "transport";
+  }
+  out.pull = pulling_of(plan, columns);
+  out.names_pull = std::any_of(plan.judges.begin(), plan.judges.end(), [](const auto& judge) {
+    return !judge.by_protocol && judge.label == "pull";
+  });
+  out.is_connected = all.has_only_connections;
+  if (all.loses_or_cuts && !sweeps_transport) {
+    out.has_tcp = all.has_tcp;
+    out.has_udp = all.has_udp;
+  }
+  if (std::any_of(all.samples.begin(), all.samples.end(),
+                  [](const auto& one) { return one.first < one.second; }))
+    out.sample_nodes = plan.base.sample_nodes;
+  out.fewest_nodes = static_cast<double>(*all.nodes.begin());
+  if (plan.base.down_to)
+    out.down_to = scenario::parse_down_to(*plan.base.down_to).value() * report::kOnceAMonth;
+  return out;
+}
+
+void add_sample(const sweep::Plan& plan, report::GridInput& input) {
+  const auto& samples = sweep::summary_of(plan).samples;
+  if (samples.size() == 1) std::tie(input.simulated_nodes, input.watched_nodes) = *samples.begin();
+}
+
+}  // namespace
+
+report::GridInput input_of(const sweep::Plan& plan, const results::Manifest& manifest,
+                           report::TableLots cells) {
+  report::GridInput out{std::move(cells), {}, report::source_of(manifest, plan.resolved)};
+  out.source.why = plan.base.why;
+  out.source.expect = plan.base.expect;
+  for (const scenario::Target& target : plan.base.targets)
+    out.source.targets.push_back(target.text);
+  out.source.nodes = static_cast<double>(*sweep::summary_of(plan).nodes.rbegin());
+  out.facts = std::make_shared<const report::Facts>(facts_of(plan));
+  add_sample(plan, out);
+  return out;
+}
+
+report::GridInput input_of(const std::string& folder, const sweep::Plan* plan) {
+  const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
+  const bool is_planned = plan != nullptr && manifest.engine != kReplay;
+  if (is_planned && manifest.edition == results::kEdition)
+    return input_of(*plan, manifest, report::file_lots(folder + "/cells.csv"));
+  report::GridInput out = value_or_fail(report::grid_input(folder), kInputOutput);
+  if (is_planned) add_sample(*plan, out);
+  return out;
+}
+
+std::optional<sweep::Plan> plan_in(const std::string& folder) {
+  const auto manifest = results::read_manifest(folder);
+  if (!manifest || manifest.value().engine == kReplay) return std::nullopt;
+  try {
+    return stored_plan(folder, manifest.value());
+  } catch (const Failure&) {
+    return std::nullopt;
+  }
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,23 @@
+// The rows of a plan, together with what the plan knows about them.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "flatline/report/grid.hpp"
+#include "flatline/sweep/plan.hpp"
+
+namespace flatline::study {
+
+/// REQUIRES: make_plan() made the plan, and the manifest is that of its simulation.
+report::GridInput input_of(const sweep::Plan& plan, const results::Manifest& manifest,
+                           report::TableLots cells);
+
+/// The same for a results folder. Without a plan, for a replay and for an earlier edition, the
+/// report's adapter supplies the facts. Throws Failure.
+report::GridInput input_of(const std::string& folder, const sweep::Plan* plan);
+
+/// Empty for a replay, and if the folder's scenario was changed or needs a plug-in.
+std::optional<sweep::Plan> plan_in(const std::string& folder);
+
+}  // namespace flatline::study

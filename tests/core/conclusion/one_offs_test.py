@@ -1,0 +1,85 @@
+#!/usr/bin/env python3
+"""Faults that happen once. The oracle is the same scenario without them, whose figures must match exactly."""
+
+import re
+
+from decisions import CUT, PAUSES, TARGETS, Deciding, world
+from program import WIDE, digest, main
+
+FREEZE = {"stall": {"nodes": "db", "at": "5m", "length": "45s"}}
+SWIM = {"watch": {"swim": {"members": "db", "period": "1s"}}, "detectors": None, "duration": "1h",
+        "sweep": {"/watch/swim/suspicion": ["4s", "2m"]}}
+
+
+class OneOffs(Deciding):
+    def test_the_recurring_columns_are_those_of_a_run_without_the_fault(self):
+        for keys in ({}, {"link": {"transport": "tcp", "loss": 0.05}}, {"nodes": {"db": 4, "boss": 3}}, SWIM,
+                     {"nodes": {"db": 500, "boss": 1}, "sample_nodes": 8}):
+            without, answer = (self.decide(world(**keys, faults=faults), targets=TARGETS[2:])
+                               for faults in ([PAUSES], [FREEZE, PAUSES]))
+            self.assertNotIn("one_off_mistakes", without.rows[0])
+            for plain, row in zip(without.rows, answer.rows):
+                own = {name.removeprefix("recurring_"): row[name] for name in row if name.startswith("recurring_")}
+                self.assertIn("false_alarms_per_node_month_hi", own)
+                self.assertEqual(own, {name: plain[name] for name in own})
+                self.assertEqual(row["targets_recurring"], plain["targets"])
+
+    def test_the_answer_names_the_fastest_setting_that_outlasts_the_fault(self):
+        for fault, name in ((CUT, "partition"), (FREEZE, "stall")):
+            answer = self.decide(world(faults=[PAUSES, fault]))
+            self.assertEqual([(row["tripped_by"], row["one_off_mistakes"]) for row in answer.rows],
+                             [(name + " at 5m", 8)] * 3 + [(None, 0)])
+            for text in (answer.text, answer.verdict):
+                self.assertIn(f"does not outlast the {name} at 5 min", text)
+                self.assertRegex(text, "that does is timeout 60 s .* Nothing between 35 s and 60 s was tried")
+        self.assertIn("60 s outlasts", (answer.folder / "latency_mistakes.svg").read_text().replace("\xa0", " "))
+        self.assertIn("This setting outlasts the", self.decide(world(faults=[CUT]), "--axis", "timeout=1m,70s").text)
+        self.assertIn("No setting that was tried does", self.decide(world(faults=[CUT]), "--axis=timeout=9s,20s").text)
+
+    def test_a_long_fault_that_hides_other_alarms_still_trips(self):
+        answer = self.decide(world(faults=[PAUSES, {"stall": {"node": "db/0", "at": "1m", "length": "20h"}}]))
+        self.assertLess(answer.rows[0]["mistakes"], answer.rows[0]["recurring_mistakes"])
+        self.assertEqual(answer.rows[0]["tripped_by"], "stall at 1m")
+
+    def test_members_are_tripped_only_by_a_fault_that_is_long_enough(self):
+        often = {"stall": {**PAUSES["stall"], "mean_time_between": "10m"}}
+        for length, tripped in (("10ms", [False, False]), ("40s", [True, False])):
+            once = {"stall": {"node": "db/2", "at": "5m", "length": length}}
+            rows = self.decide(world(**SWIM, faults=[often, once])).rows
+            self.assertEqual([bool(row["tripped_by"]) for row in rows if row["state"] == "first"], tripped)
+
+    def test_a_fault_of_a_bystander_excuses_nobody(self):
+        nodes = {"db": 8, "boss": 1, "idle": 1}
+        asleep = {"stall": {"nodes": "idle", "at": "1m", "length": "23h"}}
+        self.assertEqual(*(self.decide(world(nodes=nodes, faults=faults)).choice
+                           for faults in ([PAUSES], [PAUSES, asleep])))
+
+    def test_an_axis_can_give_the_fault_a_rate(self):
+        answer = self.decide(world(faults=[CUT]), "--axis", "/faults/0/partition/every=30m",
+                             targets=("--at-most", "9/day"))
+        self.assertEqual(answer.choice["set"], ["timeout=60s"])
+
+    def test_names_spellings_and_a_full_list_of_alarms_change_nothing(self):
+        crowd = world(nodes={"db": 1500, "boss": 1}, faults=[FREEZE], duration="7m")
+        for changes in ({}, {"name": "long_stalls", "sweep": {"timeout": [f"PT{n}S" for n in (1, 2, *range(8, 16))],
+                                                              "loss": [0], "trust_after": [1]}}):
+            self.assertEqual(self.decide({**crowd, **changes}).headline, "Use a timeout of 8 s.")
+
+    def test_page_and_table_show_the_verdict_of_the_conclusion(self):
+        answer = self.decide(world(faults=[CUT]))
+        self.assertEqual((answer.choice["targets"], answer.code), ("met", 10))
+        self.assertIn("The exit code is 10, because it counts one-off faults", answer.text)
+        self.assertIn('<td class="met choice"', (answer.folder / "report.html").read_text(encoding="utf-8"))
+        table = self.flatline(*answer.line, "--all", **WIDE).out
+        self.assertEqual(len(re.findall(r"(?m)^met .* none seen", table)), 4, table)
+
+    def test_threads_engines_and_a_longer_run_give_the_same_bytes(self):
+        self.write("s.json", world(faults=[PAUSES, CUT], replications=2))
+        ways = {"a": ["--jobs", "1"], "b": ["--jobs", "3", "--engine", "event"], "c": ["--until-decided"]}
+        for out, options in ways.items():
+            self.succeed("run", "s.json", "--out", out, "--within", "1h", *options)
+        self.assertEqual(len({digest(self.folder / out) for out in ways}), 1)
+
+
+if __name__ == "__main__":
+    main()
