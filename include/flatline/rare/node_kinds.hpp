@@ -7,8 +7,8 @@
 
 namespace flatline::rare {
 
-/// The watched nodes, sorted into kinds. Nodes of one kind have the same zone, link rules, clocks
-/// and faults. Empty if only a leader is watched.
+/// The watched nodes, sorted into kinds. Nodes of one kind have equal links, clocks and faults,
+/// from whichever entries. Empty if only a leader is watched.
 std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scenario);
 
 }  // namespace flatline::rare

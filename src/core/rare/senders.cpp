@@ -7,6 +7,7 @@
 #include "flatline/rare/node_kinds.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "scenario/node_sample.hpp"
+#include "scenario/pair_traits.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -91,24 +92,37 @@ std::vector<std::vector<std::size_t>> sorted_out(const scenario::Scenario& scena
 
 }  // namespace
 
+// Nodes in the same entries are alike, so one of them stands for all when values are compared.
 std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scenario) {
   using Watched = protocol::TeamSettings::Watched;
+  const Watched whom = scenario.team ? scenario.team->whom() : Watched::each_other;
+  if (whom != Watched::each_other && whom != Watched::some) return {};
+  const scenario::PairTraits traits(scenario.world);
+  std::map<std::map<scenario::PairTraits::Traits, std::size_t>, std::size_t> kinds;
   std::vector<std::vector<NodeId>> out;
+  const auto add = [&](const std::vector<NodeId>& alike, const std::vector<NodeId>& monitors) {
+    std::map<scenario::PairTraits::Traits, std::size_t> pairs;
+    for (const NodeId monitor : monitors) {
+      if (monitor != alike.front()) ++pairs[traits.of(alike.front(), monitor)];
+    }
+    const std::size_t kind = kinds.emplace(std::move(pairs), kinds.size()).first->second;
+    out.resize(kinds.size());
+    out[kind].insert(out[kind].end(), alike.begin(), alike.end());
+  };
   if (!scenario.team) {
     for (const std::vector<std::size_t>& senders : sorted_out(scenario)) {
-      std::vector<NodeId>& kind = out.emplace_back();
-      kind.reserve(senders.size());
-      for (const std::size_t sender : senders) kind.push_back(scenario.push.from[sender]);
+      std::vector<NodeId> alike;
+      alike.reserve(senders.size());
+      for (const std::size_t sender : senders) alike.push_back(scenario.push.from[sender]);
+      add(alike, scenario.push.monitors_of(senders.front()));
     }
     return out;
   }
-  const Watched whom = scenario.team->whom();
-  if (whom != Watched::each_other && whom != Watched::some) return out;
   const std::vector<Marks> marks = marks_of(scenario.world);
-  std::map<Marks, std::vector<NodeId>> kinds;
+  std::map<Marks, std::vector<NodeId>> by_entries;
   for (const NodeId node : whom == Watched::some ? scenario.team->watched : scenario.push.from)
-    kinds[marks[node.value]].push_back(node);
-  for (auto& [key, nodes] : kinds) out.push_back(std::move(nodes));
+    by_entries[marks[node.value]].push_back(node);
+  for (const auto& [key, alike] : by_entries) add(alike, scenario.team->members);
   return out;
 }
 

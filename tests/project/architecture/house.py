@@ -70,6 +70,7 @@ OWNERS = {
 }
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusion/decision.hpp",
+          "scenario/pair_traits.hpp", "sim/uncertainty/team_crashes.hpp",
           "conclusion/doubts.hpp", "conclusion/lot_judge.hpp", "config/switches.hpp", "config/word_kinds.hpp",
           "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp",
           "protocol/timer_jitter.hpp", "rare/scripted.hpp", "rare/vouched.hpp", "recordings/alarm_setting.hpp",
