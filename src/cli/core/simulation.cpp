@@ -54,14 +54,15 @@ void print_remarks(const LoadedScenario& loaded) {
 
 void remark_on_swept(const LoadedScenario& loaded, const std::vector<std::string>& set) {
   for (const std::string& text : set) {
-    const auto places = loaded.document.places(text.substr(0, text.find('=')));
-    if (!places.ok()) continue;
+    const auto [key, value] = study::key_value(text, "--set");
+    const auto places = loaded.document.places(key);
     for (const scenario::Axis& axis : loaded.scenario.sweep.axes) {
-      const auto swept = loaded.document.places(axis.name);
-      if (!swept.ok() || swept.value() != places.value()) continue;
-      print_remark("--set " + text + " is overruled by the axis " + axis.name +
-                   " of the sweep. To try only that value: --axis " +
-                   for_shell(axis.name + text.substr(text.find('='))));
+      if (!study::is_overruled(loaded.document, text, axis)) continue;
+      const bool is_same = places && loaded.document.places(axis.name).value() == places.value();
+      print_remark("--set " + text + " is overruled by the axis " + axis.name + " of the sweep" +
+                   (is_same && !value.starts_with('{')
+                        ? ". To try only that value: --axis " + for_shell(axis.name + "=" + value)
+                        : ", where both set the same key."));
     }
   }
 }

@@ -83,6 +83,20 @@ bool spread_watch(Node& root) {
   return true;
 }
 
+/// Keeps the listed ways and their axis in step, after `pointer` was replaced in `root`.
+void respread_watch(Node& root, const Node& before, std::string_view pointer) {
+  Node* const sweep = root.find("sweep");
+  const Node* const old_sweep = before.find("sweep");
+  const Node* const ways = old_sweep != nullptr ? old_sweep->find("watch") : nullptr;
+  if (ways == nullptr || sweep->kind != Kind::object) return;
+  if (sweep->find("watch") == nullptr)
+    sweep->members.insert(sweep->members.begin(), {"watch", ways->line, *ways});
+  if (pointer != "/watch") return;
+  Node &watch = *root.find("watch"), &axis = *sweep->find("watch");
+  axis.members = watch.kind == Kind::list ? watch.members : std::vector<Member>{{"", 0, watch}};
+  if (!axis.members.empty()) watch = axis.members.front().value;
+}
+
 }  // namespace
 
 Result<Document> Document::parse(std::string_view text, std::string file) {
@@ -133,6 +147,7 @@ Result<Document> Document::with(std::string_view pointer, std::string_view value
     if (at->line == 0 && at->origin == nullptr) at->origin = origin;
   }
   *at = std::move(written);
+  if (several_ways_) respread_watch(root, *root_, pointer);
   Document changed = *this;
   changed.root_ = std::make_shared<const Node>(std::move(root));
   return changed;

@@ -151,6 +151,9 @@ class PlaceFinder {
                          ", another key of the file, LABEL.PARAMETER or a JSON pointer";
       return problem;
     }
+    // Ways take turns, so an axis means the detectors' parameter, and not the key of one way.
+    if (!of_detectors.empty() && sweeps_watch(root_) && root_.find("sweep")->find(name_) != nullptr)
+      std::erase_if(found_, [](const std::string& place) { return place.starts_with("/watch/"); });
     for (const std::string& place : found_) {
       if (kind_of_place(place) != kind_of_place(found_.front())) return ambiguous();
     }

@@ -225,8 +225,7 @@ void read_list(Context& context, const Spot& list, Scenario& out) {
 /// Whether an axis exchanges the protocol: then the detectors may be meant for the others. Worlds
 /// of a sweep are read without it.
 bool is_one_of_many(Context& context) {
-  const Node* axes = context.document().root().find("sweep");
-  return !context.session().options.sweep || (axes != nullptr && axes->find("watch") != nullptr);
+  return !context.session().options.sweep || sweeps_watch(context.document().root());
 }
 
 /// What is wrong with them is told by the worlds in which they judge.

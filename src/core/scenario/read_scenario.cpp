@@ -19,6 +19,11 @@ std::size_t watched_at_once(const Scenario& scenario) {
   return team->whom() == Watched::some ? team->watched.size() : 1;  // who leads
 }
 
+bool sweeps_watch(const Node& root) {
+  const Node* axes = root.find("sweep");
+  return axes != nullptr && (axes->find("watch") != nullptr || axes->find("/watch") != nullptr);
+}
+
 const Member* protocol_of(const Node& root) {
   const Node* watch = root.find("watch");
   const bool is_named = watch != nullptr && watch->kind == Kind::object && !watch->members.empty();

@@ -182,6 +182,8 @@ class SweepReader {
       const auto scenario = check_value(draft, draft.values[i], spot);
       if (context_.problems().size() > before) ++found;
       changes = changes || !scenario;  // a file with other problems: nobody can tell
+      // Beside a team, the detectors are for the other ways.
+      changes = changes || (scenario->team && is_detector_setting(draft.places.front()));
       if (!changes) {
         const std::string resolved = resolved_without_texts(*scenario);
         changes = first && *first != resolved;

@@ -307,6 +307,8 @@ std::vector<std::string> labels_of(const Node& detectors);
 
 /// The protocol that "watch" names, with its settings; nullptr if there is none.
 const Member* protocol_of(const Node& root);
+/// Whether an axis exchanges the protocol.
+bool sweeps_watch(const Node& root);
 
 /// The detector that an entry of "detectors" names, or nullptr.
 const detect::DetectorInfo* kind_of(const Node& entry);

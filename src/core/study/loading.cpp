@@ -12,6 +12,7 @@
 #include "flatline/study/failure.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
+#include "study/set_in_axes.hpp"
 
 namespace flatline::study {
 namespace {
@@ -29,13 +30,37 @@ std::vector<std::string> places_of_key(const scenario::Document& document, const
   fail(kUsage, problems);
 }
 
+bool is_inside_watch(const std::string& place) {
+  return place.starts_with("/watch/");
+}
+
 scenario::Document with_setting(scenario::Document document, const std::string& text) {
   const auto [key, value] = in_scenario_words(text);
+  const std::string source = "--set " + text;
   // With a number, "nodes" is the size of the cluster, and not the key of a fault.
   if (const auto nodes = parse_typed_count(value); key == "nodes" && nodes.ok())
-    return value_or_fail(document.with_cluster_size(nodes.value(), "--set " + text), kUsage);
+    return value_or_fail(document.with_cluster_size(nodes.value(), source), kUsage);
+  const auto places = document.places(key);
+  if (document.watches_in_several_ways() && (!places || is_inside_watch(places.value().front()))) {
+    if (const auto changed = with_setting_in_axis(document, "watch", text)) {
+      const scenario::Node& ways = *changed->root().find("sweep")->find("watch");
+      return value_or_fail(changed->with("/watch", scenario::json_of(ways), source), kUsage);
+    }
+    if (places) fail(kUsage, source + ": no way in \"watch\" has this key");
+  }
   for (const std::string& place : places_of_key(document, key))
-    document = value_or_fail(document.with(place, value, "--set " + text), kUsage);
+    document = value_or_fail(document.with(place, value, source), kUsage);
+  const scenario::Document before = document;
+  if (const scenario::Node* const axes = before.root().find("sweep")) {
+    for (const scenario::Member& axis : axes->members)
+      document = with_setting_in_axis(document, axis.name, text).value_or(document);
+  }
+  return document;
+}
+
+scenario::Document with_given_axes(scenario::Document document, const Overrides& overrides) {
+  for (const std::string& axis : overrides.axes)
+    document = value_or_fail(scenario::with_axis(document, axis, "--axis"), kUsage);
   return document;
 }
 
@@ -118,10 +143,14 @@ LoadedScenario validated(scenario::Document document, const std::string& folder,
     document = value_or_fail(document.with("/down_to", *overrides.down_to, "--down-to"), kUsage);
   }
   require_different_axes(overrides.axes);
-  for (const std::string& axis : overrides.axes)
-    document = value_or_fail(scenario::with_axis(document, axis, "--axis"), kUsage);
-  auto scenario = value_or_fail(scenario::read_scenario(document, folder, options), kInvalid);
-  return {std::move(document), std::move(scenario), folder, options, nullptr};
+  scenario::Document whole = with_given_axes(document, overrides);
+  auto scenario = scenario::read_scenario(whole, folder, options);
+  if (!scenario && !overrides.set.empty()) {
+    // One cell of a grid may be valid, although other values of its axes do not go with it.
+    whole = with_given_axes(with_axes_pinned(document, overrides.set), overrides);
+    if (auto pinned = scenario::read_scenario(whole, folder, options)) scenario = std::move(pinned);
+  }
+  return {std::move(whole), value_or_fail(std::move(scenario), kInvalid), folder, options, nullptr};
 }
 
 scenario::Document with_programs(scenario::Document document) {

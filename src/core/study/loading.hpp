@@ -58,6 +58,10 @@ std::string suggest_name(Problem& problem, const std::string& key, std::vector<s
 /// Applies each --set. Throws Failure(kUsage).
 scenario::Document with_overrides(scenario::Document document, const std::vector<std::string>& set);
 
+/// Whether the axis overwrites all or a part of what this KEY=VALUE has set in the document.
+bool is_overruled(const scenario::Document& document, const std::string& set,
+                  const scenario::Axis& axis);
+
 /// Applies all overrides but --set, and validates the result. Throws Failure.
 LoadedScenario validated(scenario::Document document, const std::string& folder,
                          const scenario::ReadOptions& options, const Overrides& overrides);

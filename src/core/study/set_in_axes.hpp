@@ -1,0 +1,22 @@
+#pragma once
+// What --set does to the axes of a scenario. A list of ways to watch is such an axis.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/scenario/document.hpp"
+
+namespace flatline::study {
+
+/// An axis may replace whole objects, such as a way to watch. This writes the KEY=VALUE of `set`
+/// into each of its values that has the key. Empty if none has it.
+std::optional<scenario::Document> with_setting_in_axis(const scenario::Document& document,
+                                                       const std::string& axis,
+                                                       const std::string& set);
+
+/// A copy in which each axis that a KEY=VALUE of `set` names has only the document's own value.
+scenario::Document with_axes_pinned(scenario::Document document,
+                                    const std::vector<std::string>& set);
+
+}  // namespace flatline::study
