@@ -47,6 +47,7 @@ struct Knowledge {
   std::vector<Trouble> troubles;   ///< That come at random.
   /// By row: how far back its detector looks, in seconds. Rows beyond the last look at little.
   std::vector<double> windows_s;
+  double crashes_together = 1;  ///< So many watched members of a team can crash at one instant.
 };
 
 /// What a row adds up to in each time batch, for whoever compares two of them.

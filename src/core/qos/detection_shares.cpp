@@ -28,6 +28,17 @@ std::int64_t last_within(double ns) {
   return static_cast<std::int64_t>(least_reaching(std::nextafter(ns, kBeyond)) - 1);
 }
 
+// How many of `n` independent draws lie below their q-quantile at least, with the confidence of one
+// end of an interval at `level`.
+double surely_below(double q, double n, double level) {
+  double sure = 0, unsure = n + 1;
+  while (unsure - sure > 1) {
+    const double k = std::floor((sure + unsure) / 2);
+    (clopper_pearson(k - 1, n, level).hi <= q ? sure : unsure) = k;
+  }
+  return sure;
+}
+
 }  // namespace
 
 double Unseen::most(double longest_s) const {
@@ -89,21 +100,10 @@ Estimate DetectionShares::quantile_estimate(double q, const Reach& reach,
   if (total_ == 0) return {};
   const Quantile found = quantile(q);
   if (std::isinf(found.seconds)) return {found.seconds, {}, {}};
-  std::vector<double> within(parts_.size()), all(parts_.size());
-  for (std::size_t b = 0; b < parts_.size(); ++b) {
-    all[b] = parts_[b].total;
-    within[b] = std::min(all[b], weight_within(b, found.seconds));
-  }
-  const Estimate share = ratio(within, all, {0.0, 1.0}, reach);
-  const bool has_interval = share.lo && share.hi;
-  if (!has_interval && !unseen.is_memoryless) return {found.seconds, {}, {}};
-  // The share at the quantile is q by construction, so the batches only give its margin of error.
-  // If 0 or 1 cuts off one end of the interval, the other end gives the margin.
-  // Batches that are too much alike give none, but the longest time is still a bound.
-  const double stray =
-      has_interval
-          ? std::max({0.0, *share.hi - *share.mean, *share.mean - *share.lo}) + unseen.share
-          : 0.5;
+  const std::optional<double> margin = margin_at(found.seconds, reach);
+  if (!margin && !unseen.is_memoryless) return {found.seconds, {}, {}};
+  // Without a margin, the longest time is still a bound.
+  const double stray = margin ? *margin + unseen.share : 0.5;
   Estimate out{found.seconds, std::min(found.bin_begin, quantile(std::max(0.0, q - stray)).seconds),
                std::max(found.bin_end, quantile(std::min(1.0, q + stray)).seconds)};
   if (q + stray < 1) return out;
@@ -117,6 +117,32 @@ Estimate DetectionShares::quantile_estimate(double q, const Reach& reach,
     *out.hi *= longer;
   }
   return out;
+}
+
+Estimate DetectionShares::quantile_of_crashes(double q, double crashes, const Reach& reach) const {
+  if (total_ == 0) return {};
+  const double seconds = quantile(q).seconds, n = std::max(1.0, std::floor(crashes));
+  // Faults that last make neighbouring crashes alike, which only the batches show.
+  const std::optional<double> margin = margin_at(seconds, reach);
+  const double below = surely_below(q, n, reach.level), above = surely_below(1 - q, n, reach.level);
+  // The k-th of n times covers the shares from (k - 1) / n to k / n.
+  const double first = (below - 1) / n + 0.5 / number(total_);
+  const double last = 1 - (above - 1) / n - 0.5 / number(total_);
+  Estimate out{seconds, quantile(std::min(first, q - margin.value_or(0))).bin_begin, {}};
+  if (above > 0 && margin) out.hi = quantile(std::max(last, q + *margin)).bin_end;
+  return out;
+}
+
+std::optional<double> DetectionShares::margin_at(double seconds, const Reach& reach) const {
+  std::vector<double> within(parts_.size()), all(parts_.size());
+  for (std::size_t b = 0; b < parts_.size(); ++b) {
+    all[b] = parts_[b].total;
+    within[b] = std::min(all[b], weight_within(b, seconds));
+  }
+  const Estimate share = ratio(within, all, {0.0, 1.0}, reach);
+  if (!share.lo || !share.hi) return std::nullopt;
+  // If 0 or 1 cuts off one end of the interval, the other end gives the margin.
+  return std::max({0.0, *share.hi - *share.mean, *share.mean - *share.lo});
 }
 
 double DetectionShares::weight_within(std::size_t batch, double seconds) const {

@@ -2,6 +2,7 @@
 // Detection times over all batches and in each, as cumulative shares of crash instants.
 
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "flatline/qos/intervals.hpp"
@@ -40,6 +41,10 @@ class DetectionShares {
   /// interval contains the whole bin of the quantile, because the times within a bin are unknown.
   [[nodiscard]] Estimate quantile_estimate(double q, const Reach& reach,
                                            const Unseen& unseen) const;
+  /// The same for a team, whose times are those of so many independent simulated crashes. The
+  /// interval lies between two order statistics, so it holds for any distribution. Too few crashes
+  /// give no upper end.
+  [[nodiscard]] Estimate quantile_of_crashes(double q, double crashes, const Reach& reach) const;
 
  private:
   struct Part {
@@ -52,6 +57,9 @@ class DetectionShares {
     double seconds = 0, bin_begin = 0, bin_end = 0;
   };
 
+  // The margin of error of the share that is detected within this time. Empty if the batches are
+  // too much alike.
+  [[nodiscard]] std::optional<double> margin_at(double seconds, const Reach& reach) const;
   // The crash instants of a batch that are detected within this time.
   [[nodiscard]] double weight_within(std::size_t batch, double seconds) const;
   // The weight per nanosecond between point `above` and the one before it.

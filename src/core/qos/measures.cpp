@@ -76,10 +76,35 @@ Estimate never_detected(const Values& never, const Values& spans,
   return out;
 }
 
+// How many independent crashes the times of a team's row rest on. All pairs that see one crash
+// count once, and so do members that crash together. Empty where every moment is tried as a crash.
+std::optional<double> independent_crashes(const Tally& tally,
+                                          const std::vector<CommonBatch>& common,
+                                          const DetectionShares& detection, double together) {
+  if (tally.team == Team::none) return std::nullopt;
+  Wide of_nodes = 0, of_row = 0;
+  for (const CommonBatch& batch : tally.of_nodes) of_nodes += batch.span_ns;
+  for (const CommonBatch& batch : common) of_row += batch.span_ns;
+  if (of_row == 0) return 1;
+  return std::max(
+      1.0, number(detection.total() * std::min(of_nodes, of_row)) / number(of_row) / together);
+}
+
+// Widens a mean by the share of crashes that may be unlike all that were seen. These may take no
+// time, or a further round as long as the longest time. If that may be most, there is no upper end.
+Estimate mean_of_crashes(Estimate mean, double crashes, double longest_s, double level) {
+  if (!mean.mean) return mean;
+  const double p = unseen_probability(std::floor(crashes), level);
+  mean.lo = std::min(mean.lo.value_or(*mean.mean), *mean.mean * (1 - p));
+  if (p > 0.5) mean.hi.reset();
+  if (mean.hi) mean.hi = std::max(*mean.hi, *mean.mean + longest_s * p / (1 - p));
+  return mean;
+}
+
 // Returns some detection times that are each as likely as the others.
 Values add_detection(std::vector<Estimate>& out, const RowTally& row,
                      const std::vector<CommonBatch>& common, const DetectionShares& detection,
-                     const Reach& reach, const Unseen& unseen) {
+                     const Reach& reach, const Unseen& unseen, std::optional<double> crashes) {
   const Values twice = per_batch(detection.times().twice, [](Wide sum) { return sum; });
   const std::int64_t longest = detection.times().max_ns;
   const std::vector<Wide>& untimed = detection.times().untimed;
@@ -93,15 +118,19 @@ Values add_detection(std::vector<Estimate>& out, const RowTally& row,
   Estimate mean = mean_of(integrals, detected, reach);
   if (mean.lo) mean.lo = *mean.lo - std::min(*mean.lo, unseen.share * *mean.mean);
   if (mean.hi) mean.hi = *mean.hi + unseen.share * unseen.most(kNs * number(longest));
-  out.push_back(mean);
+  out.push_back(crashes ? mean_of_crashes(mean, *crashes, kNs * number(longest), reach.level)
+                        : mean);
   for (const double q : {0.5, 0.9, 0.99, 0.999}) {
-    out.push_back(detection.quantile_estimate(q, reach, unseen));
+    out.push_back(crashes ? detection.quantile_of_crashes(q, *crashes, reach)
+                          : detection.quantile_estimate(q, reach, unseen));
   }
+  const bool has_open_tail = crashes && !out.back().hi;
   if (detection.never() > 0) {
     out.push_back(exact(std::numeric_limits<double>::infinity()));
   } else {
     out.push_back(detection.total() > 0 ? exact(kNs * number(longest)) : Estimate{});
   }
+  if (has_open_tail) out.back().lo = out.back().mean;
   out.push_back(
       share(per_batch(row.batches, [](const RowBatch& b) { return b.already_ns; }), spans, reach));
   out.push_back(never_detected(never, spans, common, reach));
@@ -289,8 +318,10 @@ std::vector<Estimate> Measurer::measure(std::size_t row_index, const DetectionSh
   const Unseen unseen{
       unusual.lacking + unusual.beyond,
       [&](double rest) { return outlook.longer_than_seen(rest, watched_s, window_s); },
-      window_s == 0 && tally.team == Team::none};
-  const Values noticed = add_detection(out, row, common, detection, reach, unseen);
+      window_s == 0};
+  const Values noticed =
+      add_detection(out, row, common, detection, reach, unseen,
+                    independent_crashes(tally, common, detection, knowledge_.crashes_together));
   const double seconds = duration.seconds() * replications;
   add_mistakes(
       out, row, tally, common, seconds,

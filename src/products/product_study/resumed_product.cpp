@@ -28,8 +28,8 @@ bool has_same_settings(const std::string& command, const std::string& product,
   return count == set.size() && has_word(" " + product) && std::ranges::all_of(set, has_word);
 }
 
-// Overrides that restore the faults, losses and transport of the folder's scenario, where today's
-// differ.
+// Overrides that restore the faults, duration, losses and transport of the folder's scenario, where
+// today's differ.
 std::vector<std::string> troubles_in(const std::string& folder, const scenario::Scenario& today) {
   const auto tree = [](const scenario::Scenario& one) {
     return scenario::parse_node(scenario::resolved_json(one), "").value();
@@ -41,6 +41,7 @@ std::vector<std::string> troubles_in(const std::string& folder, const scenario::
       out.push_back(std::string(pointer) + "=" + scenario::setting_of(*was));
   };
   add("/faults", then.find("faults"), now.find("faults"));
+  if (today.team) add("/duration", then.find("duration"), now.find("duration"));
   if (then.find("link") == nullptr || now.find("link") == nullptr) return out;
   add("/link/loss", then.find("link")->find("loss"), now.find("link")->find("loss"));
   add("/link/transport", then.find("link")->find("transport"), now.find("link")->find("transport"));
@@ -73,8 +74,8 @@ Loaded load_as_begun(const std::string& given, const std::string& folder, Overri
     Loaded then = load(input, overrides);
     if (then.system)
       then.system = then.system->with_remark(
-          folder + " was begun when flatline assumed other faults or links for " + given +
-          ", and keeps them. For today's, run the same command with a new --out.");
+          folder + " was begun when flatline assumed other faults, links or durations for " +
+          given + ", and keeps them. For today's, run the same command with a new --out.");
     return then;
   } catch (const Failure&) {
     return today;  // The caller then refuses the folder, because its plan differs.

@@ -6,6 +6,8 @@
 
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
+#include "flatline/tune/standing.hpp"
+#include "sim/uncertainty/team_crashes.hpp"
 #include "tune/trials/estimated_trial.hpp"
 #include "tune/trials/occurrence_tally.hpp"
 #include "tune/trials/trial_results.hpp"
@@ -20,6 +22,10 @@ struct Runs {
   Duration length{};
   std::uint64_t times = 1;  // the same again with other draws
 };
+
+bool are_none(const std::vector<Runs>& runs) {
+  return std::all_of(runs.begin(), runs.end(), [](const Runs& one) { return one.count == 0; });
+}
 
 // A tally has room for each run of its world: thousands at once would cost more than the runs.
 Runs in_portions(double count, Duration length) {
@@ -68,9 +74,13 @@ class Trial {
     const std::uint64_t rounds = options_.precision >= kOnlyOverview ? kCoarseRounds : kRounds;
     for (std::uint64_t round = 2; round <= rounds; ++round) {
       runs = still_wanted();
-      if (std::all_of(runs.begin(), runs.end(), [](const Runs& one) { return one.count == 0; }))
-        break;
+      if (are_none(runs)) break;
       simulate(runs, round);
+    }
+    for (std::uint64_t round = 1; round <= kRoundsOfCrashes; ++round) {
+      runs = more_crashes();
+      if (are_none(runs)) break;
+      simulate(runs, kRounds + round);
     }
     for (const auto& [whose, condition] : conditions_) take(whose.first, condition);
     std::vector<std::vector<Figures>> out;
@@ -89,7 +99,7 @@ class Trial {
     std::vector<std::size_t> rare;
     Duration simulated{};  // of each run of the former
   };
-  static constexpr std::uint64_t kRounds = 5, kCoarseRounds = 3;
+  static constexpr std::uint64_t kRounds = 5, kCoarseRounds = 3, kRoundsOfCrashes = 3;
   static constexpr double kOnlyOverview = 0.3;  // a precision that only sorts settings out
   static constexpr std::uint64_t kSeedOfRound = 0xd1b54a32d192ed03ULL;
   static constexpr double kMostCost = 4e7;  // of a round at one site, in heartbeats
@@ -167,18 +177,49 @@ class Trial {
         if (more > kWorthIt * occurrences_[w].worlds())
           out[w] = in_portions(more, worlds_[w].lasts);
       }
-      // Longer runs, not more of them, so that their pieces can be added to those before.
-      const double times = share * wanted.front();
-      for (const std::size_t w : condition.lasting) {
-        const TrialWorld& own = worlds_[w];
-        if (times <= kWorthIt) continue;
-        out[w] = {own.world.scenario.replications, own.lasts};
-        if (own.runs_whole) {
-          out[w].times = static_cast<std::uint64_t>(std::ceil(times));
-        } else {
-          out[w].length = own.longer(times);
-        }
+      lengthen(condition, share * wanted.front(), out);
+    }
+    return out;
+  }
+
+  // Longer runs, not more of them, so that their pieces can be added to those before.
+  void lengthen(const Condition& condition, double times, std::vector<Runs>& out) const {
+    if (times <= kWorthIt) return;
+    for (const std::size_t w : condition.lasting) {
+      const TrialWorld& own = worlds_[w];
+      out[w] = {own.world.scenario.replications, own.lasts};
+      if (own.runs_whole) {
+        out[w].times = static_cast<std::uint64_t>(std::ceil(times));
+      } else {
+        out[w].length = own.longer(times);
       }
+    }
+  }
+
+  // Only simulated crashes bound the detection time of a team. While a limit on it is undecided,
+  // this asks for enough of them, and then for twice as many.
+  [[nodiscard]] std::vector<Runs> more_crashes() const {
+    std::vector<Runs> out(worlds_.size());
+    for (const auto& [whose, condition] : conditions_) {
+      const TrialWorld& own = worlds_[condition.lasting.front()];
+      double seen = 0, wanted = 0;
+      for (const qos::CommonBatch& batch : condition.tally.of_nodes)
+        seen += static_cast<double>(batch.span_ns);
+      if (!own.world.scenario.team || seen == 0) continue;
+      const TrialResults all = measured(condition);
+      const Figures found = all.figures(0);  // a team has one setting in each world
+      for (std::size_t t = 0; t < found.asked.size(); ++t) {
+        const scenario::Target& target = (*options_.targets)[t];
+        const qos::Estimate& time = found.asked[t];
+        constexpr double kTooSlow = 1.02;  // also with the allowance that a question may grant
+        if (target.is_rate() || !time.mean || time.lo > kTooSlow * target.most ||
+            standing_of(target, time, std::nullopt) == Standing::met)
+          continue;
+        wanted = std::max({wanted, 2 * seen, sim::crashes_to_bound(own.world.scenario, target)});
+      }
+      const double times =
+          (wanted / seen - 1) * condition.simulated.seconds() / own.lasts.seconds();
+      lengthen(condition, std::min(times, kMostCostOfTeam / all.cost_of_part(0)), out);
     }
     return out;
   }
@@ -195,7 +236,7 @@ class Trial {
   }
 
   const TrialOptions& options_;
-  std::vector<Duration> intervals_;  // by site
+  std::vector<Duration> intervals_;    // by site
   std::vector<SettingBatch> batches_;  // by site
   std::vector<TrialWorld> worlds_;
   std::vector<OccurrenceTally> occurrences_;                             // by world

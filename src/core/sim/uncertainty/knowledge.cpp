@@ -11,6 +11,7 @@
 #include "flatline/sim/run.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "sim/uncertainty/affected_pairs.hpp"
+#include "sim/uncertainty/team_crashes.hpp"
 #include "sim/uncertainty/troubles.hpp"
 #include "world/own_cuts.hpp"
 
@@ -107,6 +108,7 @@ qos::Knowledge knowledge_of(const scenario::Scenario& scenario) {
   qos::Knowledge knowledge;
   knowledge.together = together(AffectedPairs::What::pairs);
   knowledge.nodes_together = together(AffectedPairs::What::nodes);
+  if (scenario.team) knowledge.crashes_together = crashes_together(scenario);
   if (scenario.evidence) knowledge.record = scenario.evidence->worth;
   for (NamedTrouble& each : troubles_of(scenario))
     knowledge.troubles.push_back(std::move(each.trouble));
