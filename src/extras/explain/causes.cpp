@@ -4,6 +4,7 @@
 
 #include "explain/causes.hpp"
 #include "flatline/base/check.hpp"
+#include "flatline/results/judged_state.hpp"
 #include "flatline/scenario/troubles.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/rows.hpp"
@@ -33,19 +34,38 @@ std::vector<Mistakes> mistakes_of(const results::Table& table,
   return out;
 }
 
-std::vector<CauseRow> rows_of(const results::Table& table) {
+// `asked`: the states that count where a detector has them, the most wanted first.
+std::vector<CauseRow> rows_of(const results::Table& table, const std::vector<std::string>& asked) {
   const auto text = [&](std::size_t r, std::string_view column) {
     return results::cell_text(table.at(r, column));
   };
-  bool has_several = false;  // states that a system acts on
-  for (std::size_t r = 0; r < table.rows.size(); ++r)
-    has_several |= text(r, "state") == "dead" || text(r, "state") == "replaced";
   std::vector<CauseRow> out;
-  for (std::size_t r = 0; r < table.rows.size(); ++r) {
-    CauseRow row{"", text(r, "kind"), text(r, "label"), text(r, "state")};
-    row.name = row.label + (has_several ? ", " + row.state : "");
-    out.push_back(std::move(row));
+  for (std::size_t first = 0; first < table.rows.size(); first = out.size()) {
+    std::vector<std::string> states;
+    for (std::size_t r = first; r < table.rows.size() && text(r, "cell") == text(first, "cell");
+         ++r)
+      states.push_back(text(r, "state"));
+    const auto wanted =
+        std::find_first_of(asked.begin(), asked.end(), states.begin(), states.end());
+    const std::size_t counts =
+        results::judged_state(states, wanted == asked.end() ? "" : *wanted).value_or(0);
+    const std::string way = table.index_of("watch") ? text(first, "watch") + ", " : "";
+    const std::string label = text(first, "label");
+    for (const std::string& state : states) {
+      out.push_back({way + label + (states.size() > 1 ? ", " + state : ""), text(first, "kind"),
+                     label, state, state == states[counts]});
+    }
   }
+  return out;
+}
+
+// The states of the limits on false alarms, and then the product's verdict.
+std::vector<std::string> asked_states(const Loaded& loaded) {
+  std::vector<std::string> out;
+  for (const scenario::Target& target : loaded.scenario.targets) {
+    if (target.is_rate()) out.push_back(target.state);
+  }
+  if (loaded.system) out.push_back(loaded.system->dial().state);
   return out;
 }
 
@@ -95,12 +115,13 @@ std::vector<results::Table> simulate(const std::vector<sweep::Plan>& plans,
 }
 
 Causes causes_of(const std::vector<results::Table>& tables,
-                 const std::vector<scenario::Trouble>& troubles) {
+                 const std::vector<scenario::Trouble>& troubles,
+                 const std::vector<std::string>& asked) {
   Causes out;
   for (const std::string& column : tables.front().columns) {
     if (column.starts_with(kByCause)) out.names.push_back(column.substr(kByCause.size()));
   }
-  out.rows = rows_of(tables.front());
+  out.rows = rows_of(tables.front(), asked);
   out.baseline.rows = mistakes_of(tables.front(), out.names);
   for (std::size_t i = 0; i < troubles.size(); ++i) {
     out.ablations.push_back({troubles[i].name, troubles[i].off, troubles[i].whole,
@@ -138,7 +159,8 @@ results::Table rows_of(const Causes& causes) {
 Answer explain_causes(const Loaded& loaded, const sweep::ExecuteOptions& execute) {
   const auto troubles =
       value_or_fail(scenario::troubles(loaded.document, loaded.folder, loaded.options), kInvalid);
-  const Causes causes = causes_of(simulate(plans_of(loaded, troubles), execute), troubles);
+  const Causes causes =
+      causes_of(simulate(plans_of(loaded, troubles), execute), troubles, asked_states(loaded));
   Answer answer;
   answer.page = page_of(causes, loaded.scenario);
   answer.rows = rows_of(causes);

@@ -28,8 +28,9 @@ struct Ablation {
 
 /// A detector row: a setting and a state.
 struct CauseRow {
-  std::string name;  ///< "3x", or "3x, dead" where there are rows of both states
+  std::string name;  ///< "3x", or "3x, dead" if the detector has several states
   std::string kind, label, state;
+  bool counts = true;  ///< The state that is judged. People see only these rows.
 };
 
 struct Causes {

@@ -12,19 +12,25 @@ namespace {
 
 constexpr std::size_t kMostCharts = 24;  // of ablations; the tables have all rows
 constexpr std::size_t kShownCauses = 3;  // in a cell of a table
+constexpr const char* kWhyMore =
+    "Above 100 %, there are more false alarms without that source. A fault can hide them: an "
+    "adaptive detector waits longer after it, and a node that is down or already suspected causes "
+    "no new one. A small rise can also be chance.";
 
-bool has_cause(const Ablation& run, std::size_t cause) {
-  return std::any_of(run.rows.begin(), run.rows.end(),
-                     [&](const Mistakes& mistakes) { return mistakes.by[cause] > 0; });
+bool has_cause(const Causes& causes, const Ablation& run, std::size_t cause) {
+  for (std::size_t r = 0; r < run.rows.size(); ++r) {
+    if (causes.rows[r].counts && run.rows[r].by[cause] > 0) return true;
+  }
+  return false;
 }
 
 // All charts show the same causes, so that each has the same colour everywhere.
 std::vector<std::size_t> causes_in_charts(const Causes& causes) {
   std::vector<std::size_t> out;
   for (std::size_t c = 0; c < causes.names.size(); ++c) {
-    if (has_cause(causes.baseline, c) ||
+    if (has_cause(causes, causes.baseline, c) ||
         std::any_of(causes.ablations.begin(), causes.ablations.end(),
-                    [&](const Ablation& ablation) { return has_cause(ablation, c); }))
+                    [&](const Ablation& ablation) { return has_cause(causes, ablation, c); }))
       out.push_back(c);
   }
   return out;
@@ -67,6 +73,7 @@ report::BarChart tally_chart(const Causes& causes, const std::vector<std::size_t
       "alarm is counted once, as a combination if several causes contributed to it.";
   chart.axis = "share of the detector's false alarms";
   for (std::size_t r = 0; r < causes.rows.size(); ++r) {
+    if (!causes.rows[r].counts) continue;
     const Mistakes& mistakes = causes.baseline.rows[r];
     report::Bar bar = bar_of(mistakes, mistakes.all, shown);
     bar.name = causes.rows[r].name;
@@ -83,7 +90,7 @@ report::BarChart ablation_chart(const Causes& causes, std::size_t row,
   chart.file = "ablation_" + std::to_string(row) + ".svg";
   chart.heading = "Without each source: " + causes.rows[row].name;
   chart.caption = "What remains of " + counted(all, "false alarm") +
-                  " when one source of trouble is switched off, by cause. The shorter the bar, the "
+                  " when one source is switched off, by cause. The shorter the bar, the "
                   "more false alarms depend on that source.";
   chart.axis = "share of the false alarms as it is";
   for (const Ablation* ablation : ranking(causes, row)) {
@@ -105,6 +112,7 @@ report::PageTable ablation_table(const Causes& causes, std::size_t row) {
     const Mistakes& left = ablation->rows[row];
     table.rows.push_back({ablation->without, std::to_string(left.all), share_text(left.all, all),
                           causes_text(causes, left, kShownCauses)});
+    if (left.all > all) table.note = kWhyMore;
   }
   return table;
 }
@@ -116,11 +124,12 @@ report::PageTable tally_table(const Causes& causes) {
   table.columns = {"detector", "false alarms"};
   std::vector<std::size_t> shown;
   for (std::size_t c = 0; c < causes.names.size(); ++c) {
-    if (!has_cause(causes.baseline, c)) continue;
+    if (!has_cause(causes, causes.baseline, c)) continue;
     shown.push_back(c);
     table.columns.push_back(causes.names[c]);
   }
   for (std::size_t r = 0; r < causes.rows.size(); ++r) {
+    if (!causes.rows[r].counts) continue;
     const Mistakes& mistakes = causes.baseline.rows[r];
     std::vector<std::string> line{causes.rows[r].name, std::to_string(mistakes.all)};
     for (const std::size_t c : shown) {
@@ -132,15 +141,15 @@ report::PageTable tally_table(const Causes& causes) {
   return table;
 }
 
-// The row that the summary is about: the first, but of a team the one on which its members act.
-std::size_t main_row(const Causes& causes, const scenario::Scenario& scenario) {
-  if (!scenario.team) return 0;
-  for (const char* state : {"dead", "replaced", "acted"}) {
-    for (std::size_t r = 0; r < causes.rows.size(); ++r) {
-      if (causes.rows[r].state == state) return r;
-    }
-  }
-  return 0;
+// Names the states that are shown, if others are left out.
+std::string states_note(const Causes& causes) {
+  if (std::ranges::all_of(causes.rows, &CauseRow::counts)) return "";
+  const auto is_first = [](const CauseRow& row) { return row.counts && row.state == "first"; };
+  return std::string("Each detector is shown in the state that counts") +
+         (std::ranges::any_of(causes.rows, is_first)
+              ? " (first: at least one monitor takes the node for dead)"
+              : "") +
+         ". --format csv has all states.";
 }
 
 // What remains without each source, for each row that has false alarms.
@@ -149,11 +158,12 @@ void add_ablations(const Causes& causes, const std::vector<std::size_t>& shown,
   if (causes.ablations.empty()) return;
   std::size_t rows = 0;
   for (std::size_t r = 0; r < causes.rows.size(); ++r) {
-    if (causes.baseline.rows[r].all == 0) continue;
+    if (!causes.rows[r].counts || causes.baseline.rows[r].all == 0) continue;
     page.tables.push_back(ablation_table(causes, r));
     if (++rows <= kMostCharts) page.bars.push_back(ablation_chart(causes, r, shown));
   }
-  if (rows > 0) page.tables.back().note = switches_text(causes);
+  std::string& note = page.tables.back().note;
+  if (rows > 0) note += (note.empty() ? "" : " ") + switches_text(causes);
   if (rows > kMostCharts) {
     page.notes.push_back("The charts show the first " + std::to_string(kMostCharts) +
                          " detectors with false alarms; the tables show all.");
@@ -167,15 +177,17 @@ report::ChartPage page_of(const Causes& causes, const scenario::Scenario& scenar
   page.kind = "flatline explain causes";
   page.title = scenario.name;
   page.version = FLATLINE_VERSION;
-  page.facts = {counted(std::ssize(causes.rows), "detector row"),
+  page.facts = {counted(std::ranges::count_if(causes.rows, &CauseRow::counts), "detector"),
                 format_duration(scenario.duration) + " simulated",
                 counted(scenario.replications, "replication"),
                 "seed " + std::to_string(scenario.seed),
                 counted(std::ssize(causes.ablations) + 1, "run")};
-  page.summary = conclusions(causes, main_row(causes, scenario));
+  const auto main_row = std::ranges::find_if(causes.rows, &CauseRow::counts) - causes.rows.begin();
+  page.summary = conclusions(causes, static_cast<std::size_t>(main_row));
   if (!scenario.why.empty()) page.notes.push_back("The scenario asks: " + scenario.why);
   const std::vector<std::size_t> shown = causes_in_charts(causes);
   page.tables.push_back(tally_table(causes));
+  page.tables.back().note = states_note(causes);
   const bool any_mistakes = std::any_of(causes.baseline.rows.begin(), causes.baseline.rows.end(),
                                         [](const Mistakes& mistakes) { return mistakes.all > 0; });
   if (any_mistakes) page.bars.push_back(tally_chart(causes, shown));

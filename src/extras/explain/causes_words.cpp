@@ -57,7 +57,7 @@ std::string tally_words(const Causes& causes, std::size_t row) {
 std::string first_sentence(const Causes& causes, std::size_t row, const Ablation& best) {
   const std::string name = "'" + causes.rows[row].name + "'";
   if (best.rows[row].all >= causes.baseline.rows[row].all) {
-    return "No single source of trouble makes the false alarms of " + name +
+    return "No single source makes the false alarms of " + name +
            ": with any one of them switched off, there are as many or more; " +
            tally_words(causes, row) + ".";
   }
@@ -85,7 +85,8 @@ std::string difference(const Causes& causes, std::size_t row, const Ablation& be
                                   : std::string(more < 0 ? "only " : "") + share_text(own, all) +
                                         " of the false alarms are counted under its causes";
   return "Counting and switching off give different results for " + best.without + ": " + counted +
-         ". Causes combine: each false alarm is counted once, by the trouble that touched its "
+         ". Causes combine: each false alarm is counted once, by the fault or loss that touched "
+         "its "
          "heartbeats, whichever entry that came from. A source that is switched off also takes "
          "away the false alarms that it only contributed to, and leaves those that other sources "
          "then make. Detectors that learn also adapt to its absence.";
@@ -134,7 +135,7 @@ std::vector<std::string> conclusions(const Causes& causes, std::size_t row) {
   if (all == 0) return {name + " makes no false alarms: there is nothing to explain."};
   const Ablation* best = best_of(causes, row, true);
   if (best == nullptr) {
-    return {"The scenario has no source of trouble that can be switched off: the false alarms of " +
+    return {"The scenario has no faults or loss that can be switched off: the false alarms of " +
             name + " are the detector's own; " + tally_words(causes, row) + "."};
   }
   std::vector<std::string> out{first_sentence(causes, row, *best)};

@@ -104,7 +104,7 @@ class Members(ProgramTest):
                     "faults": [{"stall": {"nodes": "member", "mean_time_between": "1h", "length": "6s"}}]}
         done = self.succeed("explain", "causes", self.write("s.json", scenario))
         self.assertRegex(" ".join(done.out.split()),
-                         r"^Without faults/0 stall member, [\d.]+ % of the false alarms of 'swim, dead'")
+                         r"^Without faults/0 stall member, [\d.]+ % of the false alarms of 'swim, first'")
 
 
 if __name__ == "__main__":

@@ -144,7 +144,7 @@ class Causes(ProgramTest):
         markdown = self.succeed("explain", "causes", name, "--format", "markdown").out
         for row in rows:
             without = row["without"]
-            if without is None or row["remaining_share"] is None:
+            if without is None or row["remaining_share"] is None or (row["label"], row["state"]) == ("3x", "suspected"):
                 continue
             self.assertRegex(text, re.escape(without) + r" +" + str(row["mistakes"]) + r"  +")
             self.assertIn("| " + without.replace("|", "\\|") + " | " + str(row["mistakes"]) + " |", markdown)
@@ -157,18 +157,30 @@ class Causes(ProgramTest):
         guilty = troubled(faults=[CUT, {**STALL}], link={"delay": "1ms", "loss": 0.001})
         name = self.write("s.json", guilty)
         rows = self.rows(name)
-        first = [row for row in rows if (row["label"], row["state"]) == ("3x", "suspected")]
+        first = [row for row in rows if (row["label"], row["state"]) == ("3x", "dead")]
         self.assertEqual(first[1]["without"], "faults/1 stall worker")
         gone = 100 * (1 - first[1]["remaining_share"])
         told = 100 * first[0]["mistakes_by_sender_stall"] / first[0]["mistakes"]
         text = " ".join(self.succeed("explain", "causes", name).out.split())
         self.assertIn(f"Without faults/1 stall worker, {gone:.0f} % of the false alarms of "
-                      f"'3x, suspected' are gone; the "
+                      f"'3x, dead' are gone; the "
                       f"most frequent cause is sender_stall ({told:.0f} %).", text)
         self.assertNotIn("give different results for", text)
         said = self.flatline("explain", "causes", name, "--format", "csv")
         self.assertIn("Without faults/1 stall worker", said.err)
         self.assertNotIn("Without faults", self.flatline("explain", "causes", name, "--format", "csv", "-q").err)
+
+    def test_people_see_the_state_that_counts_and_why_a_share_exceeds_all(self):
+        cut = {"partition": {"at": "10m", "length": "20s", "a": "worker/0", "b": ["worker/1", "worker/2"]}}
+        peers = small(nodes={"worker": 3}, watch={"all_to_all": {"members": "worker", "interval": "1s"}}, faults=[cut],
+                      link={"delay": "20ms..40ms", "loss": 0.02}, duration="1h",
+                      detectors=[{"phi_normal": {"threshold": 8}}])
+        for state, targets in ("first", []), ("suspected", ["false_alarms <= 1 per node-month of suspected"]):
+            name = self.write("s.json", {**peers, "targets": targets})
+            text = self.succeed("explain", "causes", name, **WIDE).out
+            self.assertEqual(re.findall(r"What remains of .*: (.*)", text), ["phi_normal, " + state])
+            self.assertIn("Above 100 %", text)
+        self.assertEqual({row["state"] for row in self.rows(name)}, {"suspected", "first", "majority", "all"})
 
     def test_a_host_that_stood_still_is_blamed_in_the_fit_of_its_record(self):
         # Four times in an hour the sender stands still for 2 s every 6 s, twelve times in a row, and then sends all
@@ -201,7 +213,7 @@ class Causes(ProgramTest):
         self.assertIn("makes no false alarms", text)
         tight = small(link={"delay": "1ms"}, duration="1h", detectors=[{"fixed_timeout": {"timeout": "900ms"}}])
         text = " ".join(self.succeed("explain", "causes", self.write("t.json", tight)).out.split())
-        self.assertIn("no source of trouble that can be switched off", text)
+        self.assertIn("no faults or loss that can be switched off", text)
         self.assertEqual(len(self.rows("t.json")), 1)
 
     def test_the_page_is_one_file_that_loads_nothing(self):
@@ -211,7 +223,7 @@ class Causes(ProgramTest):
         self.assertIn("page in causes.html", done.err)
         self.assertEqual(sorted(self.folder.rglob("*")), sorted([*before, self.folder / "causes.html"]))
         page = (self.folder / "causes.html").read_text()
-        self.assertEqual(page.count("<svg"), 1 + 3)  # the tally, and each row
+        self.assertEqual(page.count("<svg"), 1 + 2)  # the tally, and each detector
         self.assertIn("default-src 'none'", page)
         self.assertNotRegex(page, r"\s(src|href)=|url\(")
         html.parser.HTMLParser().feed(page)
