@@ -176,7 +176,7 @@ inline constexpr auto kOverload = shape<world::Overload>(
 inline constexpr auto kGrayFailure = shape<world::GrayFailure>(
     {"gray_failure", "A gray failure: `gray_failure`",
      "The service of nodes is dead while their heartbeats continue. A detector of heartbeats never "
-     "notices it: the results count these failures as missed.",
+     "detects it: the results count these failures as missed.",
      R"("gray_failure": {"node": "worker/3", "at": "1d", "length": "10m"})"},
     kStruckRows, kTimingRows, kLength);
 

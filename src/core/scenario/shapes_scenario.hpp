@@ -205,7 +205,7 @@ inline constexpr auto kScenario = shape<Scenario>(
     field("why", &Scenario::why, "The question that the scenario answers."),
     field("expect", &Scenario::expect, "The answer that its author expects."),
     field("targets", &Scenario::targets,
-          "The targets for a setting: how soon a crash is noticed, and how rare false alarms are.",
+          "The targets for a setting: how soon a crash is detected, and how rare false alarms are.",
           key::optional),
     field("seed", &Scenario::seed,
           "Start of every random stream: the same seed gives the same results."),
@@ -220,7 +220,7 @@ inline constexpr auto kScenario = shape<Scenario>(
           "The number of independent runs that are combined.", key::from(1, 10'000)),
     field("detection_times", &Scenario::times_all,
           "sample, or absent: long runs take detection times from two million heartbeats and from "
-          "all trouble; all: from every heartbeat, which can take ten times as long.",
+          "all faults and loss; all: from every heartbeat, which can take ten times as long.",
           key::words({{"sample", false}, {"all", true}})),
     field("down_to", &Scenario::down_to,
           "A rate such as \"1/year\": run and sweep estimate the false alarms of every setting "

@@ -76,7 +76,7 @@ Result<Target> detection_target(std::string_view quantile_text, std::string_view
   });
   const auto most = parse_duration(bound);
   if (!most.ok()) return most.problems();
-  if (most.value().ns == 0) return problem("no crash is noticed within 0s", "a time above 0s");
+  if (most.value().ns == 0) return problem("no crash is detected within 0s", "a time above 0s");
   return Target{std::string(known->measure), most.value().seconds(), "",
                 std::string(kDetection) + " " + std::string(first->name) +
                     " <= " + format_duration(most.value())};

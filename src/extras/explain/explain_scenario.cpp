@@ -64,7 +64,7 @@ const Rows& values() {
 const Rows& targets() {
   static const Rows all{
       {"`\"detection_time p99 <= 30s\"`",
-       "How soon a crash is noticed: `mean`, `p50`, `p90`, `p99`, `p99.9` or `max`."},
+       "How soon a crash is detected: `mean`, `p50`, `p90`, `p99`, `p99.9` or `max`."},
       {"`\"false_alarms <= 1 per node-month\"`",
        "The number of false alarms per `node` or per `cluster` and `hour`, `day`, `week`, `month` "
        "(of 30 days), `year` or any duration, such as `3 per node-90d`; also in the words that "
@@ -266,7 +266,7 @@ Answer scenario_overview() {
                 {"faults", "crashes, pauses (stall), partitions and more"},
                 {"detectors", "timeouts and phi detectors that judge the heartbeats"},
                 {"sweep", "the grid: values to try for any setting"},
-                {"targets", "how soon crashes must be noticed, and how rare false alarms must be"},
+                {"targets", "how soon crashes must be detected, and how rare false alarms must be"},
                 {"duration", "how long is simulated"}};
   std::vector<std::string> others;
   const Manual manual = scenario::manual();

@@ -119,7 +119,7 @@ TEST_CASE("what is no target is told with the nearest that is") {
   check_refused(parse_target, "detection_time p99 < 30s", "is no target");
   check_refused(parse_target, "detection_time p98 <= 30s", "no part of a detection time", "p90");
   check_refused(parse_target, "detection_time p99 <= 30", "no unit");
-  check_refused(parse_target, "detection_time p99 <= 0s", "no crash is noticed within 0s");
+  check_refused(parse_target, "detection_time p99 <= 0s", "no crash is detected within 0s");
   check_refused(parse_target, "false_alarms <= 1", "is no rate");
   check_refused(parse_target, "false_alarms <= 1 per nod-month", "not counted per \"nod\"", "node");
   check_refused(parse_target, "false_alarms <= 1 per node-moth", "no time to count", "month");
