@@ -19,7 +19,8 @@ struct Begun {
   std::string engine;   ///< "event" or "stream"; the rows are the same.
   std::uint64_t edition = kEdition;  ///< Whose numbers the work gives.
   bool with_detection = true;        ///< Whether the command asks for detection.csv.
-  std::string product = {};          ///< As in the manifest, like these two.
+  std::string product = {};          ///< As in the manifest, like these three.
+  std::string input = {};
   std::vector<std::string> set = {}, axes = {};
 };
 

@@ -86,7 +86,10 @@ struct Manifest {
   // Up to edition 5, a manifest has none of these.
   std::optional<bool> swept = {};           ///< Whether the scenario's axes were used.
   std::optional<std::string> product = {};  ///< The product that was run; "" for a scenario.
-  std::optional<std::vector<std::string>> set = {}, axes = {};  ///< A product's --set and --axis.
+  /// The scenario as it was named, with --set and --axis. They are missing if it came through a
+  /// pipe.
+  std::optional<std::string> input = {};
+  std::optional<std::vector<std::string>> set = {}, axes = {};
 
   [[nodiscard]] bool has_detection() const { return !detection_sha256.empty(); }
   bool operator==(const Manifest&) const = default;

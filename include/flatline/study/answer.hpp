@@ -85,7 +85,8 @@ struct MadeBy {
   std::vector<std::size_t> missing = {};  ///< Worlds that are not done yet, ascending.
   /// SHA-256 by name: of the plug-ins, and of the files that are not among those of the plan.
   std::map<std::string, std::string> plugins = {}, inputs = {};
-  std::optional<std::string> product = {};  ///< As in the manifest, like these two.
+  std::optional<std::string> product = {};  ///< As in the manifest, like these three.
+  std::string input = {};
   std::vector<std::string> set = {}, axes = {};
 };
 /// Whether the axes of its scenario were used: `run` leaves them out.

@@ -26,8 +26,9 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
   if (!view.summary && judging.targets.empty()) return kOk;
   report::Conclusion conclusion = study::conclude(folder.path(), &plan, judging);
   if (!view.summary) return finish_with(conclusion, view);
-  conclusion.doubts = study::doubts_of(view.origin.value_or(study::origin_of(folder.path())),
-                                       conclusion, plan, judging, {view.jobs, &interrupted()});
+  conclusion.doubts =
+      study::doubts_of(view.origin ? *view.origin : study::origin_of(folder.path(), plan),
+                       conclusion, plan, judging, {view.jobs, &interrupted()});
   if (interrupted())
     fail(kInterrupted, "interrupted; the results are saved in " + folder.path() +
                            ", the same command shows them");

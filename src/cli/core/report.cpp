@@ -67,8 +67,8 @@ report::Conclusion conclusion_of(const std::string& folder, const study::Judging
   const std::optional<sweep::Plan> plan = study::plan_in(folder);
   report::Conclusion conclusion = study::conclude(folder, plan ? &*plan : nullptr, judging);
   if (plan)
-    conclusion.doubts = study::doubts_of(study::origin_of(folder), conclusion, *plan, judging,
-                                         {all_cores(), nullptr});
+    conclusion.doubts = study::doubts_of(study::origin_of(folder, *plan), conclusion, *plan,
+                                         judging, {all_cores(), nullptr});
   return conclusion;
 }
 

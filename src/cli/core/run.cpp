@@ -39,7 +39,7 @@ namespace {
 
 struct RunRequest {
   std::string scenario;
-  std::string product;  // once it is loaded; empty unless flatline ships it
+  std::string product;  // once it is loaded
   Simulation simulation;
   std::vector<scenario::Target> targets;
   std::string out;
@@ -125,6 +125,7 @@ study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
           digests_of(plan.base, request.simulation.plugins),
           {},
           request.product,
+          request.view.origin ? request.scenario : "",
           request.simulation.overrides.set,
           request.simulation.overrides.axes};
 }
@@ -333,12 +334,13 @@ std::optional<LoadedScenario> load_to_judge(const RunRequest& request) {
 int simulate_into(const results::ResultsFolder& folder, const RunRequest& request,
                   const LoadedScenario& loaded, const sweep::Plan& plan) {
   const sweep::Engine engine = engine_of(request.simulation, plan);
-  value_or_fail(results::note_begun(
-                    folder.path(),
-                    {plan.worlds.size(), command_to_go_on(request, folder.path()), FLATLINE_VERSION,
-                     name_of(engine), results::kEdition, plan.with_detection, request.product,
-                     request.simulation.overrides.set, request.simulation.overrides.axes}),
-                kInputOutput);
+  value_or_fail(
+      results::note_begun(
+          folder.path(), {plan.worlds.size(), command_to_go_on(request, folder.path()),
+                          FLATLINE_VERSION, name_of(engine), results::kEdition, plan.with_detection,
+                          request.product, request.view.origin ? request.scenario : "",
+                          request.simulation.overrides.set, request.simulation.overrides.axes}),
+      kInputOutput);
   keep_programs(folder, request.programs);
   if (const std::string earlier = study::earlier_rows(folder.path());
       !earlier.empty() && !request.view.quiet)
@@ -371,8 +373,9 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
 
 int simulate(RunRequest request, LoadedScenario loaded) {
   using Taken = results::ResultsFolder::Taken;
-  if (loaded.product && study::add_on::is_product_name(request.scenario))
-    request.product = loaded.product->name();
+  if (loaded.product)
+    request.product = study::add_on::is_product_name(request.scenario) ? loaded.product->name()
+                                                                       : request.scenario;
   if (!is_piped(request.scenario))
     request.view.origin = {request.scenario, request.simulation.overrides, request.plugins,
                            loaded.product != nullptr};

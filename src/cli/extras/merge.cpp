@@ -123,6 +123,7 @@ int merge_command(const Command& command, const Arguments& arguments) {
                                   digests_of(plan.base, plugins),
                                   {},
                                   begun->product,
+                                  begun->input,
                                   begun->set,
                                   begun->axes},
                                  view);

@@ -46,13 +46,14 @@ void describe_faults(const scenario::Scenario& world, report::Source& source) {
 std::optional<std::vector<std::string>> set_of(const sweep::Plan& plan, std::size_t cell,
                                                const results::Manifest& manifest) {
   const std::vector<sweep::PlacedAxis>& axes = sweep::axes_of(plan);
-  if (manifest.axes && manifest.axes->size() != axes.size()) return std::nullopt;
+  const bool is_product = manifest.product && !manifest.product->empty();
+  if (is_product && (!manifest.axes || manifest.axes->size() != axes.size())) return std::nullopt;
   std::vector<std::string> out;
   for (const auto& [axis, value] : sweep::assignments_of(plan, cell)) {
     if (!axis->is_setting) continue;
     const std::vector<std::string>& values = axis->axis.values;
     const auto own =
-        manifest.axes
+        is_product
             ? scenario::parse_axis((*manifest.axes)[static_cast<std::size_t>(axis - axes.data())])
             : Result<scenario::Axis>(axis->axis);
     if (!own || own.value().values.size() != values.size()) return std::nullopt;

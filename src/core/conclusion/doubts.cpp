@@ -1,6 +1,8 @@
 #include "conclusion/doubts.hpp"
 
 #include <algorithm>
+#include <filesystem>
+#include <utility>
 
 #include "conclusion/examples.hpp"
 #include "conclusion/margins.hpp"
@@ -9,6 +11,7 @@
 #include "flatline/base/evenly.hpp"
 #include "flatline/study/failure.hpp"
 #include "sim/external/programs.hpp"
+#include "study/add_ons.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {
@@ -54,10 +57,27 @@ void add_examples(const std::vector<sweep::World>& worlds, report::Doubts& doubt
 
 }  // namespace
 
-Origin origin_of(const std::string& folder) {
+Origin origin_of(const std::string& folder, const sweep::Plan& plan) {
   const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
-  if (!manifest.product || !manifest.set || !manifest.axes) return {folder + "/scenario.json"};
-  return {*manifest.product, {*manifest.set, *manifest.axes, ""}, {}, true};
+  Origin own{folder + "/scenario.json"};
+  std::error_code error;
+  if (!manifest.input || !manifest.set || !manifest.axes || manifest.input == "-" ||
+      std::filesystem::is_other(*manifest.input, error))
+    return own;
+  try {
+    Origin named{*manifest.input, {*manifest.set, *manifest.axes, ""}};
+    LoadedScenario now = add_on::load(named.input, named.overrides);
+    const scenario::Scenario& then = plan.base;
+    named.is_product = now.product != nullptr;
+    if (std::exchange(now.scenario.seed, then.seed) != then.seed)
+      named.overrides.seed = std::to_string(then.seed);
+    if (std::exchange(now.scenario.down_to, then.down_to) != then.down_to)
+      named.overrides.down_to = then.down_to.value_or(std::string(scenario::kNoEstimate));
+    if (then.down_to) now.scenario.duration = then.duration;  // An estimate may shorten the run.
+    return resolved_without_texts(now.scenario) == resolved_without_texts(then) ? named : own;
+  } catch (const Failure&) {
+    return own;
+  }
 }
 
 report::Doubts doubts_of(const Origin& origin, const report::Conclusion& c, const sweep::Plan& plan,

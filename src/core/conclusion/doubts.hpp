@@ -23,8 +23,9 @@ struct Origin {
   std::vector<std::string> plugins = {};
   bool is_product = false;
 };
-/// The product that the manifest names, or else the folder's own scenario. Throws Failure.
-Origin origin_of(const std::string& folder);
+/// What the manifest names, if that still gives the scenario of the plan. Otherwise the folder's
+/// own scenario. Throws Failure.
+Origin origin_of(const std::string& folder, const sweep::Plan& plan);
 
 /// The doubts of a conclusion whose rows come from `plan`. Margins take further
 /// simulations of the chosen setting, for some seconds at most.

@@ -65,12 +65,17 @@ const char* name_of(State state) {
 }
 
 Result<std::monostate> note_begun(const std::string& folder, const Begun& begun) {
-  const nlohmann::ordered_json note{
-      {"worlds", begun.worlds},   {"command", begun.command},
-      {"version", begun.version}, {"engine", begun.engine},
-      {"edition", begun.edition}, {"with_detection", begun.with_detection},
-      {"product", begun.product}, {"set", begun.set},
-      {"axes", begun.axes},       {kWritten, digests_noted(folder)}};
+  const nlohmann::ordered_json note{{"worlds", begun.worlds},
+                                    {"command", begun.command},
+                                    {"version", begun.version},
+                                    {"engine", begun.engine},
+                                    {"edition", begun.edition},
+                                    {"with_detection", begun.with_detection},
+                                    {"product", begun.product},
+                                    {"input", begun.input},
+                                    {"set", begun.set},
+                                    {"axes", begun.axes},
+                                    {kWritten, digests_noted(folder)}};
   return keep_note(folder, note);
 }
 
@@ -112,6 +117,7 @@ std::optional<Begun> read_begun(const std::string& folder) {
   const auto detection = note.find("with_detection");
   begun.with_detection = detection == note.end() || *detection != false;
   if (note.contains("product") && note["product"].is_string()) begun.product = note["product"];
+  if (note.contains("input") && note["input"].is_string()) begun.input = note["input"];
   for (const auto& [name, list] : {std::pair("set", &begun.set), std::pair("axes", &begun.axes)}) {
     if (!note.contains(name)) continue;
     for (const auto& text : note[name]) {

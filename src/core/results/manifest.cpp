@@ -43,6 +43,7 @@ void for_each_key(AnyManifest& m, Visit visit) {
   visit("plugins", Kind::digests, m.plugins);
   visit("swept", Kind::flag, m.swept);
   visit("product", Kind::text, m.product);
+  visit("input", Kind::text, m.input);
   visit("set", Kind::texts, m.set);
   visit("axes", Kind::texts, m.axes);
 }

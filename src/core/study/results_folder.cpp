@@ -141,7 +141,8 @@ results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by) {
   manifest.inputs = made_by.inputs;
   manifest.swept = sweep::summary_of(plan).is_swept;
   manifest.product = made_by.product;
-  if (made_by.product && !made_by.product->empty()) {
+  if (!made_by.input.empty()) {
+    manifest.input = made_by.input;
     manifest.set = made_by.set;
     manifest.axes = made_by.axes;
   }

@@ -18,7 +18,7 @@ namespace flatline::study {
 
 std::optional<systems::System> product_of(const report::Source& source) {
   const std::string name = product_in(source);
-  if (name.empty()) return std::nullopt;
+  if (!systems::System::is_known(name)) return std::nullopt;
   auto system = systems::System::find(name);
   if (!system || (!source.product && system.value().name() != source.name)) return std::nullopt;
   return std::move(system).value();

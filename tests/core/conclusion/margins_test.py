@@ -96,7 +96,7 @@ class Margins(ProgramTest):
             options = ("--summary", "--down-to", "none", "--set", "duration=1m")
             return flowing(self.flatline("run", "s.json", *options, *(f"--set={change}" for change in changes)).out)
 
-        self.assertIn("This rests on the example troubles of flatline init.", said())
+        self.assertIn("This rests on the example faults of flatline init.", said())
         self.assertIn("The bursts of loss and partitions are still the examples", said("pause_length=30ms"))
         self.assertNotIn("example", said("pause_length=30ms", "partition_every=7d", "loss=0.01"))
 
@@ -104,7 +104,7 @@ class Margins(ProgramTest):
     def test_the_margins_of_init(self):
         self.succeed("init", "s.json")
         text, conclusion = self.conclude()
-        self.assertIn("This rests on the example troubles of flatline init. The choice holds until", text)
+        self.assertIn("This rests on the example faults of flatline init. The choice holds until", text)
         timeout, interval = re.fullmatch(r"timeout (.*), every (.*)", conclusion["choice"]["setting"]).groups()
         self.assertEqual(len(conclusion["margins"]), 8)
         self.hold_against_runs(conclusion, f"timeout={timeout}", f"interval={interval}")

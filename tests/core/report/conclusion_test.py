@@ -60,7 +60,7 @@ class GivenTables(Concluding):
     def test_without_targets_it_takes_the_fastest_that_surely_errs_once_a_month_at_most(self):
         self.usual()
         text = self.summary("r")
-        self.assertIn("Send every 250 ms, with a timeout of 5 s. It notices 99 % of crashes within 5 s. A healthy node "
+        self.assertIn("Send every 250 ms, with a timeout of 5 s. It detects 99 % of crashes within 5 s. A healthy node "
                       "is called dead about 6 times a year (4 to 9). All nodes together send 40 messages", text)
         self.assertIn("Next best: timeout 7 s, every 1 s. It needs a quarter of the messages, but takes 7 s.", text)
 
@@ -93,7 +93,8 @@ class GivenTables(Concluding):
     def test_the_next_best_is_named_even_if_it_does_not_meet_the_targets(self):
         self.usual()
         self.assertIn("Next best: timeout 4 s, every 250 ms, which may miss the targets. It takes only 4 s, but seems "
-                      "to err more (11 a year).", self.summary("r", "--within", "6s", "--at-most", "1/month"))
+                      "to have more false alarms (11 a year).",
+                      self.summary("r", "--within", "6s", "--at-most", "1/month"))
 
     def test_where_all_miss_it_names_both_ends(self):
         self.usual()
@@ -105,7 +106,7 @@ class GivenTables(Concluding):
     def test_no_false_alarm_in_a_short_run_is_no_advice(self):
         self.table((1, 0.9189, 0.9, (None, None, 12800)), (1, 1.837, 1.8, (None, None, 12800)))
         text = self.summary("r")
-        self.assertIn("Fastest without a false alarm: timeout 920 ms.", text)
+        self.assertIn("Fastest without a false alarm: timeout 918.9 ms.", text)
         self.assertIn("shows only that a healthy node is called dead less than 18 times an hour.", text)
 
     def test_a_fixed_timeout_wins_against_a_slightly_faster_detector_only(self):
@@ -120,7 +121,7 @@ class GivenTables(Concluding):
                    tripped_by="partition at 1h", mistakes_by_loss=0, share_by_loss=1)
         text = self.summary("r")
         self.assertIn("about 6 times a year", text)
-        self.assertIn("Left out of the rates: the partition at 1 h, which trips every setting.", text)
+        self.assertIn("outlast the partition at 1 h, which the rates leave out. No setting that was tried does.", text)
         self.assertNotIn("none seen", text)
         self.assertIn("lost messages", (self.folder / "r/causes.svg").read_text())
 
@@ -128,7 +129,7 @@ class GivenTables(Concluding):
         for column, said in (("stall at 10m with partition at 2h", "the stall at 10 min with the partition at 2 h"),
                              ("stall at 1m (3 times)", "the stall at 60 s (3 times)")):
             self.table((1, 5, 5, (0.5, 0.4, 0.7)), estimated="down to 1/year", tripped_by=column)
-            self.assertIn(f"Left out of the rates: {said}, which trips", self.summary("r"))
+            self.assertIn(f"does not outlast {said}, which the rates leave out", self.summary("r"))
 
     def test_the_winner_of_a_tie_is_not_called_the_fastest(self):
         quiet = (0.5, 0.4, 0.7)
@@ -173,8 +174,8 @@ class GivenTables(Concluding):
 
     def test_the_next_best_gains_something_if_any_setting_does(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 5, 5, (0.5, 0.4, 0.7)), (0.5, 9, 9, (0.1, 0.06, 0.15)))
-        self.assertIn("Next best: timeout 9 s, every 500 ms. It errs less (1.2 a year), but takes 9 s and needs twice "
-                      "the messages.", self.summary("r"))
+        self.assertIn("Next best: timeout 9 s, every 500 ms. It has fewer false alarms (1.2 a year), but takes 9 s "
+                      "and needs twice the messages.", self.summary("r"))
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 5, 5, (0.5, 0.4, 0.7)))
         self.assertIn("It gains nothing, and needs twice the messages.", self.summary("r"))
 
@@ -194,7 +195,7 @@ class Simulated(Concluding):
             code = self.flatline("sweep", "s.json", "--out", "r", *targets).code
             text = self.summary("r")  # The folder remembers the targets.
             self.assertEqual(text, self.summary("r", *targets))
-            self.assertEqual(code == 0, text.startswith("Send") or "Some settings meet that" in text, text)
+            self.assertEqual(code == 0, text.startswith("Send"), text)
             seen.add(code)
         self.assertEqual(seen, {0, 10})
 
@@ -204,8 +205,8 @@ class Simulated(Concluding):
         random = {"partition": {"a": "worker/0", "b": "monitor", "mean_time_between": "3h", "length": "4s"}}
         self.succeed("sweep", self.write("a.json", grid("a", faults=[partition], **calm)), "--out", "a")
         text = self.summary("a")
-        self.assertIn("Fastest without a false alarm: timeout 3 s.", text)
-        self.assertIn("Left out of the rates: the partition at 1 h, which trips 2 of 3 settings", text)
+        self.assertIn("Fastest without a false alarm, apart from the partition at 1 h: timeout 3 s.", text)
+        self.assertIn("The fastest setting that does is timeout 40 s", text)
         # Beside random partitions, the rates are those of the same run without it.
         rates = []
         for name, faults in (("b", [random, partition]), ("c", [random])):
@@ -226,8 +227,8 @@ class Simulated(Concluding):
         self.write("s.json", grid("s", nodes={"worker": 1, "monitor": 1}, link={"delay": "20ms"}, faults=[
             {"stall": {"node": "worker", "at": f"{hour}h", "length": "9s"}} for hour in range(1, 21)]))
         self.assertEqual(self.flatline("run", "s.json", "--out", "r", "--at-most", "11/day").code, 10)
-        self.assertRegex(self.summary("r"), '^The setting meets the targets.* the 20 scripted stalls.* the exit code '
-                                            'count scripted faults: there this setting.s standing is "missed"')
+        self.assertRegex(self.summary("r"), '^The setting meets the targets.* the 20 scripted stalls.* The exit code '
+                                            'is 10, because it counts one-off faults')
 
     def test_choice_standing_and_bound_are_those_without_the_scripted_fault(self):
         calm = {"link": {"delay": "20ms"}, "duration": "6h", "sweep": {"timeout": ["5s", "8s"]}}
@@ -237,7 +238,7 @@ class Simulated(Concluding):
         for within in ("p50:6s", "p50:9s"):
             for most in ("1/month", "10/day"):
                 without, text = (self.summary(name, "--within", within, "--at-most", most) for name in "ab")
-                self.assertIn("Left out of the rates", text)
+                self.assertIn("which the rates leave out", text)
                 for part in (r"^[^.]*", r"less than [^ ]* times a day", r"> timeout .*? (met|undecided|missed)"):
                     self.assertEqual(re.search(part, without)[0], re.search(part, text)[0])
 

@@ -137,7 +137,7 @@ class Files(ProgramTest):
         self.assertIn("> timeout 2.5 s, every 250 ms", summary)
         crash, partition = ((self.folder / "few" / name).read_text() for name in ("crash.svg", "partition.svg"))
         # The last heartbeat came up to one interval before the crash.
-        self.assertRegex(crash, r">timeout 2\.5 s, every 250 ms: noticed after 2\.[2-5] s<")
+        self.assertRegex(crash, r">timeout 2\.5 s, every 250 ms: detected after 2\.[2-5] s<")
         self.assertIn(">timeout 2.5 s, every 250 ms: no alarm<", partition)
         self.assertRegex(partition, r">timeout (750 ms|1 s), every 250 ms: false alarm after")
 

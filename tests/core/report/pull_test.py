@@ -154,7 +154,7 @@ class Fleet(Answering):
         daily = [float(row["false_alarms_per_cluster_week" + end]) / 7 for end in ("", "_lo", "_hi")]
         self.assertAlmostEqual(mean / daily[0], 1, delta=0.05)  # two digits
         self.assertTrue(least <= daily[1] and most >= daily[2], (said, daily))
-        self.assertIn("Its traffic is 4,000 messages and 520 kB a second.", text)
+        self.assertIn("Its traffic is 4,000 messages and 520 kB a second, or 27 MB per node a month.", text)
         self.assertIn("20 of 50,000 nodes were simulated.", text)
         self.assertIn("at most 20 were simulated", flowing(self.succeed("run", "s.json", "--out", self.out).err))
 

@@ -370,12 +370,28 @@ class PanelPainter {
             {role, {}, std::move(text), {}, one.line->series}};
   }
 
+  // A line leads from the point up to its label, which takes the highest free place.
+  void label_survivor(const Placed& one) {
+    SceneLabel label{LabelRole::tick,
+                     {},
+                     (panel_.detector ? value_at(*one.point) + " " : "") + "outlasts one-offs",
+                     Anchor::end};
+    const double width = box_of(label).right - box_of(label).left;
+    label.at = {std::max(one.at.x + 8, plot_.left + width + 4), plot_.top + 2 * kTextLine};
+    for (; label.at.y + kTextLine < one.at.y; label.at.y += kTextLine) {
+      if (!placer_.is_free(box_of(label)) || placer_.lines_through(box_of(label)) > 0) continue;
+      placer_.add_box(box_of(label));
+      scene_.labels.push_back(label);
+      scene_.shapes.push_back({ShapeRole::leader,
+                               {{one.at.x, one.at.y - kMarkRadius}, {one.at.x, label.at.y + 5}},
+                               one.line->series});
+      return;
+    }
+  }
+
   void label_choice() {
     for (const Placed& one : points_) {
-      if (one.point == panel_.survivor && one.point != panel_.choice)
-        add_tag(scene_, placer_,
-                label_of(one, LabelRole::choice,
-                         (panel_.detector ? value_at(*one.point) + " " : "") + "outlasts"));
+      if (one.point == panel_.survivor) label_survivor(one);
       if (one.point != panel_.choice) continue;
       scene_.shapes.push_back({ShapeRole::ring, {one.at}});
       if (!panel_.detector) continue;
@@ -401,7 +417,7 @@ class PanelPainter {
     if (!panel_.detector) return;
     std::vector<PointLabel> labels;
     for (const Placed& one : points_) {
-      if (one.is_marked && one.point != panel_.choice && one.point != panel_.survivor)
+      if (one.is_marked && one.point != panel_.choice)
         labels.push_back(label_of(one, LabelRole::value, value_at(*one.point)));
     }
     std::stable_sort(labels.begin(), labels.end(), [](const PointLabel& a, const PointLabel& b) {

@@ -245,7 +245,8 @@ std::string curves_caption(const Curves& curves) {
   if (std::any_of(curves.panels.begin(), curves.panels.end(),
                   [](const ShownPanel& p) { return p.survivor != nullptr; }))
     out +=
-        " The rates leave out one-off faults. A tag marks the fastest setting that outlasts them.";
+        " The rates leave out one-off faults. An upright line marks the fastest setting that "
+        "outlasts them.";
   if (curves.is_asked) out += " The shaded corner holds the targets.";
   if (curves.strip_bound > 0) {
     out += grid.is_estimated
