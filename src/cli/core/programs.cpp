@@ -27,7 +27,7 @@ constexpr const char* kPatienceOption = "program-timeout";
 struct NamedProgram {
   study::ProgramRecord record;
   results::Sha256 answers = {};
-  bool has_told_pace = false;
+  bool has_reported_pace = false;
 };
 
 struct ProgramState {
@@ -36,7 +36,7 @@ struct ProgramState {
   bool is_quiet = false, is_recording = true;
   double heartbeats = 0;
 
-  std::mutex mutex;  // guards what follows, and has_told_pace
+  std::mutex mutex;  // guards what follows, and has_reported_pace
   std::string failure;
   double seconds_taken = 0;
 };
@@ -86,7 +86,7 @@ class Pace {
     const double all = state.heartbeats > 0 ? state.heartbeats : real;
     const double all_s = each_s * all * (is_sample() ? 1 : beats() / real);
     const std::lock_guard lock(state.mutex);
-    if (state.is_quiet || all_s < kWorthTellingS || std::exchange(program_.has_told_pace, true))
+    if (state.is_quiet || all_s < kWorthTellingS || std::exchange(program_.has_reported_pace, true))
       return;
     const double rounded_s =
         all_s < 100 ? all_s : 60 * report::in_digits(std::round(all_s / 60), 2);
@@ -191,7 +191,7 @@ void load_programs(const po::variables_map& values) {
     const std::size_t dot = axis.find(".window=");
     if (dot != std::string::npos && is_named_program(axis.substr(0, dot)))
       fail(kUsage, "--axis " + axis +
-                       ": a program is not told its window, so all values would give "
+                       ": a program does not get its window, so all values would give "
                        "the same rows; expected --set, or an axis of its setting");
   }
 }

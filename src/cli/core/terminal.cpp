@@ -24,8 +24,8 @@ int descriptor_of(Stream stream) {
 std::optional<std::size_t> known_width(Stream stream) {
   constexpr std::int64_t kNarrowest = 20, kWidest = 100'000;
   const char* const columns = std::getenv("COLUMNS");
-  const auto told = parse_count(columns == nullptr ? "" : columns);
-  std::int64_t width = told.ok() ? told.value() : 0;
+  const auto given = parse_count(columns == nullptr ? "" : columns);
+  std::int64_t width = given.ok() ? given.value() : 0;
   winsize size{};
   if (width == 0 && is_terminal(stream) && ioctl(descriptor_of(stream), TIOCGWINSZ, &size) == 0)
     width = size.ws_col;

@@ -14,7 +14,8 @@ struct View {
   bool quiet = false;
   bool summary = false;
   unsigned jobs = 1;  ///< Threads for the margins of the conclusion.
-  std::optional<study::Origin> origin = {};  ///< For proposed commands. Empty: the results folder.
+  std::optional<study::ScenarioOrigin> origin =
+      {};  ///< For proposed commands. Empty: the results folder.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }

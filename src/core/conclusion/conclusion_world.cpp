@@ -13,6 +13,7 @@
 #include "flatline/study/verdict_words.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
+#include "sim/uncertainty/team_crashes.hpp"
 
 namespace flatline::study {
 namespace {
@@ -85,7 +86,8 @@ std::string name_of_nodes(const world::Cluster& cluster, const std::vector<NodeI
 
 double times_to_bound(const scenario::Scenario* scenario, const scenario::Target& target) {
   constexpr double kForMoreBatches = 10, kFarLonger = 1000;
-  if (scenario == nullptr || scenario->team) return kForMoreBatches;
+  if (scenario == nullptr) return kForMoreBatches;
+  if (scenario->team) return sim::times_for_enough_crashes(*scenario, target);
   const qos::Knowledge knowledge =
       sim::knowledge_of(*scenario, {scenario->detectors.begin(), scenario->detectors.end()});
   double window_s = 0, watched_s = 0;

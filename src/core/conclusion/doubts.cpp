@@ -57,15 +57,15 @@ void add_examples(const std::vector<sweep::World>& worlds, report::Doubts& doubt
 
 }  // namespace
 
-Origin origin_of(const std::string& folder, const sweep::Plan& plan) {
+ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan) {
   const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
-  Origin own{folder + "/scenario.json"};
+  ScenarioOrigin own{folder + "/scenario.json"};
   std::error_code error;
   if (!manifest.input || !manifest.set || !manifest.axes || manifest.input == "-" ||
       std::filesystem::is_other(*manifest.input, error))
     return own;
   try {
-    Origin named{*manifest.input, {*manifest.set, *manifest.axes, ""}};
+    ScenarioOrigin named{*manifest.input, {*manifest.set, *manifest.axes, ""}};
     LoadedScenario now = add_on::load(named.input, named.overrides);
     const scenario::Scenario& then = plan.base;
     named.is_product = now.product != nullptr;
@@ -80,8 +80,8 @@ Origin origin_of(const std::string& folder, const sweep::Plan& plan) {
   }
 }
 
-report::Doubts doubts_of(const Origin& origin, const report::Conclusion& c, const sweep::Plan& plan,
-                         const Judging& judging, const Effort& effort) {
+report::Doubts doubts_of(const ScenarioOrigin& origin, const report::Conclusion& c,
+                         const sweep::Plan& plan, const Judging& judging, const Effort& effort) {
   report::Doubts doubts;
   const report::Source& source = c.input.source;
   if (source.replayed || !c.choice.best) return doubts;

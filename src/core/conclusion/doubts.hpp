@@ -17,7 +17,7 @@ struct Effort {
 };
 
 /// How another command can load the scenario of some results.
-struct Origin {
+struct ScenarioOrigin {
   std::string input;  ///< A file, a shipped scenario or a product.
   Overrides overrides = {};
   std::vector<std::string> plugins = {};
@@ -25,11 +25,11 @@ struct Origin {
 };
 /// What the manifest names, if that still gives the scenario of the plan. Otherwise the folder's
 /// own scenario. Throws Failure.
-Origin origin_of(const std::string& folder, const sweep::Plan& plan);
+ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan);
 
 /// The doubts of a conclusion whose rows come from `plan`. Margins take further
 /// simulations of the chosen setting, for some seconds at most.
-report::Doubts doubts_of(const Origin& origin, const report::Conclusion& conclusion,
+report::Doubts doubts_of(const ScenarioOrigin& origin, const report::Conclusion& conclusion,
                          const sweep::Plan& plan, const Judging& judging, const Effort& effort);
 
 }  // namespace flatline::study

@@ -55,7 +55,7 @@ std::string values_of_gap(const sweep::Plan& plan, const sweep::ParameterColumn&
   return list;
 }
 
-std::string options_of(const Origin& origin, const std::vector<scenario::Target>& targets) {
+std::string options_of(const ScenarioOrigin& origin, const std::vector<scenario::Target>& targets) {
   const Overrides& given = origin.overrides;
   std::string out;
   for (const std::string& path : origin.plugins) out += " --plugin " + for_shell(path);
@@ -77,8 +77,9 @@ std::string options_of(const Origin& origin, const std::vector<scenario::Target>
 
 }  // namespace
 
-std::string tune_command(Origin origin, const sweep::Plan& plan, const report::Conclusion& c,
-                         const report::GridGap& gap, const std::vector<scenario::Target>& targets) {
+std::string tune_command(ScenarioOrigin origin, const sweep::Plan& plan,
+                         const report::Conclusion& c, const report::GridGap& gap,
+                         const std::vector<scenario::Target>& targets) {
   const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
   const auto dial = std::find_if(columns.begin(), columns.end(), [&](const auto& column) {
     return column.heading() == c.grid.table.parameters[gap.parameter].column;

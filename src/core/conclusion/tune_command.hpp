@@ -14,7 +14,7 @@ namespace flatline::study {
 /// detector, and that of a product. It tries any other key only as listed, so the command then
 /// lists values. Empty if the scenario takes no value in the gap. REQUIRES: the conclusion has a
 /// choice.
-std::string tune_command(Origin origin, const sweep::Plan& plan,
+std::string tune_command(ScenarioOrigin origin, const sweep::Plan& plan,
                          const report::Conclusion& conclusion, const report::GridGap& gap,
                          const std::vector<scenario::Target>& targets);
 

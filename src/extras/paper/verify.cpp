@@ -159,14 +159,14 @@ class Verifier {
   }
 
   Verified finish(Repeated outcome, const std::string& sentence) {
-    std::vector<std::string>& said = answer_.page.summary;
-    said.push_back(sentence);
-    said.insert(said.end(), faults_.begin(), faults_.end());
+    std::vector<std::string>& lines = answer_.page.summary;
+    lines.push_back(sentence);
+    lines.insert(lines.end(), faults_.begin(), faults_.end());
     const std::string commit_then = manifest_.commit.empty() ? "unknown" : manifest_.commit;
-    said.push_back("Made by flatline " + manifest_.version + ", commit " + commit_then + ", " +
-                   manifest_.compiler + ", with: " + manifest_.command);
-    said.push_back("Checked by flatline " FLATLINE_VERSION ", commit " + commit() +
-                   ", " FLATLINE_COMPILER ".");
+    lines.push_back("Made by flatline " + manifest_.version + ", commit " + commit_then + ", " +
+                    manifest_.compiler + ", with: " + manifest_.command);
+    lines.push_back("Checked by flatline " FLATLINE_VERSION ", commit " + commit() +
+                    ", " FLATLINE_COMPILER ".");
     const nlohmann::ordered_json json{
         {"verdict", outcome == Repeated::same        ? "same"
                     : outcome == Repeated::different ? "different"

@@ -64,14 +64,14 @@ class Reports(ProgramTest):
     def test_a_timeout_below_the_interval_is_counted_and_never_recommended(self):
         page = self.report(small(sweep={"interval": ["1s", "2s"], "timeout": ["1500ms", "3s", "5s"]}))
         self.assertNotIn("1.5\u00a0s", re.search("<h1>(.*)</h1>", page)[1])
-        self.assertIn("1 setting errs at more than one heartbeat in ten, as a timeout below the interval does", page)
+        self.assertIn("1 setting makes a false alarm at more than one heartbeat in ten, as a timeout below the", page)
 
     def test_a_report_tells_what_makes_the_mistakes_and_what_heartbeats_do_not_show(self):
         page = self.report(small(duration="12h", faults=[
             {"stall": {"nodes": "worker", "mean_time_between": "10m", "length": "4s"}},
             {"gray_failure": {"nodes": "worker", "mean_time_between": "1h", "length": "5m"}}]))
         self.assertIn("% by stalls of the watched node", page)
-        self.assertIn("no setting noticed", page)
+        self.assertIn("no setting detected", page)
         self.assertIn("share of the false alarms", (self.folder / "r/causes.svg").read_text())
 
     def test_the_timeline_shows_the_first_mistake_or_crash(self):

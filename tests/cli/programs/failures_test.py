@@ -104,7 +104,7 @@ class Failures(WithPrograms):
 
     def test_what_cannot_work_is_refused_with_its_reason(self):
         self.refuse(2, [*SWEEP, *mine("timeout"), "--down-to", "1/year"], "--down-to cannot serve", "duration")
-        self.refuse(2, [*SWEEP, *mine("timeout"), "--axis", "mine.window=10,20"], "is not told its window")
+        self.refuse(2, [*SWEEP, *mine("timeout"), "--axis", "mine.window=10,20"], "does not get its window")
         self.refuse(2, [*SWEEP, "--program", "python3 mine.py"], "NAME=COMMAND")
         self.refuse(2, [*SWEEP, "--program", "a=x", "--program", "a=y"], "given twice")
         self.refuse(3, [*SWEEP, "--program", "fixed=x", "--set", "/detectors/0/label=fixed"], "is taken")
