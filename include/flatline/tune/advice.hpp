@@ -86,7 +86,7 @@ struct Candidate {
   std::vector<JudgedFigure> targets;  ///< As Advice::targets, then as Advice::survives.
   Standing standing = Standing::met;
   Defect defect = Defect::none;
-  /// Seconds per node and month that false alarms and unnoticed crashes cost, if losses are given.
+  /// Seconds per node and month that false alarms and undetected crashes cost, if losses are given.
   std::optional<double> time_lost_s;
 
   [[nodiscard]] bool is_broken() const { return defect != Defect::none; }
@@ -166,6 +166,7 @@ struct Advice {
   std::vector<systems::Conflict> conflicts;
   std::optional<Traffic> traffic;    ///< Of the chosen setting, if its product says what it sends.
   std::vector<std::string> reasons;  ///< What is wrong with a setting, and what held the search.
+  bool calls_base_broken = false;    ///< One of the reasons says that `base` is broken.
 
   /// REQUIRES: chosen.
   [[nodiscard]] const Candidate& choice() const { return candidates[*chosen]; }

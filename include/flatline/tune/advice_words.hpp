@@ -17,6 +17,8 @@ class RateWords {
   /// "0.37"; one digit if the rate is assumed. `monthly` is always per node. A rate above the limit
   /// is never rounded down to the limit.
   [[nodiscard]] std::string number(double monthly) const;
+  /// "about 0.5", "at least 3", "fewer than 0.001": a rate without an interval.
+  [[nodiscard]] std::string rough(double monthly) const;
   /// A rate that was counted, with two digits.
   [[nodiscard]] std::string counted(double monthly) const;
   /// A rate, rounded up to two digits.
@@ -35,6 +37,8 @@ class RateWords {
   [[nodiscard]] const std::string& alarms() const { return alarms_; }
 
  private:
+  [[nodiscard]] double least() const;
+
   std::string alarms_ = "false alarms", period_ = "a month", whose_;
   double times_ = 1, limit_ = 0, rarest_ = 0;
   bool is_assumed_ = false;
@@ -58,7 +62,7 @@ std::string target_text(const systems::Silence& silence);
 /// "1.8 s", "2 min 17 s". A time is never rounded across a limit of the advice.
 std::string time_text(const Advice& advice, const std::optional<double>& seconds);
 
-/// "notices 99 % of crashes within 1.8 s and survives a pause of 0.8 s"
+/// "detects 99 % of crashes within 1.8 s and survives a pause of 0.8 s"
 std::string facts_of(const Advice& advice, const Candidate& candidate);
 
 /// Compares the chosen setting with the longest silence of the record, or else with known silences.

@@ -36,7 +36,7 @@ struct AlarmTuneRequest {
 };
 
 /// Counts the alarms that a longer timeout would have spared: those that ended within the extra
-/// time. Simulates what a log cannot tell: how much later a crash is noticed, and the rarer faults
+/// time. Simulates what a log cannot tell: how much later a crash is detected, and the rarer faults
 /// in the product's file. Throws Failure.
 Answer tune_alarms(const AlarmTuneRequest& request);
 /// Builds the request for tune() from files that are already read. Throws Failure. REQUIRES: the

@@ -33,7 +33,7 @@ TuneRequest prepared(TuneRequest request) {
   if (!missing.empty() && (request.losses || std::ranges::any_of(request.targets, is_time)))
     fail(kInvalid, missing);
   if (request.seen && request.seen->count.most <= 0)
-    fail(kUsage, "--seen 0 says nothing about your troubles; flatline bound tells what it proves");
+    fail(kUsage, "--seen 0 says nothing about your faults; flatline bound tells what it proves");
   // Other intervals and other networks exist only in the model that was fitted to the record.
   if (request.evidence() &&
       (request.seen || request.search_interval || !request.plans.front().world_axes.empty()))
@@ -161,19 +161,19 @@ class Adviser {
 
   void of_product(bool has_wish) {
     const systems::System today = with_now(*request_.system, now_of(request_));
-    const bool is_told = !now_of(request_).empty() || has_alarms();
+    const bool knows_today = !now_of(request_).empty() || has_alarms();
     // A refusal comes before any sign of progress.
     const auto site = request_.choices.empty() ? site_of_product(request_) : nullptr;
     if (request_.on_look) request_.on_look("trying settings");
-    if (!request_.choices.empty()) return of_choices(today, is_told, has_wish);
+    if (!request_.choices.empty()) return of_choices(today, knows_today, has_wish);
     const auto paced = with_chosen_interval(request_, question_, site, today, evaluator_);
-    if (is_told) add_today(step_of(today, site, paced ? paced->turned : today.turned(), today));
+    if (knows_today) add_today(step_of(today, site, paced ? paced->turned : today.turned(), today));
     Ladder ladder = ladder_of_product(request_, site, paced ? *paced : start_of_product(request_),
                                       today, evaluator_);
     const Pick picked = pick(request_, question_, evaluator_, ladder);
     take(ladder, picked);
     const Candidate& start = evaluator_.step(ladder.steps[ladder.start]).candidate;
-    if (is_told || is_off()) return;
+    if (knows_today || is_off()) return;
     if (paced) {
       base_ = evaluator_.add(step_of(today, site, paced->turned, today));
     } else if (start.dial == today.dial_value()) {
@@ -181,17 +181,17 @@ class Adviser {
     }
   }
 
-  void of_choices(const systems::System& today, bool is_told, bool has_wish) {
+  void of_choices(const systems::System& today, bool knows_today, bool has_wish) {
     advice_.axis = request_.choices.front().name;
     const std::vector<std::string> turned{advice_.axis};
-    if (is_told) add_today(step_of(today, site_of_product(request_), turned, today));
+    if (knows_today) add_today(step_of(today, site_of_product(request_), turned, today));
     // If a log has no lengths, only today's row is counted, and that row comes first.
     if (has_alarms() && evaluator_.basis() == Basis::count) rows_.emplace_back(*base_, 0);
     Ladder ladder{{}, 0, true};
     for (const Choice& choice : request_.choices) {
       const SettingEvaluator::Id id = add_choice(choice, turned, today);
       if (!holds(rows_, Row{id, 0})) rows_.emplace_back(id, 0);
-      if (!is_told && !is_off() && choice.whose == "default") base_ = id;
+      if (!knows_today && !is_off() && choice.whose == "default") base_ = id;
       if (!choice.is_asked) continue;
       asked_.push_back(id);
       if (!holds(ladder.steps, id)) ladder.steps.push_back(id);
@@ -203,7 +203,7 @@ class Adviser {
     if (advice_.form == Advice::Form::choices && !is_setting(today, advice_.axis)) return;
     evaluator_.simulate(ladder.steps);
     std::ranges::stable_sort(ladder.steps, {},
-                             [&](SettingEvaluator::Id id) { return noticed(id); });
+                             [&](SettingEvaluator::Id id) { return detection_s(id); });
     if (base_ && holds(ladder.steps, *base_))
       ladder.start =
           static_cast<std::size_t>(std::ranges::find(ladder.steps, *base_) - ladder.steps.begin());
@@ -314,7 +314,7 @@ class Adviser {
     take(best->first, best->second);
   }
 
-  // The table has the nearest settings that notice crashes notably sooner or later.
+  // The table has the nearest settings that detect crashes notably sooner or later.
   void take(const Selection& selection) {
     constexpr double kNotable = 1.15;
     const Shown& taken = selection.all[selection.chosen];
@@ -331,17 +331,17 @@ class Adviser {
     }
     const auto at = std::ranges::find(rows_, *chosen_, &Row::first) - rows_.begin();
     for (const std::ptrdiff_t direction : {-1, 1}) {
-      double last = noticed(*chosen_);
+      double last = detection_s(*chosen_);
       int rank = direction < 0 ? 1 : 2;
       for (auto i = at + direction; i >= 0 && i < std::ssize(rows_) && rank <= 4; i += direction) {
         auto& [id, own] = rows_[static_cast<std::size_t>(i)];
-        const double ratio = noticed(id) / last;
+        const double ratio = detection_s(id) / last;
         if (own > Candidate::kAside || evaluator_.figures(id).always_suspects ||
             std::max(ratio, 1 / ratio) < kNotable)
           continue;
         own = std::min(own, rank);
         rank += 2;
-        last = noticed(id);
+        last = detection_s(id);
       }
     }
     advice_.ends_list =
@@ -351,7 +351,7 @@ class Adviser {
       advice_.asides.push_back(chen);
   }
 
-  double noticed(SettingEvaluator::Id id) {
+  double detection_s(SettingEvaluator::Id id) {
     return evaluator_.figures(id).detection_mean.mean.value_or(1e300);
   }
 
@@ -362,7 +362,9 @@ class Adviser {
     if (base_) ids.push_back(*base_);
     evaluator_.simulate(ids);
     if (base_ && std::ranges::count(ids, *base_) == 1) {
-      const auto is_slower = [&](const Row& row) { return noticed(row.first) > noticed(*base_); };
+      const auto is_slower = [&](const Row& row) {
+        return detection_s(row.first) > detection_s(*base_);
+      };
       rows_.insert(std::ranges::find_if(rows_, is_slower), {*base_, 0});
     }
     std::vector<const Step*> steps;
@@ -417,7 +419,7 @@ class Adviser {
         request_.losses || (has_alarms() && request_.targets.empty() && request_.survives.empty());
     if (rests_on_count && may_be_more(request_.origin.doubts))
       advice_.standing = std::max(advice_.standing, Standing::undecided);
-    // A setting that suspects healthy nodes all the time notices nothing, however quick it is.
+    // A setting that suspects healthy nodes all the time detects nothing, however quick it is.
     const Candidate& one = advice_.choice();
     if (one.is_broken() && one.survives_s == 0.0 && !advice_.judges_alarms())
       advice_.standing = Standing::missed;

@@ -44,7 +44,7 @@ void add_options(po::options_description& options) {
   add_targets(options);
   add_advice_options(options);
   options.add_options()("prefer", takes(kPreferences),
-                        "which of the suitable settings to recommend: fast (notices crashes "
+                        "which of the suitable settings to recommend: fast (detects crashes "
                         "soonest), quiet (fewest false alarms) or cheap (longest interval)")(
       "search", takes_many(kSearches),
       "what may change besides timeouts, thresholds and margins; between: also values that an "
@@ -102,7 +102,7 @@ std::optional<study::Losses> losses_of(const po::variables_map& values) {
   if (cost.empty() || crashes.empty())
     fail(kUsage,
          "--false-alarm-costs and --crashes belong together: the cost of a false alarm is weighed "
-         "against the time that crashes go unnoticed");
+         "against the time that crashes go undetected");
   const auto time = parse_duration(cost);
   if (!time.ok()) fail(kUsage, "--false-alarm-costs " + cost + ": " + text_of(time.problems()));
   const auto rate = scenario::parse_at_most(crashes);
@@ -413,7 +413,7 @@ const Command commands::tune{
      "  flatline tune heartbeat --set transport=tcp --set loss=0.01 --within 20s\n"
      "  flatline tune heartbeats.csv --false-alarm-costs 30m --crashes 1/week\n"
      "  flatline tune /var/log/haproxy.log --at-most 1/month\n",
-     "within    notice 99 % of crashes within this time: 30s\n"
+     "within    detect 99 % of crashes within this time: 30s\n"
      "survives  outlast this pause: 10s, or one of flatline list silences\n"
      "at-most   false alarms per node: 1/month, or \"2/week per cluster\"\n"
      "now       the setting that you run today, to compare it\n"

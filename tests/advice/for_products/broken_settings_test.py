@@ -42,7 +42,7 @@ class BrokenSettings(Asking):
     def test_pauses_of_the_users_own_are_outlasted(self):
         told = self.told("heartbeat", "--set", "pause_length=5s..90s")
         self.assertTrue(told.startswith("Set timeout to 100 s. With timeout 15 s, the default is broken"), told)
-        self.assertIn("With timeout 100 s, it notices 99 % of crashes", told)
+        self.assertIn("With timeout 100 s, it detects 99 % of crashes", told)
 
     @slow
     def test_the_slower_setting_that_suffices_is_the_first_and_not_the_default(self):

@@ -37,7 +37,7 @@ class Flapping(ProgramTest):
 
     def test_the_answer_says_that_it_rests_on_how_long_false_alarms_last(self):
         told = self.answer(*SEEN, *WISH)[1]
-        self.assertIn("the estimates assume how long your troubles last", told)
+        self.assertIn("the estimates assume how long your faults last", told)
         self.assertIn('--seen "3/week per cluster: 5s to 30s"', told)
         grace, _, found = self.answer(*SEEN, *WISH, "--set", "hang=100s", version="1.33")
         self.assertTrue(106 <= grace <= 120, grace)

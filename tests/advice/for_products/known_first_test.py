@@ -261,7 +261,7 @@ class Advice(KnownTest):
     def test_a_service_of_ones_own(self):
         own = ["heartbeat", *sets("interval=5s", "misses=3", "nodes=300")]
         told = flowing(self.read(*own))
-        self.assertRegex(told, r"^Keep .* It notices 99 % of crashes within 15 s and survives a pause of 10 s")
+        self.assertRegex(told, r"^Keep .* It detects 99 % of crashes within 15 s and survives a pause of 10 s")
         self.assertIn("a month on all 300 nodes", told)
         answer = self.tuned(*own, "--at-most", "1/month per cluster")
         pasted = dict(line.split("=") for line in lines_of(answer["snippet"]).splitlines())

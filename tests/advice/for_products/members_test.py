@@ -37,13 +37,13 @@ class Members(ProgramTest):
         done = self.succeed("tune", "etcd", "--set", "nodes=5", "--set", "disk_write=1500ms", "--axis",
                             "election-timeout=1000,3000", "-q")
         self.assertTrue(done.out.startswith("Of these values, election-timeout 3000 "), done)
-        self.assertIn("With election-timeout 1000 (1 s) no crash is noticed: that cannot work.", flowing(done.out))
+        self.assertIn("With election-timeout 1000 (1 s) no crash is detected: that cannot work.", flowing(done.out))
 
     def test_the_values_that_were_asked_about_are_answered_first(self):
         done = self.succeed("tune", "redis-sentinel", "--set", "machines=rough", "--axis",
                             "down-after-milliseconds=5000,10000", "--html", "p", "-q")
-        self.assertTrue(flowing(done.out).startswith("Of these values, down-after-milliseconds 10000 (10 s) errs "
-                                                     "least often."), done)
+        self.assertTrue(flowing(done.out).startswith("Of these values, down-after-milliseconds 10000 (10 s) makes "
+                                                     "the fewest false alarms."), done)
         self.assertIn("The rates are assumed, not measured. If you see more, ", flowing(done.out))
 
     def test_a_crash_outlasts_a_long_timeout(self):

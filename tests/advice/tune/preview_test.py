@@ -45,7 +45,7 @@ class Preview(ProgramTest):
             self.assertIn("estimate from formulas", told)
             self.assertNotIn("election-timeout", told)
         own = (FILES / "heartbeat.json").read_text().replace('"machines": {"nodes": "node"},', "")
-        self.assertIn("know no trouble", self.succeed("tune", "--system", "./" + self.write("own.json", own),
+        self.assertIn("know no fault", self.succeed("tune", "--system", "./" + self.write("own.json", own),
                                                       "--preview").out)
 
     def test_refusals(self):

@@ -52,7 +52,7 @@ class Tune(ProgramTest):
     def test_a_person_reads_what_to_set_and_what_it_costs(self):
         done = self.succeed("tune", self.write("s.json", lossy()), "--within", "30s", "--at-most", "300/month",
                             "--quiet")
-        self.assertRegex(done.out, r"^Set timeout to (4(\.\d+)?) s\.\nIt notices 99 % of crashes within \1 s and "
+        self.assertRegex(done.out, r"^Set timeout to (4(\.\d+)?) s\.\nIt detects 99 % of crashes within \1 s and "
                                    r"survives a pause of 3(\.\d)? s\.")
         self.assertRegex(done.out, r"\nFalse alarms: \d+ a month \(\d+ to \d+\); your limit is 300\.\n")
         self.assertEqual(done.err, "")
@@ -194,7 +194,7 @@ class Tune(ProgramTest):
         self.assertGreater(chosen["50s to 2m"], 90)
         self.assertGreater(chosen["55s, 70s, 1m50s"], 90)
         self.refuse(3, ["tune", path, "--at-most", "5/month", "--seen", "40/month: 1h", *now, "-q"],
-                    "no trouble of the scenario makes a node silent for")
+                    "no fault of the scenario makes a node silent for")
         self.refuse(2, ["tune", path, "--at-most", "5/month", "--seen", "40/month: soon", *now], "soon")
 
     @slow

@@ -41,9 +41,8 @@ void AdviceWriter::close_on_basis() {
           fmt::format(
               "{}, so the estimates {}.",
               advice_.record ? "The log has no lengths of alarms" : "Only today's row is counted",
-              advice_.seen && !advice_.seen->lengths.empty()
-                  ? "rest on the lengths that you gave"
-                  : "assume how long your troubles last"),
+              advice_.seen && !advice_.seen->lengths.empty() ? "rest on the lengths that you gave"
+                                                             : "assume how long your faults last"),
           Need::much);
       if (advice_.record) close_on_alarms();
       break;

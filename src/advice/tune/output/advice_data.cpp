@@ -80,10 +80,10 @@ void add_rate(const std::string& name, const qos::Estimate& rate, double times, 
 }
 
 Cells choice_row(const Advice& advice, const Candidate& one) {
-  const std::optional<double> noticed = one.detection_mean.mean, action = acts_after(*one.system);
+  const std::optional<double> detected = one.detection_mean.mean, action = acts_after(*one.system);
   Cells out{{advice.axis, one.as_typed.empty() ? value_in(*one.system, advice.axis) : one.as_typed},
-            {"noticed_after_s", cell_of(noticed)},
-            {"acts_after_s", action && noticed ? Cell(*noticed + *action) : Cell()}};
+            {"noticed_after_s", cell_of(detected)},
+            {"acts_after_s", action && detected ? Cell(*detected + *action) : Cell()}};
   const bool counts_nodes = advice.axis == "nodes" && advice.nodes > 1;
   const double nodes = counts_nodes ? parse_number(value_in(*one.system, "nodes")).value()
                                     : static_cast<double>(advice.nodes);
@@ -308,7 +308,7 @@ bool offers_paste(const Advice& advice) {
 
 std::vector<std::string> comment_on(const Advice& advice) {
   const Candidate& one = advice.choice();
-  std::vector<std::string> out{"flatline: this notices 99 % of crashes within " +
+  std::vector<std::string> out{"flatline: this detects 99 % of crashes within " +
                                time_text(advice, one.detection_p99.mean) + "."};
   if (one.survives_s)
     out.push_back("It survives a pause of " + survives_text(one.survives_s) + ".");

@@ -64,13 +64,13 @@ std::string comparison_with_silences(const Advice& advice) {
   const bool is_counted = longest && advice.basis == Basis::recording;
   if (!advice.record && !advice.origin.silences.empty()) longest = advice.origin.silences.front();
   if (!longest || longest->ns <= 0) return survival_sentence(advice.survival);
-  const std::string told = "The " + longest_text(advice, *longest);
-  if (is_counted && one.count->may_be_more) return told + ".";
+  const std::string opening = "The " + longest_text(advice, *longest);
+  if (is_counted && one.count->may_be_more) return opening + ".";
   const bool is_outlasted = has_only_pauses(advice) ? longest->seconds() <= *one.survives_s
                             : is_counted            ? count_text(one.count->least) == "none"
                                                     : longest->seconds() <= outlasted_s(one);
   const bool is_close = is_counted && one.count->least < 1;
-  return fmt::format("{}, and this setting {}.", told,
+  return fmt::format("{}, and this setting {}.", opening,
                      is_outlasted ? "outlasts it"
                      : is_close   ? "does not always outlast it"
                                   : "does not outlast it");

@@ -109,37 +109,37 @@ std::optional<report::BarChart> causes_chart(const Advice& advice) {
     return static_cast<double>(
         std::accumulate(one->by_cause.begin(), one->by_cause.end(), std::int64_t{0}));
   };
-  std::vector<const Candidate*> told;
+  std::vector<const Candidate*> shown;
   for (std::size_t i = *advice.chosen + 1; i-- > 0;) {
     const Candidate& one = advice.candidates[i];
-    if (seen(&one) > 0 && one.rank < Candidate::kAside) told.push_back(&one);
+    if (seen(&one) > 0 && one.rank < Candidate::kAside) shown.push_back(&one);
   }
-  if (told.empty()) return std::nullopt;
+  if (shown.empty()) return std::nullopt;
   report::BarChart chart{
       "causes.svg",
       "What makes the false alarms",
-      told.front() == &advice.choice()
+      shown.front() == &advice.choice()
           ? "The first bar is the chosen setting; faster ones follow, if there are any."
           : "The chosen setting had none; these are faster ones.",
       "share of the false alarms",
       {},
       {}};
   // A bar is labelled with the rate, because the number of simulated alarms does not tell the rate.
-  for (const Candidate* one : told) {
+  for (const Candidate* one : shown) {
     const bool has_one_value = one->values.size() == 1;
     chart.bars.push_back({has_one_value
                               ? one->values.front().full
-                              : name_of(*one, one == told.front() ? told.back() : told.front()),
+                              : name_of(*one, one == shown.front() ? shown.back() : shown.front()),
                           RateWords(advice).phrase(one->monthly),
                           {},
                           {}});
   }
   for (std::size_t c = 0; c < qos::kCauses; ++c) {
-    if (std::ranges::none_of(told, [&](const Candidate* one) { return one->by_cause.at(c) > 0; }))
+    if (std::ranges::none_of(shown, [&](const Candidate* one) { return one->by_cause.at(c) > 0; }))
       continue;
     chart.series.push_back(report::cause_in_words(qos::name_of(static_cast<qos::Cause>(c))));
-    for (std::size_t b = 0; b < told.size(); ++b)
-      chart.bars[b].parts.push_back(static_cast<double>(told[b]->by_cause.at(c)) / seen(told[b]));
+    for (std::size_t b = 0; b < shown.size(); ++b)
+      chart.bars[b].parts.push_back(static_cast<double>(shown[b]->by_cause.at(c)) / seen(shown[b]));
   }
   return chart;
 }
@@ -157,7 +157,7 @@ std::string main_cause(const Candidate& one) {
 }
 
 std::string variant_sentence(const Advice& advice, const Variant& variant) {
-  return fmt::format("If {}: 99 % of crashes are noticed within {}, and false alarms come {}.",
+  return fmt::format("If {}: 99 % of crashes are detected within {}, and false alarms come {}.",
                      variant.what, time_text(advice, variant.detection_p99.mean),
                      RateWords(advice).phrase(variant.monthly));
 }
@@ -178,7 +178,7 @@ void add_paste(const Advice& advice, report::ChartPage& page) {
 // A record of a decision tells a later reader what was asked, what changes, and how to ask again.
 void add_record(const Advice& advice, report::ChartPage& page) {
   const RateWords rates(advice);
-  const auto told = [&](const char* role, const Candidate& one, const Candidate* other) {
+  const auto describe = [&](const char* role, const Candidate& one, const Candidate* other) {
     const std::string alarms =
         one.count ? count_text(one.count->expected) + " in the record" : rates.phrase(one.monthly);
     return fmt::format("{}: {}. It {}. False alarms: {}.", role, name_of(one, other),
@@ -188,10 +188,10 @@ void add_record(const Advice& advice, report::ChartPage& page) {
   const Candidate* const now = advice.now();
   const Candidate* const other = advice.chosen && !advice.keeps() ? &advice.choice() : nullptr;
   std::vector<std::string> change;
-  if (now != nullptr) change.push_back(told("Today", *now, other));
+  if (now != nullptr) change.push_back(describe("Today", *now, other));
   if (other != nullptr)
-    change.push_back(
-        told(advice.standing == Standing::missed ? "The nearest" : "The proposal", *other, now));
+    change.push_back(describe(advice.standing == Standing::missed ? "The nearest" : "The proposal",
+                              *other, now));
   const std::vector<std::string> targets(page.facts.begin() + 1, page.facts.end());
   const std::string asked =
       fmt::format("{}, with {}. {}", advice.title, page.facts.front(),
@@ -272,7 +272,7 @@ std::vector<std::string> asked_for(const Advice& advice) {
       out.push_back(
           fmt::format("{} limited to {} {}", rates.alarms(), rates.limit(), rates.unit()));
     } else {
-      out.push_back("must notice 99 % of crashes within " + waiting_time(target.most));
+      out.push_back("must detect 99 % of crashes within " + waiting_time(target.most));
     }
   }
   for (const systems::Silence& silence : advice.survives)
@@ -332,9 +332,9 @@ Answer answer_of(const Advice& advice) {
   if (advice.system() != nullptr) explain_product(advice, page);
   add_own_run(advice, page);
 
-  std::vector<std::string> said = sentences.lead;
-  said.insert(said.end(), sentences.closing.begin(), sentences.closing.end());
-  answer.json = json_of(advice, said);
+  std::vector<std::string> all_sentences = sentences.lead;
+  all_sentences.insert(all_sentences.end(), sentences.closing.begin(), sentences.closing.end());
+  answer.json = json_of(advice, all_sentences);
   answer.rows = rows_of(advice, Candidate::kAside);
   answer.files = advice.scenario_files;
   if (advice.is_on_page && advice.form == Advice::Form::verdict)

@@ -63,7 +63,7 @@ void AdviceWriter::lead_with_range() {
     return say(out_.lead,
                fmt::format("As it is, {} {}.", name_of(quick), facts_of(advice_, quick)));
   say(out_.lead,
-      fmt::format("{} notice 99 % of crashes within {}.",
+      fmt::format("{} detect 99 % of crashes within {}.",
                   advice_.axis.empty() ? "These settings" : "These values of " + advice_.axis,
                   first == last ? first : first + " to " + last));
 }
@@ -74,7 +74,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
   // If the sentences so far have also spoken of today's setting, "it" could be either.
   const bool follows_base = base_ != nullptr && base_ != &one &&
-                            ((base_->is_broken() && !one.is_broken() && !advice_.judges_alarms()) ||
+                            (advice_.calls_base_broken ||
                              (advice_.standing == Standing::met && is_unshipped(advice_, *base_)));
   std::string facts =
       fmt::format("{} {}.", follows_base ? "With " + name_of(one, base_) + ", it" : "It",
@@ -94,7 +94,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   say(out_.lead, needed);
   if (one.time_lost_s)
     say(out_.lead,
-        fmt::format("False alarms and unnoticed crashes then cost each node {} {} a month.",
+        fmt::format("False alarms and undetected crashes then cost each node {} {} a month.",
                     advice_.basis == Basis::recording ? "at most" : "about",
                     lost_time_text(*one.time_lost_s)),
         Need::some);
@@ -108,7 +108,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (base_ != nullptr && base_->detection_p99.mean > 0 &&
       one.detection_p99.mean > kNotablySlower * *base_->detection_p99.mean)
     say(out_.lead,
-        fmt::format("The price: a crash goes unnoticed {} times as long as {}.",
+        fmt::format("The price: a crash goes undetected {} times as long as {}.",
                     rounded(*one.detection_p99.mean / *base_->detection_p99.mean),
                     base_->is_now               ? "today"
                     : base_->default_of.empty() ? "with your setting"
@@ -123,9 +123,9 @@ std::string AdviceWriter::among_values(const Candidate& one, const std::string& 
   const bool is_quiet = *one.monthly.mean * static_cast<double>(advice_.nodes) < 1;
   const std::string why =
       !is_quiet || is_low(one)
-          ? "errs least often"
+          ? "makes the fewest false alarms"
           : fmt::format(
-                "is the quickest that {}errs less than once a month{}",
+                "is the quickest that {}makes less than one false alarm a month{}",
                 std::ranges::any_of(advice_.candidates, is_low) ? "makers ship and that " : "",
                 one.machines() ? fmt::format(" on {} machines", name_of(*one.machines())) : "");
   return fmt::format("Of these values, {} {}.{}", name, why,
@@ -234,7 +234,7 @@ std::string AdviceWriter::reservation(const Candidate& one) const {
     case Basis::recording:
     case Basis::alarms:
       if (one.count->may_be_more)
-        return " The record cannot tell how often so quick a setting errs.";
+        return " The record cannot tell how many false alarms so quick a setting makes.";
       if (one.count->most > 0 && one.count->least > 0)
         return " That may not be enough, and the record cannot tell.";
       if (is_above_limit(one.estimate))
@@ -327,8 +327,7 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
       return fmt::format(
           "{} {} {}{}{}.", advice_.record ? logged_text() + ", or" : "You count",
           rates_.counted(*base_->monthly.mean), rates_.unit(),
-          advice_.keeps() ? ""
-                          : "; this would make " + rate.substr(0, rate.rfind(" " + rates_.unit())),
+          advice_.keeps() ? "" : "; this would make " + rates_.rough(one.monthly.mean.value_or(0)),
           limit);
     case Basis::recording:
       return fmt::format("False alarms in {}: {}. That is {}{}.", watched_text(),

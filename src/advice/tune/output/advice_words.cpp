@@ -121,8 +121,7 @@ void add_rate_columns(const Advice& advice, const Candidates& rows, report::Page
   add_column(rows, std::exchange(table.group, ""), table, [&](const Candidate& one) {
     if (advice.basis == Basis::count && one.is_now)
       return rates.counted(*one.monthly.mean) + ", counted";
-    const std::string rate = rates.number(one.monthly.mean.value_or(0));
-    return rate.starts_with('<') ? rate : "about " + rate;
+    return rates.rough(one.monthly.mean.value_or(0));
   });
 }
 
@@ -156,12 +155,21 @@ RateWords::RateWords(const Advice& advice)
   if (advice.evidence && !advice.seen) rarest_ = advice.evidence->rarest_per_hour * kHoursOfMonth;
 }
 
+// Neither an assumption nor a simulation supports a smaller number.
+double RateWords::least() const {
+  constexpr double kLeast = 0.001;
+  return limit_ > 0 ? std::min(kLeast, report::in_digits(limit_, 1)) : kLeast;
+}
+
+std::string RateWords::rough(double monthly) const {
+  if (monthly * times_ < least()) return "fewer than " + report::plain_number(least());
+  return (is_assumed_ ? "about " : "at least ") + number(monthly);
+}
+
 std::string RateWords::number(double monthly) const {
-  constexpr double kLeast = 0.001, kRounding = 1.001;
+  constexpr double kRounding = 1.001;
   const double rate = monthly * times_;
-  // Neither an assumption nor a simulation supports a smaller number.
-  const double least = limit_ > 0 ? std::min(kLeast, report::in_digits(limit_, 1)) : kLeast;
-  if (rate < least) return "<" + report::plain_number(least);
+  if (rate < least()) return "<" + report::plain_number(least());
   const int digits = is_assumed_ ? 1 : 2;
   double shown = report::in_digits(rate, digits);
   const double step = std::pow(10, std::floor(std::log10(rate)) + 1 - digits);
@@ -195,12 +203,7 @@ std::string RateWords::unit() const {
 }
 
 std::string RateWords::phrase(const qos::Estimate& monthly) const {
-  if (is_assumed_ || !monthly.hi) {
-    const std::string rate = number(monthly.mean.value_or(0));
-    return rate.starts_with('<')
-               ? fmt::format("fewer than {} {}", rate.substr(1), unit())
-               : fmt::format("{} {} {}", is_assumed_ ? "about" : "at least", rate, unit());
-  }
+  if (is_assumed_ || !monthly.hi) return rough(monthly.mean.value_or(0)) + " " + unit();
   if (!(monthly.mean > 0) || *monthly.hi < rarest_)
     return fmt::format("at most {} {}", bound(*monthly.hi), unit());
   return fmt::format("{} {} ({})", number(*monthly.mean), unit(), interval(monthly));
@@ -292,13 +295,13 @@ std::string lost_time_text(double seconds) {
 }
 
 std::string facts_of(const Advice& advice, const Candidate& candidate) {
-  std::string notices =
+  std::string detects =
       candidate.detection_p99.mean
-          ? "notices 99 % of crashes within " + time_text(advice, candidate.detection_p99.mean)
-          : "notices no simulated crash";
-  if (!candidate.survives_s) return notices;
-  if (*candidate.survives_s <= 0) return notices + " and survives no pause";
-  return fmt::format("{} and survives a pause of {}", notices, survives_text(candidate.survives_s));
+          ? "detects 99 % of crashes within " + time_text(advice, candidate.detection_p99.mean)
+          : "detects no simulated crash";
+  if (!candidate.survives_s) return detects;
+  if (*candidate.survives_s <= 0) return detects + " and survives no pause";
+  return fmt::format("{} and survives a pause of {}", detects, survives_text(candidate.survives_s));
 }
 
 std::string shipped_text(const systems::System& system) {
@@ -341,7 +344,7 @@ report::PageTable table_of(const Advice& advice, int rank) {
                                                                                  : "old default";
     if (!whose.empty()) table.rows[r].back() += ", " + whose;
   }
-  add_column(rows, "notices within", table,
+  add_column(rows, "detects within", table,
              [&](const Candidate& one) { return time_text(advice, one.detection_p99.mean); });
   add_column(rows, "survives pauses of", table, [](const Candidate& one) {
     return one.survives_s ? survives_text(one.survives_s) : "-";

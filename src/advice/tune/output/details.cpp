@@ -139,7 +139,7 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
                                  advice.assumed.empty() ? "" : " ", advice.assumed);
   for (const std::size_t asked : advice.asked) {
     if (!advice.candidates[asked].detection_mean.mean)
-      advice.cautions.push_back(fmt::format("With {} no crash is noticed: that cannot work.",
+      advice.cautions.push_back(fmt::format("With {} no crash is detected: that cannot work.",
                                             name_of(advice.candidates[asked])));
   }
   if (request.system) {

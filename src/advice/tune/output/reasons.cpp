@@ -61,11 +61,13 @@ void add_defects(const TuneRequest& request, Advice& advice) {
   const Candidate& one = advice.choice();
   const Candidate& base = advice.candidates[advice.base.value_or(*advice.chosen)];
   if (one.is_broken() && !misses_rate(advice, one)) {
-    const bool is_told =
+    const bool follows_warning =
         advice.standing == Standing::missed || (advice.keeps() && !request.has_wish());
-    advice.reasons.push_back((is_told ? "It " : "But it ") + defect_text(advice, one) + ".");
+    advice.reasons.push_back((follows_warning ? "It " : "But it ") + defect_text(advice, one) +
+                             ".");
   }
-  if (&base != &one && base.is_broken() && !one.is_broken() && !advice.judges_alarms())
+  advice.calls_base_broken = base.is_broken() && !one.is_broken() && !advice.judges_alarms();
+  if (advice.calls_base_broken)
     advice.reasons.push_back(fmt::format("With {}, {} is broken: it {}.", name_of(base, &one),
                                          base.is_now               ? "today's setting"
                                          : base.default_of.empty() ? "your setting"

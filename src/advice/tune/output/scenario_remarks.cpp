@@ -24,7 +24,7 @@ std::string remark_on_states(const TuneRequest& request, const Figures& figures)
 std::string remark_on_unlisted(const Shown& unlisted, const Advice& advice) {
   const bool is_met = advice.standing == Standing::met;
   return fmt::format(
-      "{} is not listed, but meets your target{}{}: it notices 99 % of crashes within {}. To take "
+      "{} is not listed, but meets your target{}{}: it detects 99 % of crashes within {}. To take "
       "such values, add  --search between",
       "The setting with " + name_of(unlisted.step.candidate, &advice.choice()),
       advice.targets.size() == 1 ? "" : "s", is_met ? " too" : "",
@@ -66,10 +66,11 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
     all.push_back("These false alarms were counted, not estimated, because " +
                   figures.counted_because + ".");
   if (!figures.tripped_by.empty())
-    all.push_back(fmt::format(
-        "The rate leaves out faults that do not recur, and crashes. Of those, this setting errs "
-        "at: {}. The detection times include such faults.",
-        figures.tripped_by));
+    all.push_back(
+        fmt::format("This setting makes a false alarm at: {}. The rate and the verdict leave out "
+                    "one-off faults "
+                    "and restarts. The detection times include them.",
+                    figures.tripped_by));
   if (searched.rests_on_tie)
     all.emplace_back(
         "This holds only because a heartbeat that comes exactly at the deadline is in time. With "

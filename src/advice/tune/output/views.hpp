@@ -24,7 +24,7 @@ std::string order_of(const Advice& advice);
 /// "longest silence was 99 s", "longest pause was 12 s"
 std::string longest_text(const Advice& advice, Duration longest);
 
-/// What false alarms and unnoticed crashes cost, with two digits: "45 s", "26 min", "1.7 h".
+/// What false alarms and undetected crashes cost, with two digits: "45 s", "26 min", "1.7 h".
 std::string lost_time_text(double seconds);
 
 /// How long one node would have to be watched to prove the limit; nothing if the record is enough.

@@ -105,7 +105,7 @@ class Picker {
   // a timeout, unless --within allows so long a wait.
   std::size_t highest() {
     const std::size_t far = ladder_.start + kTenfold;
-    // A scenario's troubles may be of any length.
+    // A scenario's faults may be of any length.
     if (!evaluator_.is_counted_today() || !request_.system || ladder_.is_given || far + 1 >= size())
       return size() - 1;
     if (!asks(false) || !is_quick(far)) return far;

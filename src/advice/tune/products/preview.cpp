@@ -87,11 +87,11 @@ Answer preview(const TuneRequest& request) {
     page.summary = {"With a wait of " + report::readable_time(*wait_s) + ", " + alarms +
                     " roughly " + often(forecast(*wait_s) * kMonth) + "."};
   } else if (*wait_s <= kShortestWait) {
-    page.summary = {"The formulas know no trouble that comes often enough to limit the setting."};
+    page.summary = {"The formulas know no fault that comes often enough to limit the setting."};
   } else {
     page.summary = {
         "The setting must outlast silences of about " + report::round_time(*wait_s) + ".",
-        "Then " + alarms + " " + allowed + ", and a crash is noticed after that time or later."};
+        "Then " + alarms + " " + allowed + ", and a crash is detected after that time or later."};
     if (limits.within_s) page.summary.push_back(outlook(*wait_s, *limits.within_s));
   }
   answer.rows.rows = {{system.name(), system.title(), static_cast<std::int64_t>(request.nodes()),

@@ -127,11 +127,11 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
         fmt::format("The log is one of {}, but it is held against {}, as --system says.",
                     log.product, system.name()));
 
-  SaidExtent said{request.time, request.nodes, std::nullopt};
+  SaidExtent extent{request.time, request.nodes, std::nullopt};
   if (is_set("nodes") && system.has("nodes"))
-    said.cluster = parse_count(value_in(system, "nodes")).value();
+    extent.cluster = parse_count(value_in(system, "nodes")).value();
   out.record =
-      std::make_shared<const Record>(std::move(observed), system, said, std::vector{system});
+      std::make_shared<const Record>(std::move(observed), system, extent, std::vector{system});
   out.origin.doubts = out.record->doubts();
   if (!log.limits.unspared.empty() && log.count(trace::Fate::alive) > 0)
     out.origin.doubts.push_back({log.limits.unspared, true, false});

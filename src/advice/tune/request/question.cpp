@@ -70,7 +70,7 @@ Question question_of(const TuneRequest& request) {
     is_bounded = is_bounded || asked.decides;
     is_beyond = is_beyond || !asked.decides;
   }
-  // With losses, the rate of interest is the one that costs as much as noticing each crash ten
+  // With losses, the rate of interest is the one that costs as much as detecting each crash ten
   // intervals later.
   if (request.losses && !monthly) {
     const double late = 10 * request.base().push.interval.seconds() * kMonth /

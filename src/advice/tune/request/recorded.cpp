@@ -274,7 +274,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
     for (const std::string& text : overrides.set) {
       const bool is_hang = !system->hang().empty() && text.starts_with(system->hang() + "=");
       if (is_hang || (text.starts_with("pause_") && system->has(text.substr(0, text.find('=')))))
-        fail(kUsage, "--set " + text + ": the recording already tells how long troubles last");
+        fail(kUsage, "--set " + text + ": the recording already tells how long faults last");
     }
     out.system = with_settings(*system, overrides.set);
     for (std::string& axis : overrides.axes) {

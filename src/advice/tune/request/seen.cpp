@@ -79,7 +79,7 @@ std::vector<bool> causes_of(const TuneRequest& request, const scenario::Scenario
   if (!out.empty()) return out;
   const Lengths& first = request.seen->lengths.front();
   fail(kInvalid,
-       "no trouble of the scenario makes a node silent for " +
+       "no fault of the scenario makes a node silent for " +
            rounded_time(first.from + Duration{static_cast<std::int64_t>(silence_s * 1e9)}) +
            ", as a false alarm of " + rounded_time(first.from) + " with " + request.seen->now +
            " does; expected a scenario with pauses or partitions of "
@@ -140,7 +140,7 @@ Frequency frequency_of(const TuneRequest& request, const TrialOptions& given) {
   }
   if (out.times > 0) return out;
   fail(kInvalid, "with " + request.seen->now +
-                     " the scenario makes no false alarm, so its troubles do not cause yours; "
+                     " the scenario makes no false alarm, so its faults do not cause yours; "
                      "expected a scenario with the pauses or partitions that your nodes have");
 }
 

@@ -71,7 +71,7 @@ std::string chen_sentence(const TuneRequest& request, const scenario::JudgedSett
   const auto text = [](double seconds) { return report::readable_time(seconds); };
   return "Chen, Toueg and Aguilera's procedure gives interval " + text(chosen->interval) + " and " +
          (name == "nfd_s" ? "shift " : "safety_margin ") + text(chosen->shift) +
-         " for crashes that are all noticed within " + text(wanted.detection_time) +
+         " for crashes that are all detected within " + text(wanted.detection_time) +
          (name == "nfd_s" ? "." : " and a delay; it knows only the variance of the delays.");
 }
 

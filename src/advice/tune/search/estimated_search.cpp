@@ -201,7 +201,8 @@ class EstimatedSearch {
     Selection out;
     out.is_listed = line.given;
     for (std::size_t i = 0; i < line.size(); ++i) {
-      const double ratio = noticed_s(found.figures[chosen.line][i]) / noticed_s(found.at(chosen));
+      const double ratio =
+          detection_p99_s(found.figures[chosen.line][i]) / detection_p99_s(found.at(chosen));
       const double apart = std::max(ratio, 1 / ratio);
       if (is_quiet && !line.given && apart > kOnPage) continue;
       if (i == chosen.value) out.chosen = out.all.size();
@@ -223,7 +224,9 @@ class EstimatedSearch {
           found.lines[l].detector == found.lines[chosen.line].detector)
         lines.push_back(l);
     }
-    std::ranges::stable_sort(lines, {}, [&](std::size_t l) { return noticed_s(found.at({l, 0})); });
+    std::ranges::stable_sort(lines, {}, [&](std::size_t l) {
+      return detection_p99_s(found.at({l, 0}));
+    });
     const auto at = static_cast<std::size_t>(std::ranges::find(lines, chosen.line) - lines.begin());
     Selection out;
     out.chosen = std::min(at, kEachSide);

@@ -1,5 +1,5 @@
 #pragma once
-// The search in a scenario that the estimate serves.
+// Search using importance sampling, and the choice on the grid of a sweep.
 
 #include "tune/search/tuner.hpp"
 

@@ -20,7 +20,7 @@ constexpr int kLooksToConfirm = 3;
 
 }  // namespace
 
-double noticed_s(const Figures& figures) {
+double detection_p99_s(const Figures& figures) {
   return std::max(1e-9, figures.detection_p99.mean.value_or(1e100));
 }
 
@@ -102,7 +102,7 @@ std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t line) const {
   if (end == figures.begin() || end == figures.end()) return std::nullopt;
   const auto last = static_cast<std::size_t>(end - figures.begin());
   std::size_t first = last - 1;
-  // Those before it that seem quiet enough may be proved by further looks.
+  // Keep undecided lower values for later rounds.
   while (first > 0 && !meets(figures[first], true) && !figures[first].always_suspects &&
          question_.is_within(figures[first], true))
     --first;
@@ -135,7 +135,9 @@ std::vector<detect::Value> Narrower::values_to_try(const Bracket& bracket) const
   constexpr std::size_t kSteps = 16;
   const Line& line = found_.lines[bracket.line];
   const auto at = [&](std::size_t i) -> const Figures& { return found_.at({bracket.line, i}); };
-  const auto ratio = [&](std::size_t i) { return noticed_s(at(bracket.last)) / noticed_s(at(i)); };
+  const auto ratio = [&](std::size_t i) {
+    return detection_p99_s(at(bracket.last)) / detection_p99_s(at(i));
+  };
   if (bracket.first == bracket.last) return {};
   std::vector<detect::Value> out;
   // With losses the optimum is flat, so one finer look is enough.
@@ -159,10 +161,8 @@ std::vector<detect::Value> Narrower::values_to_try(const Bracket& bracket) const
   // The first value that passes is often one whose estimate is low by chance.
   const Figures& passed = at(bracket.last);
   const bool is_unconfirmed =
-      meets(passed, true) && may_pool(passed) &&
-      passed.estimates<kLooksToConfirm&& * passed.monthly.hi* * passed.monthly.hi> question_
-              .monthly *
-          *passed.monthly.mean;
+      meets(passed, true) && may_pool(passed) && (passed.estimates < kLooksToConfirm) &&
+      (*passed.monthly.hi * *passed.monthly.hi > question_.monthly * *passed.monthly.mean);
   if (out.empty() && open.empty() && !is_unconfirmed) return {};
   for (std::size_t i = bracket.first; i <= bracket.last; ++i) {
     if (may_pool(at(i))) out.push_back(line.values[i]);
@@ -230,7 +230,7 @@ Place Narrower::rounded(Place place) const {
     const auto at = std::ranges::find(line.values, one);
     if (at == line.values.end()) continue;
     const Place other{place.line, static_cast<std::size_t>(at - line.values.begin())};
-    const double ratio = noticed_s(found_.at(other)) / noticed_s(found_.at(place));
+    const double ratio = detection_p99_s(found_.at(other)) / detection_p99_s(found_.at(place));
     // A value of the grid is never given up for a worse one.
     const bool may_yield = !found_.at(place).is_swept;
     if (may_yield && std::max(ratio, 1 / ratio) <= kFineStep &&

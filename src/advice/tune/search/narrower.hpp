@@ -10,8 +10,8 @@
 
 namespace flatline::study {
 
-/// Seconds until 99 % of crashes are noticed; huge if that is not known.
-double noticed_s(const Figures& figures);
+/// Seconds until 99 % of crashes are detected; huge if that is not known.
+double detection_p99_s(const Figures& figures);
 
 class Narrower {
  public:

@@ -58,7 +58,7 @@ void use_estimate(const TuneRequest& request, TrialOptions& options) {
   const auto has_dial = [](const scenario::DetectorEntry& one) {
     return dial_of(*one.info).has_value();
   };
-  // The user's count changes the troubles, so the rows of a sweep do not apply.
+  // The user's count changes the faults, so the rows of a sweep do not apply.
   if (!request.seen &&
       (!plan.base.sweep.axes.empty() || !std::ranges::all_of(plan.base.detectors, has_dial)))
     options.grid = std::make_shared<SweptGrid>(plan, options);

@@ -47,7 +47,7 @@ struct Selection {
 /// The longest detection time that can matter.
 Duration longest_time(const TuneRequest& request, const Question& question);
 
-/// The time within which crashes shall be noticed, as a value of a dial that is a time: where
+/// The time within which crashes shall be detected, as a value of a dial that is a time: where
 /// waiting longer is better, it is what people set.
 std::optional<detect::Value> time_asked(const Question& question, const detect::Value& like);
 

@@ -176,13 +176,13 @@ class EstimatedTrial {
     for (std::size_t l = 0; l < lines_.size(); ++l) {
       std::vector<std::size_t>& open = open_[l];
       if (open.empty()) continue;
-      const auto noticed = [&](std::size_t i) {
+      const auto detection_s = [&](std::size_t i) {
         return found_[l][i].detection_mean.mean.value_or(1e300);
       };
       const double reach = std::max(kFirstIntervals * sites_[lines_[l].site].interval().seconds(),
-                                    kLonger * noticed(open.front()));
+                                    kLonger * detection_s(open.front()));
       const auto end =
-          std::ranges::find_if(open, [&](std::size_t i) { return noticed(i) > reach; });
+          std::ranges::find_if(open, [&](std::size_t i) { return detection_s(i) > reach; });
       stage[l].assign(open.begin(), end);
       open.erase(open.begin(), end);
     }
@@ -225,7 +225,7 @@ class EstimatedTrial {
            std::ranges::any_of(std::span(found_[l]).first(last), suffices);
   }
 
-  // A setting that waits longer errs no more often, so the bound of value `last` holds for it too.
+  // A setting that waits longer makes no more false alarms, so the bound of `last` holds for it.
   void bound_slower_ones(std::size_t l, std::size_t last) {
     const Figures& known = found_[l][last];
     bool is_too_rare = known.counted_because.empty();

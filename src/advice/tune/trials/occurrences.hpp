@@ -12,7 +12,7 @@ namespace flatline::study {
 struct SplitOptions {
   double node_seconds = 0;  ///< The length of the frequent part, summed over watched nodes.
   double rarest = 1e-3;     ///< False alarms per node and month that are negligible.
-  Duration shortest{};      ///< No shorter trouble makes a false alarm by itself.
+  Duration shortest{};      ///< No shorter fault makes a false alarm by itself.
   Duration patience{};      ///< An occurrence may cause a false alarm this long after its end.
   Duration phases{};        ///< An occurrence begins at a random moment within this time.
   Duration warm_up{};       ///< The time that detectors need before an occurrence.

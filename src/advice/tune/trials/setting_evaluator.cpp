@@ -166,7 +166,7 @@ bool SettingEvaluator::needs_network(Id id) {
   if (step(id).site->worlds.size() > 1 && request_.plans.size() == 1) return true;
   scenario::Scenario rest = scenario(id);
   remove_stops(rest);
-  return may_err_by_itself(rest) || tolerance(id).survives_s() == 0.0;
+  return may_alarm_by_itself(rest) || tolerance(id).survives_s() == 0.0;
 }
 
 qos::Estimate SettingEvaluator::assumed(Id id, const std::string& state,
@@ -260,14 +260,14 @@ double SettingEvaluator::share_of_today(Id id) {
   return out;
 }
 
-// By how many seconds the setting notices a crash later than today's.
+// By how many seconds the setting detects a crash later than today's.
 double SettingEvaluator::waits_longer(Id id) {
-  const auto noticed = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
-  return noticed(id) - noticed(today_);
+  const auto detection_s = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
+  return detection_s(id) - detection_s(today_);
 }
 
 // The share of today's false alarms that remain, by the lengths that the user gave.
-double SettingEvaluator::share_of_told(Id id) {
+double SettingEvaluator::share_by_lengths(Id id) {
   const double longer_s = waits_longer(id);
   double sum = 0;
   for (const Lengths& one : request_.seen->lengths) {
@@ -291,13 +291,14 @@ Count SettingEvaluator::scaled(Id id) {
     return out;
   }
   const bool has_lengths = request_.seen && !request_.seen->lengths.empty();
-  const double told = has_lengths ? share_of_told(id) : 0;
+  const double by_lengths = has_lengths ? share_by_lengths(id) : 0;
   // Faults that the user has not seen yet still come at their assumed rate.
-  const double share = has_lengths && has_stops_apart_
-                           ? std::max(told, std::min(1.0, *assumed(id, "", scenario(id)).mean *
-                                                              *node_months_ / out.most))
-                           : std::max(told, share_of_today(id));
-  if (has_lengths && told == 0) {
+  const double share =
+      has_lengths && has_stops_apart_
+          ? std::max(by_lengths,
+                     std::min(1.0, *assumed(id, "", scenario(id)).mean * *node_months_ / out.most))
+          : std::max(by_lengths, share_of_today(id));
+  if (has_lengths && by_lengths == 0) {
     Count none = plain_count(0);
     none.expected = none.most = share * out.most;
     none.bounds.hi += none.most;

@@ -42,7 +42,7 @@ class SettingEvaluator {
   /// Whether a record without any false alarm would prove all limits.
   [[nodiscard]] bool can_prove() const;
 
-  /// Whether the setting surely notices crashes soon enough.
+  /// Whether the setting surely detects crashes soon enough.
   bool is_quick(Id id);
   /// Whether it survives the silences that were asked for.
   bool survives_enough(Id id);
@@ -97,7 +97,7 @@ class SettingEvaluator {
   Count scaled(Id id);
   double share_of_today(Id id);
   double waits_longer(Id id);
-  double share_of_told(Id id);
+  double share_by_lengths(Id id);
   [[nodiscard]] double allowed(const scenario::Target& target) const;
   std::optional<double> estimate(Id id);
   Defect defect(Id id);

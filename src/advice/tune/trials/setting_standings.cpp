@@ -106,7 +106,7 @@ bool SettingEvaluator::is_quiet(Id id) {
       const Count today = count(today_);
       // The user's lengths scale only those faults of a scenario that last about as long.
       const bool is_apart = !has_stops_apart_ && request_.seen && !request_.seen->lengths.empty();
-      const double share = is_apart ? share_of_told(id) : count(id).expected / today.most;
+      const double share = is_apart ? share_by_lengths(id) : count(id).expected / today.most;
       holds = share * today.bounds.hi <= allowed(target) &&
               (!is_apart || question_.standing_of_target(figures(id), t) == Standing::met);
     } else {

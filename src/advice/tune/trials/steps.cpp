@@ -56,7 +56,7 @@ NamedValue plainly(const std::string& name, const std::string& text) {
 }
 
 // A value in the words of an answer.
-std::string told_value(const detect::Value& value) {
+std::string value_text(const detect::Value& value) {
   const auto* time = std::get_if<Duration>(&value);
   return time != nullptr ? set_time(*time) : said(value);
 }
@@ -151,7 +151,7 @@ std::pair<Site, Line> Step::placed() const {
   if (own.push.asks && !out.first.scenario().push.asks)
     out.second.judged.info = system.dial().judge;
   if (own.team) {
-    // The dial of a protocol tells how long its members need to settle, and to notice a crash.
+    // The dial of a protocol tells how long its members need to settle, and to detect a crash.
     out.second.judged.info = system.dial().judge;
     out.second.judged.setting = {system.dial_value()};
   }
@@ -214,8 +214,9 @@ NamedValue named_value(const systems::System& system, const std::string& setting
   const bool names_unit = setting.find("econds") != std::string::npos && number.value() < 1000;
   if (own == all.end() || !own->time || names_unit) return plainly(setting, text);
   if (own->time->ns == std::llround(number.value() * 1e9)) return {setting, text, text + " s"};
-  const std::string told = set_time(*own->time);
-  return {setting, text, told == text + " ms" ? told : fmt::format("{} ({})", text, told)};
+  const std::string readable = set_time(*own->time);
+  return {setting, text,
+          readable == text + " ms" ? readable : fmt::format("{} ({})", text, readable)};
 }
 
 Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
@@ -276,11 +277,11 @@ Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const
     if (i == line.dial) {
       out.dial = value;
     } else if (&parameter == window || is_swept(request, parameter.name)) {
-      out.values.push_back(plainly(parameter.name, told_value(*value)));
+      out.values.push_back(plainly(parameter.name, value_text(*value)));
     }
   }
   if (out.dial)
-    out.values.push_back(plainly(info.parameters[*line.dial].name, told_value(*out.dial)));
+    out.values.push_back(plainly(info.parameters[*line.dial].name, value_text(*out.dial)));
   // An axis of the protocol may also set a parameter of its detector.
   for (auto one = out.values.begin(); one != out.values.end();)
     one = std::count(one, out.values.end(), *one) > 1 ? out.values.erase(one) : one + 1;

@@ -15,7 +15,7 @@ namespace {
 
 using qos::Estimate;
 
-constexpr double kTooLate = 0.01;  // the share of a team's crashes that may go unnoticed
+constexpr double kTooLate = 0.01;  // the share of a team's crashes that may go undetected
 
 // The row of a cell that a target judges.
 std::size_t judged_row(const std::vector<sim::JudgedRow>& rows, std::size_t cell,
@@ -122,7 +122,7 @@ Figures TrialResults::figures(std::size_t cell) const {
   return out;
 }
 
-// Whether too many crashes in a team ended before anybody noticed them. The detection times of the
+// Whether too many crashes in a team ended before anybody detected them. The detection times of the
 // other crashes are then biased.
 bool TrialResults::is_too_late(std::size_t row) const {
   if (!world_.scenario.team || options_.state.empty() || options_.rate_state) return false;
@@ -131,7 +131,7 @@ bool TrialResults::is_too_late(std::size_t row) const {
     crashes += tally_.of_nodes[b].span_ns;
     unseen += tally_.rows[row].batches[b].unseen_ns;
   }
-  // Each run may end before its last crash is noticed.
+  // Each run may end before its last crash is detected.
   const double cut_off = lasting_.has_one_crash ? 0 : world_.scenario.replications;
   return static_cast<double>(unseen) > kTooLate * static_cast<double>(crashes) + cut_off;
 }
@@ -141,11 +141,11 @@ Sight TrialResults::sight(const std::vector<Estimate>& all) const {
           of(all, "false_alarms_per_node_month")};
 }
 
-// How long nothing is heard of a node before it is suspected; nothing if no crash is noticed.
+// How long nothing is heard of a node before it is suspected; nothing if no crash is detected.
 std::optional<double> TrialResults::silence_of(const std::vector<Estimate>& all) const {
-  const auto& noticed = all[qos::measure_index("detection_time_mean_s")].mean;
-  if (!noticed) return std::nullopt;
-  return *noticed + world_.scenario.push.interval.seconds() / 2;
+  const auto& detected = all[qos::measure_index("detection_time_mean_s")].mean;
+  if (!detected) return std::nullopt;
+  return *detected + world_.scenario.push.interval.seconds() / 2;
 }
 
 // An upper bound on the chance that one occurrence makes a false alarm; nothing if no formula

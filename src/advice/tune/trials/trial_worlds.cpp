@@ -119,7 +119,7 @@ Duration harmless_in(const sweep::World& world) {
 }
 
 // Makes crashes long and rare enough to be timed. A crash gives no detection time if it ends before
-// it is noticed, or if another member is down.
+// it is detected, or if another member is down.
 void outlast(world::Faults& faults, Duration patience) {
   constexpr std::int64_t kDownInPatiences = 6, kApartInDowns = 40;
   const Duration down = patience * kDownInPatiences;
@@ -205,12 +205,12 @@ void break_ties(Scenario& scenario) {
   scenario.push.interval += std::max(nanoseconds(1), scenario.push.interval / kApart);
 }
 
-bool may_err_by_itself(const Scenario& scenario) {
+bool may_alarm_by_itself(const Scenario& scenario) {
   world::Model model = scenario.world;
-  const auto is_trouble = [](const auto& fault) { return fault.kind != world::FaultKind::crash; };
+  const auto may_alarm = [](const auto& fault) { return fault.kind != world::FaultKind::crash; };
   return is_unsteady(model, scenario.push.interval) || model.default_link.stretches ||
          model.zones || !model.clocks.empty() || !random_faults_of(model).empty() ||
-         std::ranges::any_of(list_of(model.faults), is_trouble);
+         std::ranges::any_of(list_of(model.faults), may_alarm);
 }
 
 SettingBatch batch_at(std::size_t site, const std::vector<Line>& lines) {

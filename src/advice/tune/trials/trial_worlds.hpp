@@ -33,7 +33,7 @@ struct TrialWorld {
   double weight = 1;           ///< The cost of a heartbeat, relative to a plain timeout.
   bool runs_whole = false;     ///< It is repeated, not lengthened.
   bool has_one_crash = false;  ///< Each run has exactly one crash.
-  bool is_as_counted = true;   ///< The user's count tells how often its trouble comes.
+  bool is_as_counted = true;   ///< The user's count tells how often its fault comes.
 
   [[nodiscard]] bool is_rare() const { return monthly > 0; }
   /// The cost of one more run, in heartbeats of a plain timeout.
@@ -50,7 +50,7 @@ inline constexpr std::uint64_t kOtherSeed = 0x9e3779b97f4a7c15ULL;
 void break_ties(scenario::Scenario& scenario);
 
 /// Whether the network or a fault can make a false alarm. Crashes cannot.
-bool may_err_by_itself(const scenario::Scenario& scenario);
+bool may_alarm_by_itself(const scenario::Scenario& scenario);
 
 /// What try_out() simulates at a site.
 std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
