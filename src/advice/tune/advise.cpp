@@ -22,6 +22,7 @@
 #include "tune/search/space.hpp"
 #include "tune/search/swept_grid.hpp"
 #include "tune/search/tuner.hpp"
+#include "tune/trials/one_offs.hpp"
 
 namespace flatline::study {
 namespace {
@@ -40,7 +41,7 @@ TuneRequest prepared(TuneRequest request) {
     request.record = nullptr;
   // A limit of the cluster has to hold for the largest one that an axis asks about.
   const sweep::Plan& plan = request.plans.front();
-  if (request.system && !request.evidence() && !plan.world_axes.empty()) {
+  if ((request.system || !request.seen) && !request.evidence() && !plan.world_axes.empty()) {
     for (std::size_t w = 0; w < plan.worlds.size(); ++w)
       request.cluster =
           std::max(request.cluster.value_or(0), watched_in_all(plan.world(w).scenario));
@@ -54,7 +55,7 @@ class Adviser {
   Adviser(const TuneRequest& request, Bar bar)
       : request_(prepared(request)),
         question_(question_of(request_)),
-        options_(scaled_options()),
+        options_(scaled_options(request.plans.front())),
         evaluator_(request_, question_, options_, bar) {}
 
   Advice advise() {
@@ -115,10 +116,11 @@ class Adviser {
   }
 
   // Scales the faults of a scenario or a fitted model to the count that the user gave.
-  TrialOptions scaled_options() {
+  TrialOptions scaled_options(const sweep::Plan& given) {
     TrialOptions out = options_for(request_, question_);
     show_states_of_targets(request_, out);
     use_estimate(request_, out);
+    use_count(request_, given, out);
     if (!request_.seen || (request_.system && !request_.evidence())) return out;
     out.troubles = frequency_of(request_, out);
     request_.times = out.troubles.times;
@@ -318,6 +320,13 @@ class Adviser {
   void take(const Selection& selection) {
     constexpr double kNotable = 1.15;
     const Shown& taken = selection.all[selection.chosen];
+    // Ways to watch may differ in how many nodes they watch.
+    if (taken.figures.is_swept && !request_.evidence()) {
+      request_.cluster = 0;
+      for (const Met& met : taken.step.site->worlds)
+        request_.cluster =
+            std::max<std::size_t>(*request_.cluster, watched_in_all(met.world.scenario));
+    }
     for (const Shown& one : selection.all) {
       const SettingEvaluator::Id id = evaluator_.add(one.step, one.figures);
       if (&one == &taken) chosen_ = id;
@@ -413,6 +422,7 @@ class Adviser {
   }
 
   void describe_choice() {
+    if (searched_.concluded) advice_.candidates[*advice_.chosen].standing = *searched_.concluded;
     advice_.standing = advice_.choice().standing;
     // Without a limit, the choice rests on the count alone.
     const bool rests_on_count =
@@ -421,7 +431,8 @@ class Adviser {
       advice_.standing = std::max(advice_.standing, Standing::undecided);
     // A setting that suspects healthy nodes all the time detects nothing, however quick it is.
     const Candidate& one = advice_.choice();
-    if (one.is_broken() && one.survives_s == 0.0 && !advice_.judges_alarms())
+    if (!searched_.concluded && one.is_broken() && one.survives_s == 0.0 &&
+        !advice_.judges_alarms())
       advice_.standing = Standing::missed;
     add_defects(request_, advice_);
     if (is_at_bottom_) advice_.reasons.push_back(why_no_quicker(advice_));
@@ -430,8 +441,13 @@ class Adviser {
         [&] { return evaluator_.tolerance(*chosen_, Interruption::cut); },
         request_.system && request_.system->lacks_jvm());
     advice_.cautions = evaluator_.cautions(*chosen_);
-    if (!request_.system && !request_.record)
-      add_scenario_remarks(request_, evaluator_.figures(*chosen_), searched_, advice_);
+    if (!request_.system && !request_.record) {
+      Figures figures = evaluator_.figures(*chosen_);
+      const Step& step = evaluator_.step(*chosen_);
+      if (options_.down_to.empty() && !figures.is_swept)
+        figures.tripped_by = tripping_one_offs(*step.site, step.line->judged, figures.rate_state);
+      add_scenario_remarks(request_, figures, searched_, advice_);
+    }
     if (!advice_.keeps() && !outlasts_own_silence(evaluator_, *chosen_))
       advice_.given_up_silence = request_.system->own_silence();
     if (const auto& majority = evaluator_.figures(*chosen_).majority;

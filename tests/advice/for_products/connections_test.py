@@ -39,7 +39,7 @@ class Products(ConnectionTest):
     def test_tcp_sends_lost_heartbeats_again(self):
         answer = self.tuned("zookeeper", *sets("loss=0.05"), "--at-most", "1/month")
         self.assertEqual(answer["setting"], {"sessionTimeout": "30000"})
-        self.assertIn("over TCP", answer["text"])
+        self.assertIn("use TCP", answer["text"])
 
     @slow
     def test_a_library_has_its_own_defaults(self):

@@ -46,7 +46,7 @@ class Preview(ProgramTest):
             self.assertNotIn("election-timeout", told)
         own = (FILES / "heartbeat.json").read_text().replace('"machines": {"nodes": "node"},', "")
         self.assertIn("know no fault", self.succeed("tune", "--system", "./" + self.write("own.json", own),
-                                                      "--preview").out)
+                                                    "--preview").out)
 
     def test_refusals(self):
         self.refuse(2, ["tune", self.write("s.json", small()), "--preview"], "is for a product")

@@ -35,7 +35,7 @@ Json json_of_cells(const Cells& cells) {
   for (const auto& [name, cell] : cells) {
     if (const auto* text = std::get_if<std::string>(&cell)) out[name] = *text;
     if (const auto* count = std::get_if<std::int64_t>(&cell)) out[name] = *count;
-    if (const auto* plain = std::get_if<double>(&cell)) out[name] = sure_number(*plain);
+    if (const auto* plain = std::get_if<double>(&cell)) out[name] = *plain;
     if (std::holds_alternative<std::monostate>(cell)) out[name] = nullptr;
   }
   return out;
@@ -96,6 +96,17 @@ Cells choice_row(const Advice& advice, const Candidate& one) {
   return out;
 }
 
+// The keys of a scenario that were chosen besides the interval and the dial.
+void add_chosen_keys(const Advice& advice, const Candidate& one, Cells& out) {
+  for (const NamedValue& value : advice.choice().values) {
+    if (value.name.empty() || value.name == "interval" ||
+        std::ranges::count(out, value.name, &Cells::value_type::first) > 0)
+      continue;
+    const auto own = std::ranges::find(one.setting, value.name, &Cells::value_type::first);
+    out.emplace_back(value.name, own == one.setting.end() ? Cell() : own->second);
+  }
+}
+
 Cells row_of(const Advice& advice, const Candidate& one) {
   const Cell is_chosen = std::int64_t{advice.chosen && &one == &advice.choice()};
   const Cells times{{"detection_time_mean_s", cell_of(one.detection_mean.mean)},
@@ -152,6 +163,7 @@ Cells row_of(const Advice& advice, const Candidate& one) {
   if (advice.weighs_losses)
     out.emplace_back("time_lost_s_per_node_month", cell_of(one.time_lost_s));
   out.emplace_back("broken", std::int64_t{one.is_broken()});
+  if (!one.system && advice.form == Advice::Form::verdict) add_chosen_keys(advice, one, out);
   return out;
 }
 

@@ -11,15 +11,23 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/tune/advice_words.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "report/text/traffic_words.hpp"
+#include "sweep/axes.hpp"
 #include "tune/products/pace.hpp"
 #include "tune/search/space.hpp"
+#include "tune/trials/setting.hpp"
 #include "tune/trials/strain.hpp"
 
 namespace flatline::study {
 namespace {
 
+bool sweeps_loss(const TuneRequest& request) {
+  return GridAxes(request.plans.front()).lists("/link/loss");
+}
+
 // "a heartbeat every 3 s, pauses and 0.1 % loss"
-std::string world_text(const scenario::Scenario& scenario, const Advice& advice) {
+std::string world_text(const TuneRequest& request, const Advice& advice) {
+  const scenario::Scenario& scenario = request.base();
   const Duration interval = advice.chosen ? advice.choice().interval : scenario.push.interval;
   std::vector<std::string> parts{"a heartbeat every " + said(detect::Value(interval))};
   for (const auto& fault : list_of(scenario.world.faults)) {
@@ -27,11 +35,9 @@ std::string world_text(const scenario::Scenario& scenario, const Advice& advice)
     if (fault.silences() && !holds(parts, kind)) parts.push_back(kind);
   }
   const auto& loss = scenario.world.default_link.loss;
-  const bool sweeps_loss = std::ranges::any_of(
-      scenario.sweep.axes, [](const scenario::Axis& axis) { return axis.name.ends_with("loss"); });
   if (loss && loss->bursts) {
     parts.emplace_back("losses in bursts");
-  } else if (!sweeps_loss && scenario.world.links.empty()) {
+  } else if (!sweeps_loss(request) && scenario.world.links.empty()) {
     const double lost = loss ? loss->probability : 0;
     parts.push_back(lost > 0 ? report::plain_number(100 * lost) + " % loss" : "no loss");
   }
@@ -39,34 +45,30 @@ std::string world_text(const scenario::Scenario& scenario, const Advice& advice)
 }
 
 // Says what the transport makes of losses and cuts. Empty if neither takes part.
-std::string transport_sentence(const TuneRequest& request) {
+std::string caution_on_transport(const TuneRequest& request) {
   const scenario::Scenario& scenario = request.base();
-  const world::LinkRule& link = scenario.world.default_link;
-  const auto loses = [](const world::LinkRule& one) {
-    return one.loss && (one.loss->bursts || one.loss->probability > 0);
-  };
-  const auto is_of_loss = [](const scenario::Axis& axis) { return axis.name.ends_with("loss"); };
+  const sweep::PlanSummary& worlds = sweep::summary_of(request.plans.front());
+  const auto& loss = scenario.world.default_link.loss;
   const auto is_partition = [](const auto& one) { return one.kind == world::FaultKind::partition; };
-  const bool has_loss = loses(link) || std::ranges::any_of(scenario.sweep.axes, is_of_loss);
+  const bool has_loss = (loss && (loss->bursts || loss->probability > 0)) || sweeps_loss(request);
   const bool has_cuts = std::ranges::any_of(request.survives, &systems::Silence::is_cut) ||
                         std::ranges::any_of(list_of(scenario.world.faults), is_partition);
-  const auto differs = [&](const world::LinkRule& one) {
-    return one.transport && one.transport != link.transport;
-  };
-  if ((!has_loss && !has_cuts && std::ranges::none_of(scenario.world.links, loses)) ||
-      std::ranges::any_of(scenario.world.links, differs))
-    return "";
+  if ((!worlds.loses_or_cuts && !has_cuts) || (worlds.has_tcp && worlds.has_udp)) return "";
+  std::string out = report::transport_sentence(worlds.has_tcp, worlds.has_udp);
   if (has_loss && only_answers(request) && !scenario.push.asks)
-    return "Messages go over TCP. Only answers are lost here; lost pings at least double the "
-           "false alarms that losses make.";
-  if (link.transport == world::Transport::tcp)
-    return has_cuts ? "Messages go over TCP. A cut lasts until its next retry, unless "
-                      "TCP_USER_TIMEOUT ends the connection first."
-                    : "Messages go over TCP, which sends lost ones again.";
+    return out +
+           " Only answers are lost here; lost pings at least double the false alarms that losses "
+           "make.";
+  if (worlds.has_tcp) {
+    if (has_cuts)
+      out +=
+          " A cut lasts until its next retry, unless TCP_USER_TIMEOUT ends the connection first.";
+    return out;
+  }
   // Members have retries of their own.
   if (scenario.team) return "";
   return !request.system || request.system->has("transport")
-             ? "Messages go over UDP. If yours go over TCP, add  --set transport=tcp"
+             ? out
              : "A lost message stays lost, as over UDP.";
 }
 
@@ -74,7 +76,7 @@ std::string transport_sentence(const TuneRequest& request) {
 void add_cautions(const TuneRequest& request, Advice& advice) {
   std::vector<std::string> all{request.system ? request.system->caution() : ""};
   if (advice.basis == Basis::assumed || advice.basis == Basis::scenario)
-    all.push_back(transport_sentence(request));
+    all.push_back(caution_on_transport(request));
   for (const systems::Silence& silence : request.survives) {
     if (!silence.is_of_timers) continue;
     all.push_back(capital(silence.what) +
@@ -127,11 +129,10 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
   if (request.system && !evidence) {
     advice.assumed = assumptions(*request.system, request.set_besides);
   } else if (!evidence) {
-    advice.assumed =
-        fmt::format("The scenario is taken as true: {}.", world_text(request.base(), advice));
+    advice.assumed = fmt::format("The scenario is taken as true: {}.", world_text(request, advice));
   } else if (evidence->heartbeats == 0) {
     // A log of pauses does not say how heartbeats fare.
-    advice.assumed = fmt::format("Assumed: {}.", world_text(request.base(), advice));
+    advice.assumed = fmt::format("Assumed: {}.", world_text(request, advice));
   }
   if (advice.evidence)
     advice.assumed = fmt::format("The scenario was fitted to a record of {}.{}{}",

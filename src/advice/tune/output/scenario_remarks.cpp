@@ -7,6 +7,7 @@
 #include "flatline/rare/estimate.hpp"
 #include "flatline/tune/advice_words.hpp"
 #include "tune/trials/estimated_trial.hpp"
+#include "tune/trials/one_offs.hpp"
 
 namespace flatline::study {
 namespace {
@@ -32,7 +33,13 @@ std::string remark_on_unlisted(const Shown& unlisted, const Advice& advice) {
 }
 
 // The grid keeps the scenario's "down_to", so that its figures are those of a sweep.
-std::string remark_on_depth(const TuneRequest& request, const Figures& figures, Standing standing) {
+std::string remark_on_depth(const TuneRequest& request, const Figures& figures,
+                            const Selection& searched, Standing standing) {
+  if (!request.base().down_to) return "";
+  if (searched.is_counted)
+    return "The false alarms are counted, as in a sweep. To estimate rarer ones, add  --set "
+           "down_to=" +
+           *request.base().down_to;
   if (!figures.is_swept || standing == Standing::met) return "";
   const double limit = question_of(request).monthly;
   const std::string& own = *request.base().down_to;
@@ -61,16 +68,15 @@ void show_states_of_targets(const TuneRequest& request, TrialOptions& options) {
 void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
                           const Selection& searched, Advice& advice) {
   std::vector<std::string> all{remark_on_states(request, figures),
-                               remark_on_depth(request, figures, advice.standing)};
+                               remark_on_depth(request, figures, searched, advice.standing)};
   if (!figures.counted_because.empty())
     all.push_back("These false alarms were counted, not estimated, because " +
                   figures.counted_because + ".");
   if (!figures.tripped_by.empty())
-    all.push_back(
-        fmt::format("This setting makes a false alarm at: {}. The rate and the verdict leave out "
-                    "one-off faults "
-                    "and restarts. The detection times include them.",
-                    figures.tripped_by));
+    advice.reasons.push_back("This setting makes a false alarm at: " + figures.tripped_by +
+                             ". The rate and the verdict leave that out.");
+  if (!figures.is_swept && keeps_one_offs(request.base()))
+    all.emplace_back("The rate counts each one-off fault as if it came once in every run.");
   if (searched.rests_on_tie)
     all.emplace_back(
         "This holds only because a heartbeat that comes exactly at the deadline is in time. With "
@@ -80,7 +86,7 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());
   const scenario::Scenario& scenario = request.base();
   if (const std::string why = rare::obstacle_in(scenario);
-      !why.empty() && !scenario.team && !scenario.evidence)
+      !why.empty() && !figures.is_swept && !scenario.team && !scenario.evidence)
     advice.asides.push_back(
         "False alarms were counted by occurrence, which overrates frequent faults and misses long "
         "runs of losses. The estimate cannot serve here: " +

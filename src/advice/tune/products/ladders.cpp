@@ -195,7 +195,8 @@ Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Si
     out.steps = {evaluator.add(step_of(request, site, line, line.judged))};
     return out;
   }
-  std::vector<detect::Value> values = round_values(line);
+  std::vector<detect::Value> values = line.allowed(round_values(line));
+  if (values.empty()) values = line.values;
   const bool has_today = today != nullptr && today->line->judged.info == line.judged.info;
   if (has_today) values.push_back(*today->candidate.dial);
   values = ascending(values);
@@ -208,7 +209,7 @@ Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Si
   out.between = [step, line](const Step& below, const Step& above) {
     std::vector<Step> finer;
     for (const detect::Value& value :
-         values_within(line.judged.info->parameters[*line.dial], below, above))
+         line.allowed(values_within(line.judged.info->parameters[*line.dial], below, above)))
       finer.push_back(step(value));
     return finer;
   };

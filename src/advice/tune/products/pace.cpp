@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 #include "flatline/base/round_numbers.hpp"
@@ -12,6 +11,7 @@
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "report/text/traffic_words.hpp"
 
 namespace flatline::study {
 namespace {
@@ -48,16 +48,6 @@ std::vector<Paced> with_round_intervals(const systems::System& system, double us
   }
   std::ranges::reverse(out);
   return out;
-}
-
-// "260 bytes", "5.2 kB"
-std::string size_text(double bytes) {
-  constexpr double kThousand = 1000;
-  constexpr std::array kUnits{"bytes", "kB", "MB", "GB", "TB"};
-  bytes = report::in_digits(bytes, 2);
-  std::size_t unit = 0;
-  for (; bytes >= kThousand && unit + 1 < kUnits.size(); ++unit) bytes /= kThousand;
-  return fmt::format("{} {}", report::plain_number(bytes), kUnits.at(unit));
 }
 
 }  // namespace
@@ -133,8 +123,9 @@ std::string traffic_sentence(const Traffic& traffic, std::size_t nodes) {
   const auto count = static_cast<double>(nodes);
   const std::string messages = report::plain_number(report::in_digits(traffic.messages_per_s, 2));
   return fmt::format("Traffic: {} message{} and {} a second{}, or {} a month{}.", messages,
-                     messages == "1" ? "" : "s", size_text(traffic.bytes_per_s),
-                     nodes > 1 ? " in all" : "", size_text(traffic.bytes_per_s * kMonth / count),
+                     messages == "1" ? "" : "s", report::format_bytes(traffic.bytes_per_s),
+                     nodes > 1 ? " in all" : "",
+                     report::format_bytes(traffic.bytes_per_s * kMonth / count),
                      nodes > 1 ? " per node" : "");
 }
 

@@ -6,6 +6,7 @@
 
 #include "flatline/qos/intervals.hpp"
 #include "flatline/study/months.hpp"
+#include "tune/search/space.hpp"
 
 namespace flatline::study {
 namespace {
@@ -41,10 +42,7 @@ bool is_hard_limit(const scenario::Target& target) {
 }
 
 bool chooses_interval(const TuneRequest& request) {
-  const std::vector<std::string>& axes = request.plans.front().world_axes;
-  return request.search_interval || std::any_of(axes.begin(), axes.end(), [](const auto& axis) {
-           return axis.ends_with("interval");
-         });
+  return request.search_interval || sweeps_interval(request, sites_of(request));
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/study/failure.hpp"
 #include "tune/output/details.hpp"
+#include "tune/trials/setting.hpp"
 
 namespace flatline::study {
 namespace {
@@ -17,10 +18,17 @@ scenario::Scenario alone(const TuneRequest& request, const Line& line, const swe
   static_cast<scenario::JudgedSetting&>(entry) = line.judged;
   entry.label = entry.info->name;
   entry.by_protocol = entry.info->of_team() || (request.system && out.push.asks);
+  const bool is_of_pull = line.dial && is_counter(out, line.detector);
+  if (is_of_pull) {
+    entry.by_protocol = true;
+    std::get<protocol::PullSettings>(out.watch).fall =
+        std::get<std::int64_t>(*entry.setting[*line.dial]);
+  }
   out.detectors = {entry};
   out.sweep = {};
   if (line.dial && line.values.size() > 1) {
-    scenario::Axis axis{entry.label + "." + entry.info->parameters[*line.dial].name, {}};
+    scenario::Axis axis{
+        (is_of_pull ? "" : entry.label + ".") + entry.info->parameters[*line.dial].name, {}};
     for (const detect::Value& value : line.values)
       axis.values.push_back(detect::format_value(value));
     out.sweep.axes = {std::move(axis)};

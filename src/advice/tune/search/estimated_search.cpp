@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "flatline/base/evenly.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/study/dial.hpp"
 #include "tune/search/narrower.hpp"
 #include "tune/search/swept_grid.hpp"
@@ -25,9 +25,7 @@ Space coarsely(Space space, const Question& question, const TrialOptions& option
   for (Line& line : space.lines) {
     if (!line.dial || line.given) continue;
     const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
-    std::vector<detect::Value> values;
-    for (const std::size_t i : evenly(line.values.size(), kCoarseValues))
-      values.push_back(rounder(dial, line.values[i]).back());
+    std::vector<detect::Value> values = rounded_values(line, kCoarseValues);
     const detect::Value last = values.back();
     if (const auto time = time_asked(question, last); time && !detect::check_value(dial, *time))
       values.push_back(*time);
@@ -36,7 +34,7 @@ Space coarsely(Space space, const Question& question, const TrialOptions& option
       const bool is_swept = options.grid && options.grid->has(space.sites[line.site], line, i);
       if (is_swept || line.values[i] < last) values.push_back(line.values[i]);
     }
-    line.values = ascending(std::move(values));
+    line.values = line.allowed(ascending(std::move(values)));
   }
   return space;
 }
@@ -49,48 +47,47 @@ class EstimatedSearch {
         options_(options),
         longest_(reach_of_search(request, question)) {}
 
-  Selection select() {
-    Selection out = best_or_nearest();
+  [[nodiscard]] Selection select() const {
+    const bool is_cheap = request_.search_interval && question_.prefer == Preference::cheap &&
+                          !sweeps_interval(request_, sites_of(request_));
+    Selection out = selection_of(is_cheap ? at_longest_interval() : narrower_of(whole_space()));
     out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
     return out;
   }
 
- private:
-  [[nodiscard]] Selection best_or_nearest() const {
-    if (request_.search_interval && question_.prefer == Preference::cheap &&
-        !sweeps_interval(sites_of(request_)))
-      return selection_of(at_longest_interval());
-    Narrower narrower =
-        narrower_of(space_of(request_, longest_, longest_time(request_, question_)));
-    const std::optional<Place> concluded = concluded_in(narrower);
-    if (!concluded) return selection_of(std::move(narrower));
-    Selection out = around(narrower, *concluded);
-    out.is_concluded = true;
-    out.unlisted = unlisted_beside(narrower, *concluded);
+  [[nodiscard]] std::optional<Selection> as_swept() const {
+    if ((!options_.grid && !options_.counted_grid) || request_.prefer || request_.losses ||
+        question_.is_beyond())
+      return std::nullopt;
+    const Space space = whole_space();
+    TrialOptions swept = options_;
+    std::optional<SweptGrid::Decision> decision;
+    for (const auto& grid : {options_.counted_grid, options_.grid}) {
+      if (!grid || (decision && decision->standing != Standing::undecided)) continue;
+      swept.grid = grid;
+      decision = grid->decide(request_, question_, space);
+    }
+    if (!decision) return std::nullopt;
+    const Narrower narrower(request_, question_, swept, space);
+    Selection out = around(narrower, decision->place);
+    out.concluded = decision->standing;
+    out.is_counted = swept.grid == options_.counted_grid;
+    Shown& chosen = out.all[out.chosen];
+    if (chosen.figures.tripped_by.empty())
+      chosen.figures.tripped_by = joined(decision->tripped_by, " and ");
+    if (options_.down_to.empty()) return out;
+    out.rests_on_tie = rests_on_tie(chosen);
+    out.unlisted = unlisted_beside(narrower, decision->place);
     return out;
+  }
+
+ private:
+  [[nodiscard]] Space whole_space() const {
+    return space_of(request_, longest_, longest_time(request_, question_));
   }
 
   [[nodiscard]] Narrower narrower_of(Space space) const {
     return {request_, question_, options_, coarsely(std::move(space), question_, options_)};
-  }
-
-  // The choice of a sweep, unless the user prefers otherwise or more than its grid is searched.
-  [[nodiscard]] std::optional<Place> concluded_in(const Narrower& narrower) const {
-    if (request_.prefer || request_.losses) return std::nullopt;
-    const Found& found = narrower.found();
-    std::optional<Place> out;
-    for (std::size_t l = 0; l < found.lines.size(); ++l) {
-      const Line& line = found.lines[l];
-      if ((line.dial && !line.given) || !std::ranges::all_of(found.figures[l], &Figures::is_swept))
-        return std::nullopt;
-    }
-    for (std::size_t l = 0; l < found.lines.size(); ++l) {
-      for (std::size_t i = 0; i < found.lines[l].size() && !out; ++i) {
-        if (options_.grid->is_concluded(question_, narrower.site_of(l), found.lines[l], i))
-          out = {l, i};
-      }
-    }
-    return out;
   }
 
   // Whether the setting meets the targets only because a heartbeat that comes exactly at the
@@ -146,7 +143,7 @@ class EstimatedSearch {
   // Shorter intervals meet the targets more easily. So this halves the interval until one does, and
   // then bisects.
   [[nodiscard]] Narrower at_longest_interval() const {
-    constexpr double kClose = 1.01, kShortestShare = 256;
+    constexpr double kNear = 1.01, kShortestShare = 256;
     detect::ParameterInfo time;
     time.type = detect::ParameterType::duration;
     const auto at = [&](Duration interval) {
@@ -162,7 +159,7 @@ class EstimatedSearch {
       interval = std::get<Duration>(rounder(time, interval / 2).front());
       found.emplace(at(interval));
     }
-    while (found->best() && too_long.seconds() > kClose * interval.seconds()) {
+    while (found->best() && too_long.seconds() > kNear * interval.seconds()) {
       const std::vector<detect::Value> three = values_between(time, interval, too_long, 2);
       if (three.size() < 3) break;
       const Duration middle = std::get<Duration>(three[1]);
@@ -243,6 +240,11 @@ class EstimatedSearch {
 };
 
 }  // namespace
+
+std::optional<Selection> choice_of_sweep(const TuneRequest& request, const Question& question,
+                                         const TrialOptions& options) {
+  return EstimatedSearch(request, question, options).as_swept();
+}
 
 Selection search_with_estimate(const TuneRequest& request, const Question& question,
                                const TrialOptions& options) {

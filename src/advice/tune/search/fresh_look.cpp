@@ -246,7 +246,7 @@ Verdict FreshLook::at(const Candidate& candidate, std::uint64_t number) const {
   Values values;
   if (line.dial) {
     values = values_with(candidate);
-    line.values = values.all;
+    line.values = line.allowed(values.all);
   }
   Verdict out;
 

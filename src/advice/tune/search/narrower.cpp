@@ -147,8 +147,8 @@ std::vector<detect::Value> Narrower::values_to_try(const Bracket& bracket) const
           : ratio(bracket.last - 1) > kFineStep;
   for (const std::size_t from : {bracket.first, bracket.last - 1}) {
     if (!is_coarse_step || !out.empty()) break;
-    out = even_values(line.judged.info->parameters[*line.dial], line.values[from],
-                      line.values[bracket.last], kSteps);
+    out = line.allowed(even_values(line.judged.info->parameters[*line.dial], line.values[from],
+                                   line.values[bracket.last], kSteps));
     std::erase_if(out, [&](const detect::Value& value) { return holds(line.values, value); });
   }
   std::vector<detect::Value> open;
@@ -205,7 +205,7 @@ void Narrower::extend(std::size_t number) {
   for (const detect::Value& value : values_around(dial, last, kReachOfOtherEnd, kFurtherValues)) {
     if (last < value) line.values.push_back(rounder(dial, value).back());
   }
-  line.values = ascending(line.values);
+  line.values = line.allowed(ascending(line.values));
   if (!line.values.empty()) look_at({number}, {line});
 }
 

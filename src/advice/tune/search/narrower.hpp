@@ -15,7 +15,7 @@ double detection_p99_s(const Figures& figures);
 
 class Narrower {
  public:
-  /// Takes the first look, at all values of the space. REQUIRES: options.down_to is set, and the
+  /// Takes the first look, at all values of the space. REQUIRES: as estimate_lines(), and the
   /// references outlive this. Throws Failure.
   Narrower(const TuneRequest& request, const Question& question, const TrialOptions& options,
            Space space);

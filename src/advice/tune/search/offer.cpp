@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "flatline/qos/pareto.hpp"
-#include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
 #include "tune/search/space.hpp"
 
@@ -57,9 +56,7 @@ Space space_to_offer(const TuneRequest& request, Duration longest) {
   Space space = space_of(request, longest, longest);
   for (Line& line : space.lines) {
     if (!line.dial || line.given) continue;
-    for (detect::Value& value : line.values)
-      value = rounder(line.judged.info->parameters[*line.dial], value).back();
-    line.values = ascending(line.values);
+    line.values = rounded_values(line, line.values.size());
   }
   return space;
 }

@@ -239,6 +239,7 @@ Line narrowed(const Line& seen, const Range& range) {
       std::clamp<std::size_t>(static_cast<std::size_t>(steps), 1, kCostlyValues);
   line.values = values_between(line.judged.info->parameters[*line.dial], *at(range.first),
                                *at(range.last), line.each_costs ? costly : kValues);
+  line.values = line.allowed(line.values);
   return line;
 }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <memory>
+#include <set>
 #include <utility>
 
 #include "flatline/base/evenly.hpp"
@@ -10,7 +12,9 @@
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
 #include "scenario/node_sample.hpp"
+#include "sweep/axes.hpp"
 #include "tune/trials/random_faults.hpp"
+#include "tune/trials/setting.hpp"
 
 namespace flatline::study {
 namespace {
@@ -50,58 +54,81 @@ std::vector<JudgedSetting> known_detectors(Duration interval) {
   return out;
 }
 
-bool same_but_dial(const JudgedSetting& a, const JudgedSetting& b, std::size_t dial) {
-  for (std::size_t i = 0; i < a.setting.size(); ++i) {
-    if (i != dial && a.setting[i] != b.setting[i]) return false;
-  }
-  const auto guard = [](const JudgedSetting& s) {
-    return s.guard ? std::pair(s.guard->pause, s.guard->hold) : std::pair(Duration{}, Duration{});
+// Line::where for one detector at a site.
+auto where_at(const Site& site, std::size_t detector) {
+  std::vector<std::vector<std::string>> worlds;
+  for (const Met& met : site.worlds) worlds.push_back(met.world.values);
+  return [axes = site.axes, scenario = std::make_shared<const scenario::Scenario>(site.scenario()),
+          worlds, detector](const JudgedSetting& judged) {
+    const std::vector<DetectorKey> keys = detector_keys(*scenario, detector, judged);
+    return std::ranges::all_of(worlds,
+                               [&](const auto& values) { return axes->allows(values, keys); });
   };
-  return a.info == b.info && a.dead_after == b.dead_after && a.check_every == b.check_every &&
-         a.wall_clock == b.wall_clock && a.trust_after == b.trust_after && guard(a) == guard(b);
 }
 
 // Whether an axis says which values of the dial there are: one may be all.
-bool has_axis_of_dial(const TuneRequest& request, const JudgedSetting& judged, std::size_t dial) {
-  const std::string& name = judged.info->parameters[dial].name;
-  const std::vector<scenario::Axis>& axes = request.base().sweep.axes;
-  return std::any_of(axes.begin(), axes.end(), [&](const scenario::Axis& axis) {
-    return axis.name == name || axis.name == judged.info->name + "." + name ||
-           axis.name.ends_with("/" + judged.info->name + "/" + name);
-  });
+bool is_dial_listed(const Site& site, const Line& line) {
+  return std::ranges::any_of(
+      detector_keys(site.scenario(), line.detector, line.judged),
+      [&](const DetectorKey& key) { return key.is_dial && site.axes->lists(key.place); });
 }
 
-// The cells of the scenario's sweep, put together to lines.
+// Whether the counter keeps its `fall`. The scenario then lists what to compare, or it closes a
+// connection at the first late answer.
+bool keeps_fall(const Site& site, const std::vector<Line>& lines) {
+  const auto& pull = std::get<protocol::PullSettings>(site.scenario().watch);
+  return (pull.asks.connected && pull.fall == 1 && pull.rise == 1) ||
+         site.axes->lists("/watch/pull/timeout") ||
+         std::ranges::any_of(lines, [&](const Line& line) { return is_dial_listed(site, line); });
+}
+
+// The settings that a sweep chooses from, put together to lines.
 std::vector<Line> given_lines(const TuneRequest& request, const Site& site, std::size_t number) {
+  std::map<std::string, std::set<std::size_t>> worlds_with;
+  for (std::size_t w = 0; w < site.worlds.size(); ++w) {
+    for (const sweep::Cell& cell : site.worlds[w].world.cells)
+      worlds_with[setting_key({}, cell.detector, cell.judged)].insert(w);
+  }
+  const bool has_where = !request.base().sweep.where.empty();
   std::vector<Line> lines;
+  std::map<std::string, std::size_t> line_of;
   for (const sweep::Cell& cell : site.worlds.front().world.cells) {
+    if ((is_counter(site.scenario(), cell.detector) &&
+         sweep::is_counter_idle(request.plans.front())) ||
+        (has_where &&
+         worlds_with[setting_key({}, cell.detector, cell.judged)].size() < site.worlds.size()))
+      continue;
     const auto dial = dial_of(*cell.judged.info);
-    const auto fits = [&](const Line& line) {
-      return dial && line.detector == cell.detector &&
-             same_but_dial(line.judged, cell.judged, *dial);
-    };
-    auto line = std::find_if(lines.begin(), lines.end(), fits);
-    if (line == lines.end())
-      line =
-          lines.insert(lines.end(), {number, cell.detector, cell.judged, dial, {}, false, false});
-    if (dial && cell.judged.setting[*dial]) line->values.push_back(*cell.judged.setting[*dial]);
+    JudgedSetting rest = cell.judged;
+    const auto value = dial ? std::exchange(rest.setting[*dial], std::nullopt) : std::nullopt;
+    const auto [at, is_new] = line_of.emplace(setting_key({}, cell.detector, rest), lines.size());
+    if (is_new) lines.push_back({number, cell.detector, cell.judged, dial, {}, false, false});
+    if (value) lines[at->second].values.push_back(*value);
   }
   for (Line& line : lines) {
     line.listed = line.values = ascending(line.values);
     if (!line.dial) continue;
-    // Each value of the protocol's own `fall` or wait has a site, so nothing lies between them.
-    const auto is_of_site = [&](const std::string& key) {
-      return site.scenario().detectors[line.detector].by_protocol &&
-             std::ranges::any_of(site.chosen,
-                                 [&](const auto& axis) { return names_key(axis.first, key); });
-    };
-    const bool is_listed = line.values.size() > 1 ||
-                           (site.scenario().push.asks && is_of_site("timeout")) ||
-                           has_axis_of_dial(request, line.judged, *line.dial);
-    line.given = is_of_site(line.judged.info->parameters[*line.dial].name) ||
-                 (is_listed && !request.search_between);
+    line.given = is_counter(site.scenario(), line.detector)
+                     ? keeps_fall(site, lines)
+                     : is_dial_listed(site, line) && !request.search_between;
+    if (has_where) line.where = where_at(site, line.detector);
   }
   return lines;
+}
+
+// A setting has to hold under every condition, so "where" must allow it under each.
+void drop_partial_sites(const sweep::Plan& plan, std::vector<Site>& sites) {
+  std::set<std::vector<std::string>> conditions;
+  for (const Site& site : sites) {
+    for (const Met& met : site.worlds) {
+      std::vector<std::string> values;
+      for (std::size_t a = 0; a < plan.settings.size(); ++a) {
+        if (!plan.settings[a]) values.push_back(met.world.values[a]);
+      }
+      conditions.insert(std::move(values));
+    }
+  }
+  std::erase_if(sites, [&](const Site& site) { return site.worlds.size() < conditions.size(); });
 }
 
 // Each line once more for other windows of its estimator.
@@ -118,7 +145,8 @@ void add_windows(std::vector<Line>& lines) {
         continue;
       Line line = lines[l];
       line.judged.setting[at] = window;
-      lines.push_back(std::move(line));
+      if (line.dial) line.listed = line.values = line.allowed(line.values);
+      if (line.size() > 0) lines.push_back(std::move(line));
     }
   }
 }
@@ -138,8 +166,7 @@ void add_detectors(std::vector<Line>& lines, const Site& site, std::size_t numbe
 }
 
 Site at_interval(Site site, Duration interval) {
-  for (Met& met : site.worlds) met.world.scenario.push.interval = interval;
-  site.chosen.emplace_back("interval", format_duration(interval));
+  set_interval(site, interval);
   return site;
 }
 
@@ -161,16 +188,27 @@ void add_intervals(std::vector<Site>& sites, bool is_cheap, Duration longest) {
   }
 }
 
+void set_wait(scenario::Scenario& scenario, Duration wait) {
+  if (auto* pull = std::get_if<protocol::PullSettings>(&scenario.watch))
+    scenario.push.asks->timeout = pull->asks.timeout = wait;
+}
+
 // One world for each combination of the world axes. A plan cuts a combination with very many cells
 // into several worlds, and gives all waits of pings one world.
-std::vector<sweep::World> worlds_of(const sweep::Plan& plan) {
+std::vector<sweep::World> worlds_of(const sweep::Plan& plan, const GridAxes& axes) {
+  const std::string wait_axis = axes.name_at("/watch/pull/timeout");
   std::vector<sweep::World> out;
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     sweep::World world = plan.world(w);
     bool begins = w == 0 || plan.worlds[w].combination != plan.worlds[w - 1].combination;
     for (sweep::Cell& cell : std::exchange(world.cells, {})) {
       if (!cell.values.empty()) world.values = std::exchange(cell.values, {});
-      if (std::exchange(begins, false) || world.values != out.back().values) out.push_back(world);
+      if (std::exchange(begins, false) || world.values != out.back().values) {
+        out.push_back(world);
+        for (const auto& [name, value] : chosen_in(plan, world.values)) {
+          if (name == wait_axis) set_wait(out.back().scenario, parse_duration(value).value());
+        }
+      }
       out.back().cells.push_back(std::move(cell));
     }
   }
@@ -179,6 +217,7 @@ std::vector<sweep::World> worlds_of(const sweep::Plan& plan) {
 
 // Puts the lines on the sites, with the values that are worth a try.
 Space with_lines(const TuneRequest& request, std::vector<Site> sites, Duration longest) {
+  drop_partial_sites(request.plans.front(), sites);
   Space space{std::move(sites), {}};
   for (std::size_t s = 0; s < space.sites.size(); ++s) {
     std::vector<Line> lines = given_lines(request, space.sites[s], s);
@@ -186,9 +225,12 @@ Space with_lines(const TuneRequest& request, std::vector<Site> sites, Duration l
     if (request.search_window) add_windows(lines);
     space.lines.insert(space.lines.end(), lines.begin(), lines.end());
   }
+  if (space.lines.empty())
+    fail(kInvalid,
+         "\"where\" allows no setting under every condition; expected one that tune can judge "
+         "under all of them");
 
-  const std::size_t count = std::clamp(kAllValues / std::max<std::size_t>(1, space.lines.size()),
-                                       kFewestValues, kMostValues);
+  const std::size_t count = std::clamp(kAllValues / space.lines.size(), kFewestValues, kMostValues);
   std::size_t site = space.sites.size();
   std::optional<OrdinaryLink> link;
   for (Line& line : space.lines) {
@@ -201,6 +243,10 @@ Space with_lines(const TuneRequest& request, std::vector<Site> sites, Duration l
     site = line.site;
     line.values = ascending(link->useful_values(line.judged, *line.dial,
                                                 longest + space.sites[site].interval() * 2, count));
+    if (line.where) {
+      line.values.insert(line.values.end(), line.listed.begin(), line.listed.end());
+      line.values = line.allowed(ascending(line.values));
+    }
     line.each_costs = !is_one_line(line.judged, *line.dial, line.values);
     if (line.each_costs) line.values = thinned(line.values, kTriedByItself);
   }
@@ -218,7 +264,10 @@ std::vector<detect::Value> ascending(std::vector<detect::Value> values) {
   return values;
 }
 
-bool sweeps_interval(const std::vector<Site>& sites) {
+bool sweeps_interval(const TuneRequest& request, const std::vector<Site>& sites) {
+  // "where" has chosen the other values for this interval.
+  if (!request.base().sweep.where.empty() && !sites.front().axes->name_of_interval().empty())
+    return true;
   return std::any_of(sites.begin(), sites.end(),
                      [&](const Site& site) { return site.interval() != sites.front().interval(); });
 }
@@ -228,11 +277,17 @@ std::vector<detect::Value> slider_stops(const Line& line, const detect::Value& v
   constexpr double kSliderReach = 2.5;
   const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
   const std::vector<detect::Value> far = values_around(dial, value, kSliderReach, 2);
-  return even_values(dial, far.front(), far.back(), line.each_costs ? kCostlyStops : kStops);
+  return line.allowed(
+      even_values(dial, far.front(), far.back(), line.each_costs ? kCostlyStops : kStops));
 }
 
-bool names_key(const std::string& axis, const std::string& key) {
-  return axis == key || axis.ends_with("." + key) || axis.ends_with("/" + key);
+std::vector<detect::Value> rounded_values(const Line& line, std::size_t most) {
+  std::vector<detect::Value> out = thinned(line.values, most);
+  for (detect::Value& value : out) {
+    const detect::Value round = rounder(line.judged.info->parameters[*line.dial], value).back();
+    if (!line.allowed({round}).empty()) value = round;
+  }
+  return ascending(std::move(out));
 }
 
 Chosen chosen_in(const sweep::Plan& plan, const std::vector<std::string>& values) {
@@ -247,15 +302,16 @@ std::vector<Site> sites_of(const TuneRequest& request) {
   std::vector<Site> sites;
   std::map<Chosen, std::size_t> place;
   const auto evidence = request.evidence();
+  const auto axes = std::make_shared<const GridAxes>(request.plans.front());
   for (const sweep::Plan& plan : request.plans) {
     const bool is_host = request.plans.size() > 1;
     const double share =
         is_host ? plan.base.evidence->record.seconds() / evidence->record.seconds() : 1;
     std::vector<std::size_t> conditions(sites.size(), 0);  // of this plan so far, by site
-    for (sweep::World& world : worlds_of(plan)) {
+    for (sweep::World& world : worlds_of(plan, *axes)) {
       const Chosen chosen = chosen_in(plan, world.values);
       const auto [at, is_new] = place.emplace(chosen, sites.size());
-      if (is_new) sites.push_back({{}, chosen});
+      if (is_new) sites.push_back({{}, chosen, axes});
       conditions.resize(sites.size(), 0);
       sample_in_proportion(world.scenario);
       world.scenario.evidence = evidence;
@@ -268,7 +324,7 @@ std::vector<Site> sites_of(const TuneRequest& request) {
 
 Space space_of(const TuneRequest& request, Duration longest, Duration longest_interval) {
   std::vector<Site> sites = sites_of(request);
-  if (request.search_interval && !sweeps_interval(sites))
+  if (request.search_interval && !sweeps_interval(request, sites))
     add_intervals(sites, request.prefer == Preference::cheap, longest_interval);
   return with_lines(request, std::move(sites), longest);
 }

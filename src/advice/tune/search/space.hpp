@@ -20,14 +20,14 @@ std::vector<detect::Value> ascending(std::vector<detect::Value> values);
 /// is slower than anyone would take.
 std::vector<detect::Value> slider_stops(const Line& line, const detect::Value& value);
 
-/// Whether an axis has this key as its name, or as the last part of it.
-bool names_key(const std::string& axis, const std::string& key);
+/// At most so many of the line's values, rounded up if "where" allows that. Ascending.
+std::vector<detect::Value> rounded_values(const Line& line, std::size_t most);
 
 /// Those of the values of a plan's world axes that an operator sets.
 Chosen chosen_in(const sweep::Plan& plan, const std::vector<std::string>& values);
 
 /// Whether the scenario itself says which intervals there are to choose from.
-bool sweeps_interval(const std::vector<Site>& sites);
+bool sweeps_interval(const TuneRequest& request, const std::vector<Site>& sites);
 
 /// Worlds with equal settings are one site: they differ in what no operator sets, or in the host.
 /// Their cells are those of the scenario's sweep.

@@ -4,30 +4,24 @@
 #include <memory>
 #include <utility>
 
-#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/tune/conclusion.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/search/space.hpp"
 #include "tune/trials/estimated_trial.hpp"
+#include "tune/trials/setting.hpp"
 #include "tune/trials/trial_results.hpp"
 
 namespace flatline::study {
 namespace {
 
-// Tells a setting from all others.
-std::string grid_key(const Chosen& chosen, std::size_t detector,
-                     const scenario::JudgedSetting& judged) {
-  std::string key = std::to_string(detector) + judged.info->name;
-  for (const auto& [name, value] : chosen) key.append("\n").append(name).append("=").append(value);
-  for (const auto& value : judged.setting)
-    key += "\n" + (value ? detect::format_value(*value) : "");
-  const detect::PauseGuard guard = judged.guard.value_or(detect::PauseGuard{});
-  for (const Duration time : {judged.dead_after.value_or(Duration{}),
-                              judged.check_every.value_or(Duration{}), guard.pause, guard.hold})
-    key += "\n" + std::to_string(time.ns);
-  return key + "\n" + std::to_string(judged.trust_after) + (judged.wall_clock ? " wall" : "");
+// Otherwise the search is free, and no setting of the scenario needs the figures of a sweep.
+bool has_grid(const sweep::Plan& plan) {
+  const auto is_free = [](const scenario::DetectorEntry& one) {
+    return !one.by_protocol && dial_of(*one.info).has_value();
+  };
+  return !plan.base.sweep.axes.empty() || !std::ranges::all_of(plan.base.detectors, is_free);
 }
 
 }  // namespace
@@ -55,13 +49,17 @@ void use_estimate(const TuneRequest& request, TrialOptions& options) {
   // Off the grid, the limit counts if it is rarer than the scenario's "down_to".
   options.down_to =
       depth_for(std::min(options.monthly, scenario::parse_down_to(*plan.base.down_to).value()));
-  const auto has_dial = [](const scenario::DetectorEntry& one) {
-    return dial_of(*one.info).has_value();
-  };
   // The user's count changes the faults, so the rows of a sweep do not apply.
-  if (!request.seen &&
-      (!plan.base.sweep.axes.empty() || !std::ranges::all_of(plan.base.detectors, has_dial)))
-    options.grid = std::make_shared<SweptGrid>(plan, options);
+  if (!request.seen && has_grid(plan)) options.grid = std::make_shared<SweptGrid>(plan, options);
+}
+
+void use_count(const TuneRequest& request, const sweep::Plan& given, TrialOptions& options) {
+  const bool is_scenario =
+      !request.system && !request.seen && request.plans.size() == 1 && request.origin.files.empty();
+  // The estimate shortens a run whose count would take minutes.
+  if (is_scenario && has_grid(given) && !given.base.down_to && !sweep::refusal_of(given) &&
+      given.base.duration == request.base().duration)
+    options.counted_grid = std::make_shared<SweptGrid>(given, options);
 }
 
 SweptGrid::SweptGrid(const sweep::Plan& plan, TrialOptions options)
@@ -71,13 +69,13 @@ SweptGrid::SweptGrid(const sweep::Plan& plan, TrialOptions options)
     for (std::size_t c = 0; c < world.cells.size(); ++c) {
       const sweep::Cell& cell = world.cells[c];
       const Chosen chosen = chosen_in(plan, cell.values.empty() ? world.values : cell.values);
-      cells_[grid_key(chosen, cell.detector, cell.judged)].push_back(world.first_cell + c);
+      cells_[setting_key(chosen, cell.detector, cell.judged)].push_back(world.first_cell + c);
     }
   }
 }
 
 bool SweptGrid::has(const Site& site, const Line& line, std::size_t i) const {
-  return cells_.contains(grid_key(site.chosen, line.detector, line.setting(i)));
+  return cells_.contains(setting_key(site.chosen, line.detector, line.setting(i)));
 }
 
 void SweptGrid::measure() {
@@ -88,7 +86,7 @@ void SweptGrid::measure() {
 
 Figures SweptGrid::figures(const Site& site, const Line& line, std::size_t i) {
   measure();
-  const auto& cells = cells_.at(grid_key(site.chosen, line.detector, line.setting(i)));
+  const auto& cells = cells_.at(setting_key(site.chosen, line.detector, line.setting(i)));
   Figures out = figures_[cells.front()];
   for (std::size_t c = 1; c < cells.size(); ++c) take_worst(out, figures_[cells[c]]);
   out.interval = site.interval();
@@ -96,22 +94,35 @@ Figures SweptGrid::figures(const Site& site, const Line& line, std::size_t i) {
   return out;
 }
 
-bool SweptGrid::is_concluded(const Question& question, const Site& site, const Line& line,
-                             std::size_t i) {
-  if (!concluded_) {
-    measure();
-    Judging judging = judging_of(plan_.base, true);
-    judging.targets.clear();
-    for (const Asked& asked : question.asked) judging.targets.push_back(asked.target);
-    results::Manifest manifest;
-    manifest.conditions = sweep::condition_columns(plan_);
-    manifest.replications = plan_.base.replications;
-    manifest.duration = format_duration(plan_.base.duration);
-    const auto lots = [&](const report::UseLot& use) { return use(table_); };
-    const auto best = conclude(lots, manifest, plan_.resolved, judging).choice.best;
-    concluded_ = best ? static_cast<std::size_t>(best->cell) : plan_.cells;
+std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
+                                                     const Question& question, const Space& space) {
+  std::map<std::size_t, Place> place_of_cell;
+  for (std::size_t l = 0; l < space.lines.size(); ++l) {
+    const Line& line = space.lines[l];
+    if (line.dial && !line.given) return std::nullopt;
+    for (std::size_t i = 0; i < line.size(); ++i) {
+      const auto own =
+          cells_.find(setting_key(space.sites[line.site].chosen, line.detector, line.setting(i)));
+      if (own == cells_.end()) return std::nullopt;
+      for (const std::size_t cell : own->second) place_of_cell[cell] = {l, i};
+    }
   }
-  return holds(cells_.at(grid_key(site.chosen, line.detector, line.setting(i))), *concluded_);
+  if (request.on_look) request.on_look("simulating the grid");
+  measure();
+  Judging judging = judging_of(plan_.base, true);
+  judging.targets.clear();
+  for (const Asked& asked : question.asked) judging.targets.push_back(asked.target);
+  results::Manifest manifest;
+  manifest.conditions = sweep::condition_columns(plan_);
+  manifest.replications = plan_.base.replications;
+  manifest.duration = format_duration(plan_.base.duration);
+  const auto batches = [&](const report::UseLot& use) { return use(table_); };
+  const report::Conclusion conclusion = conclude(batches, manifest, plan_.resolved, judging);
+  const std::optional<report::GridPoint>& best = conclusion.choice.best;
+  const auto place =
+      best ? place_of_cell.find(static_cast<std::size_t>(best->cell)) : place_of_cell.end();
+  if (place == place_of_cell.end()) return std::nullopt;
+  return Decision{place->second, best->apart.standing, conclusion.grid.trips[best->tripped]};
 }
 
 }  // namespace flatline::study

@@ -9,6 +9,7 @@
 
 #include "flatline/results/table.hpp"
 #include "tune/request/question.hpp"
+#include "tune/search/search.hpp"
 
 namespace flatline::study {
 
@@ -20,19 +21,30 @@ void plan_with_estimate(TuneRequest& request);
 /// plan_with_estimate() has prepared. REQUIRES: the request outlives the options.
 void use_estimate(const TuneRequest& request, TrialOptions& options);
 
+/// Sets options.counted_grid if a sweep of the scenario counts its false alarms. `given` is the
+/// plan before plan_with_estimate(). REQUIRES: it outlives the options.
+void use_count(const TuneRequest& request, const sweep::Plan& given, TrialOptions& options);
+
 /// The grid is measured when its first figures are needed.
 class SweptGrid {
  public:
-  /// REQUIRES: the plan has "down_to", and outlives this.
+  /// REQUIRES: the plan outlives this.
   SweptGrid(const sweep::Plan& plan, TrialOptions options);
 
   /// Whether setting `i` of the line is on the grid.
   [[nodiscard]] bool has(const Site& site, const Line& line, std::size_t i) const;
   /// Under the worst of the conditions. REQUIRES: has(). Throws Failure.
   Figures figures(const Site& site, const Line& line, std::size_t i);
-  /// Whether the conclusion of a sweep names this setting, for the targets of the question.
-  /// REQUIRES: has(), and each call has the same question. Throws Failure.
-  bool is_concluded(const Question& question, const Site& site, const Line& line, std::size_t i);
+
+  struct Decision {
+    Place place;
+    Standing standing = Standing::undecided;  ///< Without one-off faults.
+    std::vector<std::string> tripped_by;      ///< The one-off faults that make a false alarm.
+  };
+  /// The choice of a sweep for the targets of the question. Nothing if the space has more than the
+  /// grid, or if a sweep names no setting. Throws Failure.
+  std::optional<Decision> decide(const TuneRequest& request, const Question& question,
+                                 const Space& space);
 
  private:
   void measure();
@@ -41,8 +53,7 @@ class SweptGrid {
   TrialOptions options_;
   std::map<std::string, std::vector<std::size_t>> cells_;  // of each setting, one per condition
   results::Table table_;
-  std::vector<Figures> figures_;          // by cell; empty until it is measured
-  std::optional<std::size_t> concluded_;  // a cell; beyond the last if no setting is of use
+  std::vector<Figures> figures_;  // by cell; empty until it is measured
 };
 
 }  // namespace flatline::study

@@ -8,6 +8,7 @@
 #include "flatline/study/failure.hpp"
 #include "tune/search/estimated_search.hpp"
 #include "tune/search/fresh_look.hpp"
+#include "tune/trials/one_offs.hpp"
 
 namespace flatline::study {
 namespace {
@@ -179,10 +180,18 @@ void fail_as_useless() {
 
 Selection best_setting(const TuneRequest& request, const Question& question,
                        const TrialOptions& options) {
+  std::optional<Selection> swept = choice_of_sweep(request, question, options);
+  if (swept && (!swept->is_counted || swept->concluded != Standing::undecided))
+    return *std::move(swept);
   Selection out = options.down_to.empty()
                       ? selection_in(request, Tuner(request, question, options).decide())
                       : search_with_estimate(request, question, options);
-  if (!out.is_concluded) take_quick_end(question, out);
+  take_quick_end(question, out);
+  // A longer simulation replaces the choice of a sweep only if it decides.
+  const Standing standing = question.standing(out.all[out.chosen].figures);
+  if (swept && (standing == Standing::undecided ||
+                (standing == Standing::missed && keeps_one_offs(request.base()))))
+    return *std::move(swept);
   return out;
 }
 

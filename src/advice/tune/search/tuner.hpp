@@ -39,7 +39,8 @@ struct Selection {
   std::vector<Shown> all;         ///< From quick to patient.
   std::size_t chosen = 0;         ///< An index into `all`.
   bool is_listed = false;         ///< `all` are the values that an axis lists.
-  bool is_concluded = false;      ///< The conclusion of a sweep has chosen it.
+  std::optional<Standing> concluded;  ///< The verdict of a sweep, if its conclusion has chosen.
+  bool is_counted = false;            ///< That sweep has no "down_to".
   bool rests_on_tie = false;      ///< With any jitter, the chosen one would miss a target.
   std::optional<Shown> unlisted;  ///< A better setting, whose value is not listed.
 };

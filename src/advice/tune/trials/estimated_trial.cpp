@@ -16,6 +16,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/few_nodes.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "report/input/recurring.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/estimated_plan.hpp"
@@ -367,7 +368,8 @@ results::Table cells_of(sweep::Plan plan, const TrialOptions& options) {
 }
 
 std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options) {
-  const report::Rows table = value_or_fail(report::read_rows(cells), kFailed);
+  report::Rows table = value_or_fail(report::read_rows(cells), kFailed);
+  for (report::Row& row : table.rows) row = report::without_one_offs(std::move(row));
   Judging judging;
   for (scenario::Target target : *options.targets) {
     target.state = std::string(options.state_of(target));

@@ -29,7 +29,8 @@ bool is_worth_pooling(const Figures& figures);
 /// Adds an independent estimate of the same setting, if that is worth it.
 void pool(Figures& known, Figures next, const TrialOptions& options);
 
-/// try_out() with the estimate. REQUIRES: options.down_to is set, and can_estimate() each site.
+/// try_out() with the estimate. REQUIRES: options.grid has all settings, or else options.down_to
+/// is set and can_estimate() each site.
 std::vector<std::vector<Figures>> estimate_lines(const std::vector<Site>& sites,
                                                  const std::vector<Line>& lines,
                                                  std::uint64_t number, const TrialOptions& options);

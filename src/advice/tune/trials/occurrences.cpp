@@ -43,12 +43,11 @@ struct FaultVictims {
   std::optional<std::size_t> sender;  // the only sender that these worlds keep
 };
 
-std::vector<FaultVictims> victims_of(const RandomFault& trouble,
-                                     const scenario::Scenario& scenario) {
-  if (trouble.is_of_each()) return {{{}, 1, scenario::watched_at_once(scenario), false, {}}};
-  const bool cuts = trouble.cut_off() != nullptr;
-  const world::FaultTarget cut_off{cuts ? *trouble.cut_off() : std::vector<NodeId>(), {}};
-  const world::FaultTarget* target = cuts ? &cut_off : trouble.target();
+std::vector<FaultVictims> victims_of(const RandomFault& fault, const scenario::Scenario& scenario) {
+  if (fault.is_of_each()) return {{{}, 1, scenario::watched_at_once(scenario), false, {}}};
+  const bool cuts = fault.cut_off() != nullptr;
+  const world::FaultTarget cut_off{cuts ? *fault.cut_off() : std::vector<NodeId>(), {}};
+  const world::FaultTarget* target = cuts ? &cut_off : fault.target();
   if (target == nullptr) return {{}};
   const std::vector<NodeId>& monitors = scenario.push.to;
   const auto watches = [&](NodeId node) {
@@ -138,22 +137,22 @@ class ScenarioSplitter {
 
   SplitScenario take() {
     scenario::Scenario original = scenario_;
-    const std::vector<RandomFault> troubles = random_faults_of(original.world);
-    for (std::size_t t = troubles.size(); t-- > 0;) take(troubles[t], t);
+    const std::vector<RandomFault> faults = random_faults_of(original.world);
+    for (std::size_t t = faults.size(); t-- > 0;) take(faults[t], t);
     return std::move(parts_);
   }
 
  private:
-  void take(const RandomFault& trouble, std::size_t number) {
-    const double cycle_s = trouble.cycle_s();
-    const std::vector<FaultVictims> struck = victims_of(trouble, scenario_);
+  void take(const RandomFault& fault, std::size_t number) {
+    const double cycle_s = fault.cycle_s();
+    const std::vector<FaultVictims> struck = victims_of(fault, scenario_);
     double all = 0;
     for (const FaultVictims& one : struck) all += one.times * static_cast<double>(one.at_once);
     // The number of occurrences that the frequent part would have.
     const double seen = all * scope_.node_seconds / nodes_ / cycle_s;
-    const auto components = random::plain_parts(trouble.length());
+    const auto components = random::plain_parts(fault.length());
     double plenty = 0;  // the share of the shortest occurrences, which the frequent part covers
-    if (!scenario_.team && components.size() == 1 && trouble.comes_evenly() && seen > kPlenty) {
+    if (!scenario_.team && components.size() == 1 && fault.comes_evenly() && seen > kPlenty) {
       const random::Sampler length = compiled(components.front().of);
       if (length.min_ns() == length.max_ns()) return;
       plenty = 1 - kPlenty / seen;
@@ -202,12 +201,12 @@ class ScenarioSplitter {
     const Duration lasts = scope_.phases + longest + scope_.patience;
     // The gap before a second occurrence is as long as the warm-up. It must reach beyond the run.
     out.warm_up = std::max(out.warm_up, scope_.phases + spread + scope_.patience);
-    const RandomFault trouble = random_faults_of(out.scenario.world)[number];
-    trouble.set(any_time_between(out.warm_up, out.warm_up + scope_.phases), lengths);
-    if (trouble.cut_off() != nullptr) {
-      *trouble.cut_off() = struck.target->nodes;
+    const RandomFault fault = random_faults_of(out.scenario.world)[number];
+    fault.set(any_time_between(out.warm_up, out.warm_up + scope_.phases), lengths);
+    if (fault.cut_off() != nullptr) {
+      *fault.cut_off() = struck.target->nodes;
     } else if (struck.target) {
-      *trouble.target() = *struck.target;
+      *fault.target() = *struck.target;
     }
     if (struck.sender) {
       protocol::PushSettings& push = out.scenario.push;

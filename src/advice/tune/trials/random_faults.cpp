@@ -98,10 +98,9 @@ std::vector<RandomFault> random_faults_of(world::Model& model) {
 
 void come_more_often(world::Model& model, double times, const std::vector<bool>& selected) {
   if (times == 1) return;
-  const std::vector<RandomFault> troubles = random_faults_of(model);
-  for (std::size_t t = 0; t < troubles.size(); ++t) {
-    if (selected.empty() || (t < selected.size() && selected[t]))
-      troubles[t].come_more_often(times);
+  const std::vector<RandomFault> faults = random_faults_of(model);
+  for (std::size_t t = 0; t < faults.size(); ++t) {
+    if (selected.empty() || (t < selected.size() && selected[t])) faults[t].come_more_often(times);
   }
   if (!selected.empty()) return;
   for (auto& fault : model.faults.route_changes) {
@@ -121,9 +120,9 @@ std::vector<bool> lasting_as_long(const scenario::Scenario& scenario, double sil
   world::Model model = scenario.world;
   const Duration interval = scenario.push.interval;
   std::vector<double> often;  // for each fault, its rate of alarms with such lengths
-  for (const RandomFault& trouble : random_faults_of(model)) {
+  for (const RandomFault& fault : random_faults_of(model)) {
     double share = 0;
-    for (const auto& part : random::plain_parts(trouble.length())) {
+    for (const auto& part : random::plain_parts(fault.length())) {
       const random::Sampler length = random::compile(part.of).value();
       for (const Lengths& alarm : alarms) {
         // The silence is the wait plus the alarm. The fault may be up to one interval shorter.
@@ -136,7 +135,7 @@ std::vector<bool> lasting_as_long(const scenario::Scenario& scenario, double sil
         share += part.weight * std::max(0.0, above(least - interval.seconds()) - above(most));
       }
     }
-    often.push_back(share / trouble.cycle_s());
+    often.push_back(share / fault.cycle_s());
   }
   const double most = often.empty() ? 0 : *std::max_element(often.begin(), often.end());
   std::vector<bool> out;

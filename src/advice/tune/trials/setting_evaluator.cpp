@@ -64,10 +64,8 @@ SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& q
 }
 
 SettingEvaluator::Id SettingEvaluator::add(Step step, std::optional<Figures> figures) {
-  const auto known = std::ranges::find_if(entries_, [&](const Entry& one) {
-    return one.step.candidate.setting == step.candidate.setting &&
-           one.step.candidate.values == step.candidate.values;
-  });
+  const auto known =
+      std::ranges::find_if(entries_, [&](const Entry& one) { return one.step.is_same(step); });
   if (known == entries_.end()) {
     entries_.push_back({std::move(step), std::move(figures)});
     return entries_.size() - 1;

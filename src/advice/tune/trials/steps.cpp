@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "flatline/base/text.hpp"
+#include "flatline/report/units.hpp"
 #include "flatline/study/chain.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
@@ -13,6 +14,7 @@
 #include "flatline/study/verdict_words.hpp"
 #include "scenario/node_sample.hpp"
 #include "tune/search/space.hpp"
+#include "tune/trials/setting.hpp"
 
 namespace flatline::study {
 namespace {
@@ -61,66 +63,87 @@ std::string value_text(const detect::Value& value) {
   return time != nullptr ? set_time(*time) : said(value);
 }
 
-bool is_swept(const TuneRequest& request, const std::string& name) {
-  return std::ranges::any_of(request.base().sweep.axes, [&](const scenario::Axis& axis) {
-    return names_key(axis.name, name);
-  });
+// Takes the times and counts of "pull" from `read`, and the counter that follows from them.
+void take_pull(const scenario::Scenario& read, sweep::World& world) {
+  const auto& wanted = std::get<protocol::PullSettings>(read.watch);
+  auto& pull = std::get<protocol::PullSettings>(world.scenario.watch);
+  pull.fall = wanted.fall;
+  pull.rise = wanted.rise;
+  world.scenario.push.asks = pull.asks = wanted.asks;
+  for (sweep::Cell& cell : world.cells) {
+    if (is_counter(world.scenario, cell.detector))
+      cell.judged = static_cast<const scenario::JudgedSetting&>(read.detectors.back());
+  }
 }
 
-// Sets a key of a team's protocol. If no key has this name, it returns the existing keys.
-std::optional<std::vector<std::string>> set_in_protocol(const std::string& text, Site& site) {
-  const auto [name, value] = key_value(text, "--now");
+// Sets the key of the protocol that `name` addresses to the value of a --now. If there is no such
+// key, it returns the existing ones.
+std::optional<std::vector<std::string>> set_in_protocol(const std::string& text,
+                                                        const std::string& name, Site& site) {
+  const auto [typed, value] = key_value(text, "--now");
   const std::string source = "--now " + text;
   for (Met& met : site.worlds) {
     scenario::Scenario& scenario = met.world.scenario;
-    if (!scenario.team) return std::vector<std::string>{};
-    // Links and faults may name files, and say nothing of the members' settings.
+    const bool is_connected = scenario.push.asks && scenario.push.asks->connected;
+    // Links and faults may name files, and say nothing of the protocol's settings.
     const auto document = value_or_fail(
         value_or_fail(scenario::Document::parse(scenario::resolved_json(scenario), source), kFailed)
             .without("/zones")
             .without("/links")
             .without("/faults")
-            .with("/link", R"({"delay": "1ms"})", source),
+            .with("/link", is_connected ? R"({"transport": "tcp"})" : R"({"delay": "1ms"})",
+                  source),
         kFailed);
     const auto places = document.places(name);
     if (!places.ok() || !places.value().front().starts_with("/watch/")) return document.names();
     const auto now = value_or_fail(document.with(places.value().front(), value, source), kUsage);
     const auto read = value_or_fail(scenario::read_scenario(now, "", read_options()), kUsage);
-    scenario.watch = read.watch;
-    scenario.team = read.team;
+    if (scenario.team) {
+      scenario.watch = read.watch;
+      scenario.team = read.team;
+    } else {
+      take_pull(read, met.world);
+    }
+    const std::string axis = site.axes->name_at(places.value().front());
+    // The counter's `fall` is its dial, so it is no part of the site without an axis.
+    if (!axis.empty() || name != "/watch/pull/fall")
+      choose_value(site, axis.empty() ? typed : axis, value);
   }
   return std::nullopt;
 }
 
 // Sets what one --now names: a parameter of a detector, the interval, or a key of the protocol.
-void set_now(const std::string& text, Site& site, Line& line) {
+// The first cell of the site is today's detector.
+void set_now(const std::string& text, Site& site) {
   const auto [name, value] = key_value(text, "--now");
-  std::vector<sweep::Cell> cells = site.worlds.front().world.cells;
-  cells.insert(cells.begin(), {line.detector, line.judged});
+  std::vector<sweep::Cell>& cells = site.worlds.front().world.cells;
   std::vector<std::string> names;
-  for (const sweep::Cell& cell : cells) {
+  for (sweep::Cell& cell : cells) {
     const auto& parameters = cell.judged.info->parameters;
     for (std::size_t i = 0; i < parameters.size(); ++i) {
       names.push_back(parameters[i].name);
       if (parameters[i].name != name) continue;
-      line = {0, cell.detector, cell.judged, dial_of(*cell.judged.info), {}};
-      line.judged.setting[i] = value_or_fail(detect::parse_value(parameters[i], value), kUsage);
+      if (!is_counter(site.scenario(), cell.detector)) {
+        cell.judged.setting[i] = value_or_fail(detect::parse_value(parameters[i], value), kUsage);
+      } else if (name == "interval" || set_in_protocol(text, "/watch/pull/" + name, site)) {
+        continue;
+      }
+      if (&cell != &cells.front()) std::swap(cell, cells.front());
       return;
     }
   }
   const auto interval = parse_duration(value);
-  if (name == "interval" && !site.scenario().team && interval.ok() && interval.value().ns > 0) {
-    for (Met& met : site.worlds) met.world.scenario.push.interval = interval.value();
-  } else if (const auto keys = set_in_protocol(text, site)) {
+  if (site.scenario().team) {
+    const auto keys = set_in_protocol(text, name, site);
+    if (!keys) return;
     names.insert(names.end(), keys->begin(), keys->end());
-    const std::string nearest = nearest_name(name, names);
-    fail(kUsage,
-         fmt::format("--now {}: no detector or protocol of the scenario has a parameter \"{}\"{}",
-                     text, name, nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?"));
+  } else if (name == "interval" && interval.ok() && interval.value().ns > 0) {
+    return set_interval(site, interval.value());
   }
-  const auto known =
-      std::ranges::find(site.chosen, name, &decltype(site.chosen)::value_type::first);
-  (known == site.chosen.end() ? site.chosen.emplace_back() : *known) = {name, value};
+  const std::string nearest = nearest_name(name, names);
+  fail(kUsage,
+       fmt::format("--now {}: no detector or protocol of the scenario has a parameter \"{}\"{}",
+                   text, name, nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?"));
 }
 
 void require_setting(const std::string& text, const std::string& dial) {
@@ -134,7 +157,13 @@ void require_setting(const std::string& text, const std::string& dial) {
 
 std::string set_time(Duration time) {
   const bool is_whole = time >= minutes(2) && time < hours(2) && time.ns % seconds(1).ns == 0;
-  return is_whole ? waiting_time(time.seconds()) : said(time);
+  constexpr int kAllDigits = 15;
+  return is_whole ? waiting_time(time.seconds()) : report::exact_time(time.seconds(), kAllDigits);
+}
+
+bool Step::is_same(const Step& other) const {
+  return key == other.key && (line || (candidate.setting == other.candidate.setting &&
+                                       candidate.values == other.candidate.values));
 }
 
 std::pair<Site, Line> Step::placed() const {
@@ -171,13 +200,13 @@ std::vector<detect::Value> dial_values_in(const TuneRequest& request) {
   if (!request.dial_values.empty() || request.base().sweep.axes.size() != 1)
     return request.dial_values;
   const systems::Dial& dial = request.system->dial();
-  if (!is_swept(request, dial.parameter) || dial.judge->of_team()) return {};
+  const std::vector<Site> sites = sites_of(request);
   std::vector<detect::Value> out;
-  const sweep::World world = request.plans.front().world(0);
-  for (const sweep::Cell& cell : world.cells) {
-    for (std::size_t i = 0; i < cell.judged.setting.size(); ++i) {
-      if (cell.judged.info->parameters[i].name == dial.parameter && cell.judged.setting[i])
-        out.push_back(*cell.judged.setting[i]);
+  for (const Site& site : sites) {
+    for (const sweep::Cell& cell : site.worlds.front().world.cells) {
+      for (const DetectorKey& key : detector_keys(site.scenario(), cell.detector, cell.judged)) {
+        if (key.name == dial.parameter && site.axes->lists(key.place)) out.push_back(key.value);
+      }
     }
   }
   return out;
@@ -253,46 +282,43 @@ Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
 Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const Line& line,
              const scenario::JudgedSetting& judged) {
   const detect::DetectorInfo& info = *judged.info;
-  const std::vector<scenario::DetectorEntry>& all = request.base().detectors;
+  const std::vector<scenario::DetectorEntry>& all = site->scenario().detectors;
+  const std::string& label = line.detector < all.size() ? all[line.detector].label : info.name;
   Candidate out;
   out.detector = info.name;
   out.setting = {{"interval", format_duration(site->interval())}, {"detector", info.name}};
+  if (std::ranges::count_if(all, [&](const auto& one) { return one.info->name == info.name; }) > 1)
+    out.setting.emplace_back("label", label);
   if (request.search_detector || all.size() > 1 || (!line.dial && site->chosen.empty()))
-    out.values.push_back(
-        plainly("", line.detector < all.size() ? all[line.detector].label : info.name));
+    out.values.push_back(plainly("", label));
+  const bool is_of_protocol = is_counter(site->scenario(), line.detector);
   for (const auto& [name, value] : site->chosen) {
     const auto time = parse_duration(value);
-    out.values.push_back(
-        plainly(name, time.ok() ? set_time(time.value()) : scenario::brief(value)));
+    // The dial comes last.
+    if (!is_of_protocol || name != site->axes->name_at("/watch/pull/fall"))
+      out.values.push_back(
+          plainly(name, time.ok() ? set_time(time.value()) : scenario::brief(value)));
     if (name != "interval" && name != "detector") out.setting.emplace_back(name, value);
   }
   const auto* window =
       request.search_window ? detect::samples_parameter(info, judged.setting) : nullptr;
-  for (std::size_t i = 0; i < judged.setting.size(); ++i) {
-    const detect::ParameterInfo& parameter = info.parameters[i];
-    const std::optional<detect::Value>& value = judged.setting[i];
-    if (!value) continue;
-    if (i == line.dial || value != parameter.default_value)
-      out.setting.emplace_back(parameter.name, cell_of_value(*value));
-    if (i == line.dial) {
-      out.dial = value;
-    } else if (&parameter == window || is_swept(request, parameter.name)) {
-      out.values.push_back(plainly(parameter.name, value_text(*value)));
+  for (const DetectorKey& key : detector_keys(site->scenario(), line.detector, judged)) {
+    const bool is_varied = (!is_of_protocol && !site->axes->name_at(key.place).empty()) ||
+                           (window != nullptr && key.name == window->name);
+    if (key.is_dial || is_varied || !key.is_default)
+      out.setting.emplace_back(key.name, cell_of_value(key.value));
+    if (key.is_dial) {
+      out.dial = key.value;
+    } else if (is_varied) {
+      out.values.push_back(plainly(key.name, value_text(key.value)));
     }
   }
   if (out.dial)
     out.values.push_back(plainly(info.parameters[*line.dial].name, value_text(*out.dial)));
-  // An axis of the protocol may also set a parameter of its detector.
-  for (auto one = out.values.begin(); one != out.values.end();)
-    one = std::count(one, out.values.end(), *one) > 1 ? out.values.erase(one) : one + 1;
-  if (judged.dead_after)
-    out.setting.emplace_back("dead_after", format_duration(*judged.dead_after));
-  if (judged.check_every)
-    out.setting.emplace_back("check_every", format_duration(*judged.check_every));
-  if (judged.trust_after != 1) out.setting.emplace_back("trust_after", judged.trust_after);
   Line own{0, line.detector, judged, out.dial ? line.dial : std::nullopt, {}};
   if (out.dial) own.values = {*out.dial};
-  return {std::move(out), std::move(site), std::move(own)};
+  std::string key = setting_key(site->chosen, line.detector, judged);
+  return {std::move(out), std::move(site), std::move(own), std::move(key)};
 }
 
 std::vector<std::string> now_of(const TuneRequest& request) {
@@ -322,12 +348,12 @@ Step step_now(const TuneRequest& request) {
   }
 
   Site site = sites_of(request).front();
-  const sweep::Cell first = site.worlds.front().world.cells.front();
-  Line line{0, first.detector, first.judged, dial_of(*first.judged.info), {}};
   for (const std::string& text : now_of(request)) {
     require_setting(text, "timeout");
-    set_now(text, site, line);
+    set_now(text, site);
   }
+  const sweep::Cell first = site.worlds.front().world.cells.front();
+  const Line line{0, first.detector, first.judged, dial_of(*first.judged.info), {}};
   for (Met& met : site.worlds) met.world.cells.clear();
   Step out = step_of(request, std::make_shared<const Site>(std::move(site)), line, line.judged);
   out.candidate.is_now = true;

@@ -17,7 +17,9 @@ struct Step {
   std::shared_ptr<const Site> site;
   /// For a scenario, the detector with this one setting. A product has its own detector.
   std::optional<Line> line = {};
+  std::string key = {};  ///< For a scenario, its setting_key().
 
+  [[nodiscard]] bool is_same(const Step& other) const;
   /// The worlds in which nodes watch each other by this setting, and its line there.
   [[nodiscard]] std::pair<Site, Line> placed() const;
   /// The first of those worlds, with this setting as its only detector.

@@ -270,6 +270,16 @@ scenario::JudgedSetting Line::setting(std::size_t i) const {
   return out;
 }
 
+std::vector<detect::Value> Line::allowed(std::vector<detect::Value> wanted) const {
+  if (!where) return wanted;
+  scenario::JudgedSetting one = judged;
+  std::erase_if(wanted, [&](const detect::Value& value) {
+    one.setting[*dial] = value;
+    return !where(one);
+  });
+  return wanted;
+}
+
 bool is_one_line(const scenario::JudgedSetting& judged, std::size_t dial,
                  const std::vector<detect::Value>& values) {
   // Who looks now and then, or waits for several heartbeats, is judged by itself.
@@ -284,7 +294,7 @@ bool is_one_line(const scenario::JudgedSetting& judged, std::size_t dial,
 std::vector<std::vector<Figures>> try_out(const std::vector<Site>& sites,
                                           const std::vector<Line>& lines, double node_seconds,
                                           std::uint64_t number, const TrialOptions& options) {
-  if (!options.down_to.empty() && std::ranges::all_of(sites, can_estimate))
+  if (options.grid || (!options.down_to.empty() && std::ranges::all_of(sites, can_estimate)))
     return estimate_lines(sites, lines, number, options);
   return Trial(sites, lines, node_seconds, number, options).figures();
 }

@@ -28,11 +28,14 @@ struct Met {
 /// Values of the axes that an operator sets: name, value.
 using Chosen = std::vector<std::pair<std::string, std::string>>;
 
+class GridAxes;
+
 /// Everything that an operator sets besides the detector, and the worlds there: one; or one for
 /// each condition that the scenario sweeps (loss 0 %, loss 1 %), all of which a setting must stand.
 struct Site {
   std::vector<Met> worlds;
   Chosen chosen;
+  std::shared_ptr<const GridAxes> axes = {};  ///< Of the plan that the site comes from.
 
   [[nodiscard]] const scenario::Scenario& scenario() const { return worlds.front().world.scenario; }
   [[nodiscard]] Duration interval() const { return scenario().push.interval; }
@@ -48,7 +51,11 @@ struct Line {
   bool given = false;                 ///< By the scenario's sweep: no others are tried.
   bool each_costs = false;            ///< Many values take longer than one.
   std::vector<detect::Value> listed = {};  ///< The values that the scenario has, ascending.
+  /// Whether "where" allows a setting under every condition. Unset if there is no "where".
+  std::function<bool(const scenario::JudgedSetting&)> where = {};
 
+  /// Those of these values of the dial that "where" allows.
+  [[nodiscard]] std::vector<detect::Value> allowed(std::vector<detect::Value> wanted) const;
   [[nodiscard]] std::size_t size() const { return dial ? values.size() : 1; }
   /// REQUIRES: i < size().
   [[nodiscard]] scenario::JudgedSetting setting(std::size_t i) const;
@@ -74,7 +81,7 @@ struct Figures : Sight {
   std::optional<Sight> majority;       ///< If most of several monitors have to agree.
   std::string time_state, rate_state;  ///< Of the times and of `monthly`.
 
-  // Only with the estimate of `rare`.
+  // Only on the grid, or with the estimate of `rare`.
   bool is_swept = false;        ///< These are the figures that a sweep of the scenario has.
   int estimates = 1;            ///< How many independent ones are pooled.
   std::string counted_because;  ///< Why the rate is that of the ordinary run; empty if it is not.
@@ -130,6 +137,7 @@ struct TrialOptions {
   bool wants_fastest = false;       ///< Values far slower than a quiet one get only an upper bound.
   bool is_of_product = false;       ///< The length of its scenario's run is no wish of the user.
   std::shared_ptr<SweptGrid> grid;  ///< Has the figures of the scenario's own settings; or null.
+  std::shared_ptr<SweptGrid> counted_grid;  ///< The same if a sweep only counts; or null.
 
   [[nodiscard]] const std::string& state_of_rates() const {
     return rate_state ? *rate_state : state;

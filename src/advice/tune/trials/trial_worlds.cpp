@@ -9,6 +9,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "tune/trials/analytic_bound.hpp"
 #include "tune/trials/occurrences.hpp"
+#include "tune/trials/one_offs.hpp"
 #include "tune/trials/random_faults.hpp"
 
 namespace flatline::study {
@@ -255,7 +256,8 @@ std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
   for (const Line& line : lines)
     weight +=
         line.site == place && line.each_costs ? kOfValue * static_cast<double>(line.size()) : 0;
-  for (sweep::World& world : worlds_of(site, place, lines, node_seconds, number)) {
+  const Site recurring = options.is_of_product ? site : without_one_offs(site);
+  for (sweep::World& world : worlds_of(recurring, place, lines, node_seconds, number)) {
     break_ties(world.scenario);
     const double most = node_seconds * met->share;
     if (world.scenario.team)
