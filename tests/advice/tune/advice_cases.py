@@ -32,7 +32,8 @@ class Drawing:
         self.seed, self.is_respelled = seed, is_respelled
         self.draw, self.spell = random.Random(seed), random.Random(f"{seed} {is_respelled}")
         self.beat_ms = self.draw.choice((500, 1000, 4000))
-        self.node, self.hub = ("web_s", "accounts") if is_respelled else ("node", "hub")
+        # The name of a node selects its random streams, as another seed would. So both spellings share it.
+        self.node, self.hub = ("web_s", "accounts") if seed % 2 else ("node", "hub")
         self.axes, self.names, self.keys = {}, {}, set()
 
     def time(self, beats):

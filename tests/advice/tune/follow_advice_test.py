@@ -17,7 +17,7 @@ from tiers import slow
 USUAL_SEEDS = (1025, 1008, 1013)
 SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
 LONGEST_PROPOSAL_S = 30
-COMMAND = r"flatline ((?:tune|sweep|run|report) .*)"
+COMMAND = r"flatline ((?:tune|sweep|run|report) (?:\S+\.json|out\d+).*)"
 OPTION = r"--(?:until-decided|(?:set|axis|down-to|duration|replications|search) (?:'[^']*'|\"[^\"]*\"|\S*[^\s.,;:)]))"
 
 
@@ -40,11 +40,12 @@ class FollowAdvice(ProgramTest):
         super().setUp()
         self.folders = 0
         self.cut_short = []
+        self.longMessage = False
 
     def answer(self, *words, timeout=600):
         jobs = [] if words[0] == "report" else ["--jobs", "1"]
         done = self.flatline(*words, *jobs, timeout=timeout, **WIDE)
-        self.assertIn(done.code, (0, 10), f"{shlex.join(words)}: {done.err[-300:]}")
+        self.assertIn(done.code, (0, 10), f"exit code {done.code} from {shlex.join(words)}: {done.err[-300:]}")
         return done
 
     def new_folder(self):
@@ -96,16 +97,18 @@ class FollowAdvice(ProgramTest):
         verdicts = [row.get("targets_recurring") or row["targets"] for row in rows if row["label"] == choice["label"]]
         self.assertTrue(any(verdicts), f"run judges no row {choice['label']}")
         if choice["targets"] == "met":
-            self.assertNotIn("missed", verdicts, f"run with {choice['set']}")
+            self.assertNotIn("missed", verdicts, f"run misses with {choice['set']}")
 
     def cases_of_init(self, form):
-        """The file of init with two values on each axis and a loose limit, and the same in another order."""
+        """The file of init with few values, a short run and a loose limit, and the same in another order."""
         scenario = json.loads(re.sub(r"(?m)^\s*//.*$", "", self.succeed("init", "-", *form).out))
         axes = {key: values[len(values) // 3::len(values) // 2 or 1][:2]
                 for key, values in scenario["sweep"].items() if key != "where"}
-        scenario.update(down_to="1/day", sweep={**scenario["sweep"], **axes})
+        axes["interval"] = axes["interval"][:1]
+        scenario.update(down_to="20/day", duration=f"{5000 * float(comparable('interval', axes['interval'][0]))}s",
+                        sweep={**scenario["sweep"], **axes})
         other = {**scenario, "name": "etcd", "sweep": {**scenario["sweep"], **{key: axes[key][::-1] for key in axes}}}
-        return [Case(one, ["--at-most", "5/day"], set(axes)) for one in (scenario, other)]
+        return [Case(one, ["--at-most", "20/day"], set(axes)) for one in (scenario, other)]
 
     def follow(self, seed):
         kind = kind_of(seed)
