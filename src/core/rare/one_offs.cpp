@@ -27,6 +27,7 @@ using Fault = world::FaultIn<world::Faults>;
 
 // A fault is tried on this many pairs, so that it starts at many phases between two heartbeats.
 constexpr std::size_t kPairs = 32;
+constexpr std::int64_t kFaultPhases = 16;
 constexpr double kLongestInIntervals = 1e5;
 
 // In the order of FaultKind.
@@ -160,11 +161,23 @@ std::vector<std::vector<std::size_t>> trials_of(const std::vector<Fault>& all,
   return trials;
 }
 
+// Whether the faults of a trial added a false alarm to the same run without them. Loss and delay
+// cause false alarms without any fault, but a route change counts as delay too. Where members act
+// on each other the two runs drift apart, so more of the same proves nothing there.
+bool has_new_alarm(const qos::RowTally& with, const qos::RowTally& calm, bool is_coupled) {
+  for (std::size_t c = 0; c < qos::kCauses; ++c) {
+    const auto cause = static_cast<qos::Cause>(c);
+    const bool is_of_link = cause == qos::Cause::loss || cause == qos::Cause::delay;
+    if (!is_of_link && with.causes[c] > calm.causes[c]) return true;
+  }
+  const std::int64_t usual = calm.batches.front().mistakes;
+  return with.batches.front().mistakes > usual && (!is_coupled || usual == 0);
+}
+
 // For each row, whether the faults of the scenario cause a false alarm. REQUIRES: all faults have a
 // set time.
 std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>& settings,
-                               Duration warm_up, Duration patience,
-                               Duration longest = kLongestTime) {
+                               Duration warm_up, Duration patience, Duration longest) {
   const std::vector<Fault> faults = list_of(alone.world.faults);
   const Duration interval = alone.push.interval;
   const Duration first = *std::min_element(faults.begin(), faults.end(), is_earlier)->at;
@@ -177,32 +190,81 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
     end = std::max(end, *fault.set_time + std::min(longest, longest_of(fault, interval)));
     for (const std::size_t sender : senders_for(fault, alone.push)) senders.insert(sender);
   }
+  const Duration whole = alone.duration;
   alone.duration = end + time_of(3 * (patience + interval * 3).seconds());
   alone.replications = qos::BatchPlan::kBatches;
   Scenario without = alone;
   without.world.faults = {};
-  const sim::PreparedWorld struck(alone, warm_up, 0, false), spared(without, warm_up, 0, false);
-  std::vector<bool> tripped;
   const bool is_coupled = alone.team || alone.push.gossips || world::has_shared_queue(alone.world);
   if (is_coupled) senders = {0};
-  for (const std::size_t sender : senders) {
-    const auto run = [&](const sim::PreparedWorld& world) {
-      return is_coupled ? sim::run_events(world, settings, {0, 0, alone.push.from.size()}, nullptr)
-                        : sim::run_steered(world, settings, {0, sender, sender + 1}, nullptr);
-    };
-    const qos::Tally with = run(struck), calm = run(spared);
-    tripped.resize(with.rows.size());
-    for (std::size_t row = 0; row < with.rows.size(); ++row) {
-      const auto& causes = with.rows[row].causes;
-      const std::int64_t alarms = with.rows[row].batches.front().mistakes;
-      // Loss and delay cause false alarms without any fault, but a route change counts as delay
-      // too. So these are excused only up to the number in the run without faults.
-      const std::int64_t of_links = causes[static_cast<std::size_t>(qos::Cause::loss)] +
-                                    causes[static_cast<std::size_t>(qos::Cause::delay)];
-      if (alarms > std::min(of_links, calm.rows[row].batches.front().mistakes)) tripped[row] = true;
+  const auto run = [&](const sim::PreparedWorld& world, std::size_t sender) {
+    return is_coupled ? sim::run_events(world, settings, {0, 0, alone.push.from.size()}, nullptr)
+                      : sim::run_steered(world, settings, {0, sender, sender + 1}, nullptr);
+  };
+  // Few pairs have few phases, so the faults then move through an interval. The trials of a whole
+  // cluster together last at most as long as its ordinary run.
+  const std::int64_t phases = std::clamp<std::int64_t>(
+      is_coupled ? whole.ns / (alone.duration + warm_up).ns
+                 : kFaultPhases / std::max<std::int64_t>(1, std::ssize(senders)),
+      1, kFaultPhases);
+  const sim::PreparedWorld spared(without, warm_up, 0, false);
+  std::vector<bool> tripped;
+  for (std::int64_t phase = 0; phase < phases; ++phase) {
+    const sim::PreparedWorld struck(alone, warm_up, 0, false);
+    for (const std::size_t sender : senders) {
+      const qos::Tally with = run(struck, sender);
+      std::optional<qos::Tally> calm;
+      tripped.resize(with.rows.size());
+      for (std::size_t row = 0; row < with.rows.size(); ++row) {
+        if (tripped[row] || with.rows[row].batches.front().mistakes == 0) continue;
+        if (!calm) calm = run(spared, sender);
+        tripped[row] = has_new_alarm(with.rows[row], calm->rows[row], is_coupled);
+      }
     }
+    if (std::find(tripped.begin(), tripped.end(), false) == tripped.end()) break;
+    for (const Fault& fault : faults) *fault.set_time += interval / phases;
   }
   return tripped;
+}
+
+// Some faults that are tried together: their indices in list_of(), and their names.
+struct FaultTrial {
+  std::vector<std::size_t> places;
+  std::vector<std::string> names;
+};
+
+std::vector<FaultTrial> with_names(const std::vector<Fault>& all,
+                                   const std::vector<std::vector<std::size_t>>& trials) {
+  std::vector<FaultTrial> out;
+  for (const std::vector<std::size_t>& places : trials) {
+    FaultTrial& trial = out.emplace_back(FaultTrial{places, {}});
+    for (const std::size_t f : places) trial.names.push_back(name_of(all[f]));
+  }
+  return out;
+}
+
+// A fault counts for at most `longest`.
+std::vector<std::vector<std::string>> names_by_row(const Scenario& scenario,
+                                                   const std::vector<JudgedSetting>& settings,
+                                                   const std::vector<FaultTrial>& trials,
+                                                   Duration warm_up, Duration patience,
+                                                   Duration longest) {
+  std::vector<std::vector<std::string>> out(
+      sim::rows_of(settings, sim::has_several_monitors(scenario.push)).size());
+  for (const FaultTrial& trial : trials) {
+    const std::vector<std::string>& names = trial.names;
+    Scenario alone = scenario;
+    keep_only(alone.world.faults,
+              [&](std::size_t f, const Fault&) { return holds(trial.places, f); });
+    const std::vector<bool> tripped =
+        rows_tripped(std::move(alone), settings, warm_up, patience, longest);
+    for (std::size_t row = 0; row < tripped.size(); ++row) {
+      const bool is_named = std::find_first_of(out[row].begin(), out[row].end(), names.begin(),
+                                               names.end()) != out[row].end();
+      if (tripped[row] && !is_named) out[row].push_back(joined(names, " with "));
+    }
+  }
+  return out;
 }
 
 }  // namespace
@@ -235,7 +297,7 @@ std::vector<ScriptedFaults> one_offs_in(const Scenario& scenario) {
     // One fault of several places has an entry for each.
     if (!holds(own.spans, span)) own.spans.push_back(span);
     if (own.spans.size() > 1)
-      own.name = std::to_string(own.spans.size()) + " scripted " + plural_name(fault.kind);
+      own.name = std::to_string(own.spans.size()) + " one-off " + plural_name(fault.kind);
   }
   return out;
 }
@@ -247,20 +309,29 @@ Scenario without_one_offs(Scenario scenario) {
   return scenario;
 }
 
-std::vector<bool> rows_tripped_by(const ScriptedFaults& faults, Scenario scenario,
-                                  const std::vector<JudgedSetting>& settings, Duration warm_up) {
-  keep_only(scenario.world.faults, [&](std::size_t f, const Fault& fault) {
-    return fault.kind == faults.kind && is_scripted_once(scenario.world.faults, f, fault);
-  });
+std::vector<std::vector<std::string>> tripped_in_trials(const Scenario& scenario,
+                                                        const std::vector<JudgedSetting>& settings,
+                                                        Duration warm_up) {
+  const random::KeptLaws kept;
+  world::Faults faults = scenario.world.faults;
+  const std::vector<Fault> all = list_of(faults);
+  const Duration interval = scenario.push.interval;
   // A false alarm can begin after the fault: TCP backs off, and a suspicion takes time to run out.
   constexpr double kFewestIntervals = 30, kMostIntervals = 1000;
-  const double interval = scenario.push.interval.seconds();
-  double after = kFewestIntervals * interval;
-  for (const auto& [from, to] : faults.spans)
-    after = std::clamp(to - from, after, kMostIntervals * interval);
-  const Duration duration = scenario.duration;
-  return rows_tripped(std::move(scenario), settings, warm_up, std::min(time_of(after), duration),
-                      duration);
+  double intervals = kFewestIntervals;
+  std::vector<std::size_t> places;
+  for (std::size_t f = 0; f < all.size(); ++f) {
+    if (is_failure(all[f]) || !is_scripted_once(faults, f, all[f])) continue;
+    places.push_back(f);
+    intervals = std::clamp(longest_of(all[f], interval).seconds() / interval.seconds(), intervals,
+                           kMostIntervals);
+  }
+  const Duration patience = std::min(time_of(intervals * interval.seconds()), scenario.duration);
+  constexpr std::size_t kMostApart = 8;
+  const std::vector<FaultTrial> trials =
+      places.size() <= kMostApart ? with_names(all, trials_of(all, places, interval, patience))
+                                  : std::vector<FaultTrial>{{places, {kSomeOneOffs}}};
+  return names_by_row(scenario, settings, trials, warm_up, patience, scenario.duration);
 }
 
 Scenario steady_part(Scenario scenario) {
@@ -288,8 +359,6 @@ Duration last_set_time(const Scenario& scenario) {
 std::vector<std::vector<std::string>> tripped_by(const Scenario& scenario,
                                                  const std::vector<JudgedSetting>& settings,
                                                  Duration warm_up) {
-  std::vector<std::vector<std::string>> out(
-      sim::rows_of(settings, sim::has_several_monitors(scenario.push)).size());
   const random::KeptLaws kept;
   world::Faults faults = scenario.world.faults;
   const std::vector<Fault> all = list_of(faults);
@@ -297,26 +366,13 @@ std::vector<std::vector<std::string>> tripped_by(const Scenario& scenario,
   for (std::size_t f = 0; f < all.size(); ++f) {
     if (!is_failure(all[f]) && is_one_off(all[f], scenario.duration)) places.push_back(f);
   }
-  if (places.empty()) return out;
+  if (places.empty()) return names_by_row(scenario, settings, {}, warm_up, {}, {});
   const Scenario steady = steady_part(scenario);
   const std::vector<Duration> each = patience_of(steady, classes_of(steady), settings);
   const Duration patience = *std::max_element(each.begin(), each.end());
-  for (const auto& trial : trials_of(all, places, scenario.push.interval, patience)) {
-    Scenario alone = scenario;
-    keep_only(alone.world.faults, [&](std::size_t f, const Fault&) {
-      return std::count(trial.begin(), trial.end(), f) > 0;
-    });
-    std::vector<std::string> names;
-    names.reserve(trial.size());
-    for (const std::size_t f : trial) names.push_back(name_of(all[f]));
-    const std::vector<bool> tripped = rows_tripped(std::move(alone), settings, warm_up, patience);
-    for (std::size_t row = 0; row < tripped.size(); ++row) {
-      const bool is_named = std::find_first_of(out[row].begin(), out[row].end(), names.begin(),
-                                               names.end()) != out[row].end();
-      if (tripped[row] && !is_named) out[row].push_back(joined(names, " with "));
-    }
-  }
-  return out;
+  return names_by_row(scenario, settings,
+                      with_names(all, trials_of(all, places, scenario.push.interval, patience)),
+                      warm_up, patience, kLongestTime);
 }
 
 }  // namespace flatline::rare

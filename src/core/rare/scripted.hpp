@@ -14,21 +14,24 @@ namespace flatline::rare {
 /// Such faults of one kind.
 struct ScriptedFaults {
   world::FaultKind kind = world::FaultKind::crash;
-  std::string name;  ///< For the column "tripped_by": "stall at 10m", "3 scripted stalls".
+  std::string name;  ///< For the column "tripped_by": "stall at 10m", "3 one-off stalls".
   std::vector<qos::Cause> causes;                ///< Of their false alarms.
   std::vector<std::pair<double, double>> spans;  ///< Start and latest end, in seconds.
 };
+
+/// The name for several faults, of which it is not known which one trips a row.
+inline constexpr const char* kSomeOneOffs = "one-off faults";
 
 bool has_one_offs(const scenario::Scenario& scenario);
 std::vector<ScriptedFaults> one_offs_in(const scenario::Scenario& scenario);
 /// All other faults keep their random streams.
 scenario::Scenario without_one_offs(scenario::Scenario scenario);
 
-/// For each row of a tally, whether these faults cause a false alarm in a short run without any
-/// other fault. Empty if they reach no watched node. REQUIRES: no setting is a program.
-std::vector<bool> rows_tripped_by(const ScriptedFaults& faults, scenario::Scenario scenario,
-                                  const std::vector<scenario::JudgedSetting>& settings,
-                                  Duration warm_up);
+/// tripped_by() for a counted run, with any way to watch: the faults that cause a false alarm in
+/// short runs without other faults. REQUIRES: no setting is a program.
+std::vector<std::vector<std::string>> tripped_in_trials(
+    const scenario::Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
+    Duration warm_up);
 
 /// "stalls", "crashes"
 std::string plural_name(world::FaultKind kind);

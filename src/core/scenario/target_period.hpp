@@ -10,7 +10,7 @@ namespace flatline::scenario {
 struct TargetPeriod {
   double count = 0;   ///< The limit in this period, as it was typed.
   double factor = 1;  ///< Turns a figure in the unit of Target::most into a count in this period.
-  std::string said;   ///< "a day", "in 1000 hours"
+  std::string text;   ///< "a day", "in 1000 hours"
   std::string typed;  ///< "day", "1000h"
 };
 

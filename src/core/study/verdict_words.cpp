@@ -140,7 +140,7 @@ std::string limit_text(const scenario::Target& target) {
     const double once = target.of_cluster() ? report::kOnceAWeek : report::kOnceAMonth;
     return report::limit_said(target.most * once) + whose;
   }
-  return (count == "2" ? "twice" : times(count)) + " " + period.said + whose;
+  return (count == "2" ? "twice" : times(count)) + " " + period.text + whose;
 }
 
 std::string quantile_digits(const scenario::Target& target) {

@@ -175,9 +175,7 @@ std::vector<results::Cell> Estimated::cells(std::size_t row, const qos::Tally& t
                    (why.empty() ? "" : std::string(results::kCountedBecause) + why));
   for (const double share : rate.shares)
     out.push_back(why.empty() && rate.monthly.mean ? results::Cell(share) : results::Cell());
-  std::string text;
-  for (const std::string& fault : one_offs(row, tally)) text += (text.empty() ? "" : "; ") + fault;
-  out.emplace_back(text);
+  out.emplace_back(results::tripped_by_text(one_offs(row, tally)));
   return out;
 }
 

@@ -33,8 +33,10 @@ class Estimated {
   [[nodiscard]] std::vector<results::Cell> cells(std::size_t row, const qos::Tally& tally,
                                                  const std::vector<qos::Estimate>& measures) const;
 
- private:
+  /// The entries of its cell "tripped_by".
   [[nodiscard]] std::vector<std::string> one_offs(std::size_t row, const qos::Tally& tally) const;
+
+ private:
   [[nodiscard]] bool disagrees(std::size_t row, const qos::Tally& tally,
                                const qos::Estimate& counted, double months) const;
 

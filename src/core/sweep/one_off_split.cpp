@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <numeric>
 
+#include "detect/program.hpp"
+#include "flatline/base/holds.hpp"
 #include "results/one_off_columns.hpp"
-#include "sim/external/programs.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::sweep {
@@ -55,58 +56,73 @@ OneOffSplit::OneOffSplit(const Plan& plan, const World& world, const qos::Tally&
       without_(without),
       recurring_(recurring_world(plan, world)),
       faults_(rare::one_offs_in(world.scenario)),
-      trials_(faults_.size()) {
+      is_program_(with.rows.size()) {
+  for (const sim::JudgedRow& row : judged_rows(world))
+    is_program_[row.tallied] = detect::is_program(*world.cells[row.setting].judged.info);
   if (recurring_) measurer_.emplace(*recurring_, without);
 }
 
-// The two runs decide if only one of them has false alarms of the faults' causes, or neither has.
-// Otherwise a difference may be chance, or a long fault may hide other false alarms. A short run
-// with these faults alone decides then.
-bool OneOffSplit::trips(std::size_t faults, std::size_t row) {
-  const rare::ScriptedFaults& own = faults_[faults];
-  const qos::RowTally &with = with_.rows[row], &without = without_.rows[row];
-  std::vector<qos::Cause> causes = own.causes;
-  if (own.kind == world::FaultKind::crash)
-    return alarms_by(with, causes) > alarms_by(without, causes);
-  const auto is_new = [&] {
-    return alarms_by(with, causes) > 0 && alarms_by(without, causes) == 0;
-  };
-  if (is_new()) return true;
-  causes.push_back(qos::Cause::combination);
-  if (faults_.size() == 1 && is_new()) return true;
-  if (alarms_by(with, causes) == 0 && all_alarms(with) <= all_alarms(without)) return false;
-  // Tables are also made where no program may be started.
-  if (sim::has_program(world_.scenario))
-    return alarms_by(with, causes) != alarms_by(without, causes);
-  std::optional<std::vector<bool>>& trial = trials_[faults];
-  if (!trial) {
-    std::vector<sim::JudgedSetting> settings;
-    for (const Cell& cell : world_.cells) settings.push_back(cell.judged);
-    trial = rare::rows_tripped_by(own, world_.scenario, settings, world_.warm_up);
+// The run tries a fault at one phase, beside other faults, and only until its end. So short trials
+// decide.
+std::vector<std::string> OneOffSplit::tripped_in_trials(std::size_t row) {
+  if (faults_.empty() || is_program_[row]) return {};
+  if (!trials_.empty()) return trials_[row];
+  std::vector<sim::JudgedSetting> settings;
+  for (const Cell& cell : world_.cells) {
+    sim::JudgedSetting& own = settings.emplace_back(cell.judged);
+    if (!detect::is_program(*own.info)) continue;
+    // Tables are also made where no program may start. Any detector can keep the place of its rows.
+    own.info = detect::find_detector("fixed_timeout");
+    own.setting = detect::read_setting(*own.info, {{"timeout", "1d"}}).value();
   }
-  return !trial->empty() && (*trial)[row];
+  trials_ = rare::tripped_in_trials(world_.scenario, settings, world_.warm_up);
+  return trials_[row];
+}
+
+// The faults whose causes have false alarms only in the first run. Crashes and programs have no
+// trials, so any increase counts for them.
+std::vector<std::string> OneOffSplit::tripped_in_run(std::size_t row) const {
+  std::vector<std::string> names;
+  if (faults_.empty()) return names;
+  const qos::RowTally &with = with_.rows[row], &without = without_.rows[row];
+  const auto is_crash = [](const rare::ScriptedFaults& own) {
+    return own.kind == world::FaultKind::crash;
+  };
+  const auto name_of = [&](const rare::ScriptedFaults& own) {
+    return is_crash(own) ? results::kRestart : own.name;
+  };
+  for (const rare::ScriptedFaults& own : faults_) {
+    const std::int64_t usual = alarms_by(without, own.causes);
+    if (alarms_by(with, own.causes) > usual && (usual == 0 || is_program_[row] || is_crash(own)))
+      names.push_back(name_of(own));
+  }
+  if (names.empty() && all_alarms(with) > all_alarms(without) &&
+      (all_alarms(without) == 0 || is_program_[row]))
+    names.push_back(faults_.size() == 1 ? name_of(faults_.front()) : rare::kSomeOneOffs);
+  return names;
 }
 
 void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& measures,
                             const std::optional<Estimated>& estimated,
                             std::vector<results::Cell>& cells) {
-  std::string names;
-  std::vector<qos::Cause> causes{qos::Cause::combination};
-  for (std::size_t f = 0; f < faults_.size(); ++f) {
-    if (!trips(f, row)) continue;
-    names.append(names.empty() ? "" : "; ")
-        .append(faults_[f].kind == world::FaultKind::crash ? results::kRestart : faults_[f].name);
-    causes.insert(causes.end(), faults_[f].causes.begin(), faults_[f].causes.end());
+  std::vector<std::string> names =
+      estimated ? estimated->one_offs(row, with_) : tripped_in_trials(row);
+  const bool is_named = !names.empty() && names.front() != results::kRestart;
+  for (const std::string& name : tripped_in_run(row)) {
+    if (!holds(names, name) && (!is_named || name == results::kRestart)) names.push_back(name);
   }
-  const auto more = [&] {
-    return alarms_by(with_.rows[row], causes) - alarms_by(without_.rows[row], causes);
-  };
-  // Faults of different kinds may trip a setting only together.
-  if (names.empty() && faults_.size() > 1 && more() > 0 &&
-      alarms_by(without_.rows[row], causes) == 0)
-    names = "scripted faults";
-  if (!estimated) cells.emplace_back(names);
-  cells.emplace_back(names.empty() ? 0 : std::max<std::int64_t>(0, more()));
+  if (estimated) cells.pop_back();
+  cells.emplace_back(results::tripped_by_text(names));
+  std::int64_t added = 0;
+  if (!names.empty() && !faults_.empty()) {
+    std::vector<qos::Cause> causes{qos::Cause::combination};
+    for (const rare::ScriptedFaults& own : faults_)
+      causes.insert(causes.end(), own.causes.begin(), own.causes.end());
+    const qos::RowTally &with = with_.rows[row], &without = without_.rows[row];
+    added = all_alarms(without) == 0 ? all_alarms(with)
+                                     : alarms_by(with, causes) - alarms_by(without, causes);
+  }
+  cells.emplace_back(std::max<std::int64_t>(0, added));
   const std::vector<qos::Estimate> recurring =
       measurer_ ? measurer_->measure(row, 0, estimated).measures : measures;
   // An estimate leaves one-off faults out already.

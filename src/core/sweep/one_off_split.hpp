@@ -24,20 +24,22 @@ class OneOffSplit {
   OneOffSplit(const Plan& plan, const World& world, const qos::Tally& with,
               const qos::Tally& without);
 
-  /// Adds the cells of one_off_columns() for a row that has these measures. Without an estimate it
-  /// adds "tripped_by" first.
+  /// Adds the cells of one_off_columns() for a row that has these measures. Before them stands
+  /// "tripped_by", which an estimate has added already.
   void add_cells(std::size_t row, const std::vector<qos::Estimate>& measures,
                  const std::optional<Estimated>& estimated, std::vector<results::Cell>& cells);
 
  private:
-  bool trips(std::size_t faults, std::size_t row);
+  std::vector<std::string> tripped_in_trials(std::size_t row);
+  [[nodiscard]] std::vector<std::string> tripped_in_run(std::size_t row) const;
 
   const World& world_;
   const qos::Tally &with_, &without_;
   std::optional<World> recurring_;
   std::optional<WorldMeasurer> measurer_;  // of the second run
   std::vector<rare::ScriptedFaults> faults_;
-  std::vector<std::optional<std::vector<bool>>> trials_;  // by faults, once they are needed
+  std::vector<bool> is_program_;                  // by row
+  std::vector<std::vector<std::string>> trials_;  // by row, once they are needed
 };
 
 }  // namespace flatline::sweep

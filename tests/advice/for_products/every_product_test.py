@@ -85,7 +85,7 @@ class EveryProduct(ProductTest):
                 # The targets do not change what is simulated, so one run of full length is enough.
                 brief = [] if is_full and kind == "loose" else ["--set", "duration=1d"]
                 told = self.answered(["run", name, *options, *brief, "--out", f"{name}-{kind}", "-q"], codes)
-                self.assertIn("crash noticed", told)
+                self.assertIn("detection time", told)
 
     @slow
     def test_run(self):

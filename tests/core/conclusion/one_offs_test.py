@@ -31,7 +31,7 @@ class OneOffs(Deciding):
                              [(name + " at 5m", 8)] * 3 + [(None, 0)])
             for text in (answer.text, answer.verdict):
                 self.assertIn(f"does not outlast the {name} at 5 min", text)
-                self.assertRegex(text, "that does is timeout 60 s .* Nothing between 35 s and 60 s was tried")
+                self.assertRegex(text, "that does is timeout 60 s .* No timeout between 35 s and 60 s was tried")
         self.assertIn("60 s outlasts", (answer.folder / "latency_mistakes.svg").read_text().replace("\xa0", " "))
         self.assertIn("This setting outlasts the", self.decide(world(faults=[CUT]), "--axis", "timeout=1m,70s").text)
         self.assertIn("No setting that was tried does", self.decide(world(faults=[CUT]), "--axis=timeout=9s,20s").text)
@@ -40,6 +40,29 @@ class OneOffs(Deciding):
         answer = self.decide(world(faults=[PAUSES, {"stall": {"node": "db/0", "at": "1m", "length": "20h"}}]))
         self.assertLess(answer.rows[0]["mistakes"], answer.rows[0]["recurring_mistakes"])
         self.assertEqual(answer.rows[0]["tripped_by"], "stall at 1m")
+
+    def test_a_fault_trips_whatever_its_phase_and_its_place_in_the_run(self):
+        short = {"partition": {**CUT["partition"], "a": "db/0", "length": "16s"}}
+        late = {"stall": {**FREEZE["stall"], "at": "23h59m58s"}}
+        halves = [{"stall": {**FREEZE["stall"], "length": "11s"}},
+                  {"partition": {**CUT["partition"], "at": "5m11s", "length": "11s"}}]
+        for faults, name in (([short], "partition at 5m"), ([late], "stall at 23h59m58s"),
+                             (halves, "stall at 5m with partition at 5m11s")):
+            for seed in (1, 2, 3):
+                rows = self.decide(world(faults=[PAUSES, *faults], seed=seed, sweep={"timeout": ["22s", "1m"]})).rows
+                self.assertEqual([row["tripped_by"] for row in rows], [name, None])
+
+    def test_no_false_alarm_leaves_the_rates_without_a_word(self):
+        crash = {"crash": {"node": "db/0", "at": "5m", "recover_after": "10s", "slow_start": "30s"}}
+        rows = self.decide(world(faults=[crash])).rows
+        self.assertGreater(rows[1]["mistakes"], 0)
+        self.assertEqual([(row["one_off_mistakes"], bool(row["tripped_by"])) for row in rows],
+                         [(row["mistakes"], row["mistakes"] > 0) for row in rows])
+
+    def test_a_fault_that_fills_the_run_proves_no_detection_time(self):
+        answer = self.decide(world(faults=[{"partition": {**CUT["partition"], "length": "21h"}}]),
+                             targets=("--within", "mean:5s"))
+        self.assertEqual((answer.code, answer.choice), (10, None))
 
     def test_members_are_tripped_only_by_a_fault_that_is_long_enough(self):
         often = {"stall": {**PAUSES["stall"], "mean_time_between": "10m"}}

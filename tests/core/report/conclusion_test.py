@@ -227,7 +227,7 @@ class Simulated(Concluding):
         self.write("s.json", grid("s", nodes={"worker": 1, "monitor": 1}, link={"delay": "20ms"}, faults=[
             {"stall": {"node": "worker", "at": f"{hour}h", "length": "9s"}} for hour in range(1, 21)]))
         self.assertEqual(self.flatline("run", "s.json", "--out", "r", "--at-most", "11/day").code, 10)
-        self.assertRegex(self.summary("r"), '^The setting meets the targets.* the 20 scripted stalls.* The exit code '
+        self.assertRegex(self.summary("r"), '^The setting meets the targets.* the one-off faults.* The exit code '
                                             'is 10, because it counts one-off faults')
 
     def test_choice_standing_and_bound_are_those_without_the_scripted_fault(self):

@@ -147,7 +147,7 @@ RateWords::RateWords(const Advice& advice)
   times_ = is_of_all ? nodes : 1;
   if (unit != nullptr) {
     const scenario::TargetPeriod period = scenario::period_of(*unit);
-    period_ = period.said;
+    period_ = period.text;
     times_ = period.factor / monthly_per(*unit, advice.nodes);
   }
   if (rate != advice.targets.end()) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;

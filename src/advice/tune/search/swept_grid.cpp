@@ -4,9 +4,8 @@
 #include <memory>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "conclusion/decision.hpp"
 #include "flatline/study/dial.hpp"
-#include "flatline/tune/conclusion.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/search/space.hpp"
 #include "tune/trials/estimated_trial.hpp"
@@ -112,12 +111,8 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   Judging judging = judging_of(plan_.base, true);
   judging.targets.clear();
   for (const Asked& asked : question.asked) judging.targets.push_back(asked.target);
-  results::Manifest manifest;
-  manifest.conditions = sweep::condition_columns(plan_);
-  manifest.replications = plan_.base.replications;
-  manifest.duration = format_duration(plan_.base.duration);
   const auto batches = [&](const report::UseLot& use) { return use(table_); };
-  const report::Conclusion conclusion = conclude(batches, manifest, plan_.resolved, judging);
+  const report::Conclusion conclusion = conclude(plan_, batches, judging);
   const std::optional<report::GridPoint>& best = conclusion.choice.best;
   const auto place =
       best ? place_of_cell.find(static_cast<std::size_t>(best->cell)) : place_of_cell.end();

@@ -34,13 +34,11 @@ std::string tripping_one_offs(const Site& site, const scenario::JudgedSetting& j
   for (const Met& met : site.worlds) {
     const scenario::Scenario& scenario = met.world.scenario;
     if (keeps_one_offs(scenario)) continue;
-    const auto rows = sim::rows_of({judged}, sim::has_several_monitors(scenario.push));
-    for (const rare::ScriptedFaults& faults : rare::one_offs_in(scenario)) {
-      const auto tripped = rare::rows_tripped_by(faults, scenario, {judged}, met.world.warm_up);
-      for (const sim::JudgedRow& row : rows) {
-        if (!tripped.empty() && tripped[row.tallied] && name_of(row.state) == state &&
-            !holds(names, faults.name))
-          names.push_back(faults.name);
+    const auto tripped = rare::tripped_in_trials(scenario, {judged}, met.world.warm_up);
+    for (const sim::JudgedRow& row :
+         sim::rows_of({judged}, sim::has_several_monitors(scenario.push))) {
+      for (const std::string& name : tripped[row.tallied]) {
+        if (name_of(row.state) == state && !holds(names, name)) names.push_back(name);
       }
     }
   }

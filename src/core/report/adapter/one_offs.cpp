@@ -51,9 +51,9 @@ bool lower_bounds(Row& row, double hourly) {
   return true;
 }
 
-bool is_during(const OneOffs& faults, double start, double slack) {
+bool is_during(const OneOffs& faults, double start, double slack, bool is_brief) {
   return std::any_of(faults.spans.begin(), faults.spans.end(), [&](const auto& span) {
-    return start >= span.first && start <= span.second + slack;
+    return start >= span.first && start <= (is_brief ? span.second : span.first) + slack;
   });
 }
 
@@ -129,7 +129,7 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
             (runs <= 1 && std::all_of(faults.spans.begin(), faults.spans.end(), is_before_end)));
   };
   constexpr double kNotable = 10;  // times the most false alarms that one fault can cause
-  // During a long fault, many false alarms have other sources.
+  // During a long fault, many false alarms have other sources. Only its start counts then.
   const auto is_brief = [&](const OneOffs& faults) {
     constexpr double kBrief = 0.2;
     const auto duration = parse_duration(source_->duration);
@@ -146,12 +146,11 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
       double taken = row.causes[c];
       if (!is_own || !faults.is_only_source) {
         const auto during = std::count_if(listed.begin(), listed.end(), [&](const Listed& one) {
-          return one.cause == causes[c] && is_during(faults, one.start, slack);
+          return one.cause == causes[c] && is_during(faults, one.start, slack, is_brief(faults));
         });
-        taken = is_brief(faults) ? std::min(taken, static_cast<double>(during)) : 0;
-        if (is_own && taken < row.causes[c] && !(is_listed(faults) && is_brief(faults)) &&
-            row.mistakes() < kNotable * source_->nodes * runs)
-          out.is_mixed = true;
+        taken = std::min(taken, static_cast<double>(during));
+        if (is_own && taken < row.causes[c] && !(is_listed(faults) && is_brief(faults)))
+          out.is_unknown = true;
       }
       row.causes[c] -= taken;
       of_these += taken;
@@ -159,6 +158,7 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
     if (of_these > 0) out.by.push_back(faults.name);
     left_out += of_these;
   }
+  out.is_mixed = out.is_unknown && row.mistakes() < kNotable * source_->nodes * runs;
   out.is_changed = left_out > 0;
   if (!out.is_changed) return out;
   const double bound = left_out < row.mistakes() ? kAbsent : bound_without(row);

@@ -20,7 +20,8 @@ struct Tripped {
   std::vector<std::string> by;  ///< The faults that made false alarms.
   bool is_by_restarts = false;  ///< The last of them is the return of crashed nodes.
   bool is_changed = false;      ///< The row's rates or their bounds are lower.
-  bool is_mixed = false;        ///< Many of the remaining alarms may also come from such faults.
+  bool is_unknown = false;      ///< Some of the remaining alarms may come from such faults.
+  bool is_mixed = false;        ///< Many may.
 };
 
 /// "stall at 1h with partition at 2h" as "the stall at 1 h with the partition at 2 h".

@@ -86,8 +86,8 @@ void read_faults_of_kind(const Json& scenario, const FaultWords& kind, Source& o
     once.is_only_source = false;
   const bool moves = sweeps_any(scenario, {"at", "length", "recover_after"});
   once.name = once.spans.size() > 1
-                  ? "the " + std::to_string(once.spans.size()) + " scripted " + kind.many
-              : moves ? "the scripted " + kind.one
+                  ? "the " + std::to_string(once.spans.size()) + " one-off " + kind.many
+              : moves ? "the one-off " + kind.one
                       : "the " + kind.one + " at " + span_said(once.spans.front().first);
   const auto is_open = [](const auto& span) { return !(span.second >= span.first); };
   if (moves || std::any_of(once.spans.begin(), once.spans.end(), is_open)) once.spans.clear();

@@ -66,7 +66,7 @@ Chart margins_chart(const Conclusion& conclusion) {
   const std::vector<Margin>& margins = conclusion.doubts.margins;
   Chart chart{
       "margins.svg",
-      "How much worse each trouble may be",
+      "How much worse faults and loss may be",
       "Each bar makes one of them worse and leaves the others as they are. Within the bar, " +
           setting_name(conclusion.grid, *conclusion.choice.best) +
           (conclusion.asked.limits.empty()

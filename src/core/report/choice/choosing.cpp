@@ -292,7 +292,9 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   out.trade_offs = trade_offs_around(grid, best, usable);
   out.programs = best_of_programs(grid, asked, usable);
   const Candidates survivors = those_of(usable, [](const GridPoint& p) { return p.outlasts; });
-  if (!best.outlasts && !survivors.empty()) out.survivor = *fastest_of(grid, survivors);
+  if (!best.outlasts && !survivors.empty())
+    out.survivor = *fastest_of(
+        grid, shortlist_of(grid, asked, near_least(survivors, kSameTime, time_or_never)).settings);
   return out;
 }
 

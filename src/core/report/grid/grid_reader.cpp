@@ -199,7 +199,7 @@ class GridReader {
     const Row& row = rows[rate_at.value_or(0)];
     point.always_suspects = row.always_suspects();
     point.outlasts =
-        rate_at && !tripped.is_mixed && tripped.by.size() == (tripped.is_by_restarts ? 1 : 0);
+        rate_at && !tripped.is_unknown && tripped.by.size() == (tripped.is_by_restarts ? 1 : 0);
     point.cell = row.cell;
     point.index = static_cast<std::uint32_t>(grid_.points.size());
     point.row = static_cast<std::uint32_t>(rate_at.value_or(0));

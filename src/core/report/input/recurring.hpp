@@ -22,8 +22,14 @@ struct Recurring {
 /// The row with these in place of its own false alarms and verdict. Every view shows this row.
 inline Row without_one_offs(Row row) {
   if (!row.recurring) return row;
-  for (const auto& [measure, value] : row.recurring->measures)
-    row.measures[static_cast<std::size_t>(measure)] = value;
+  // Detection times come from the first run. If that mostly suspects, they mean nothing.
+  const bool misleads = row.mostly_suspects();
+  for (const auto& [measure, value] : row.recurring->measures) {
+    if (!misleads || measure != Measure::query_accuracy)
+      row.measures[static_cast<std::size_t>(measure)] = value;
+  }
+  if (row.recurring->one_off_mistakes > 0)
+    row.measures[static_cast<std::size_t>(Measure::mistake_duration)] = {};
   row.causes = row.recurring->causes;
   if (!row.recurring->targets.empty()) row.targets = row.recurring->targets;
   return row;

@@ -39,7 +39,6 @@ OrderedJson choice_json(const Conclusion& c) {
            c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.apart.standing))},
           {"label", c.grid.detectors[best.detector].label},
           {"set", c.choice.set ? OrderedJson(*c.choice.set) : OrderedJson()},
-          {"tripped_by", c.grid.trips[best.tripped]},
           {"targets_with_one_offs",
            c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.counted.standing))}};
 }

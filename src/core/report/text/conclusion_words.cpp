@@ -56,6 +56,8 @@ class ConclusionWriter {
       parts = {headline(best) + ".", is_single() ? "" : "The nearest is " + name(best) + ".",
                format_miss(best.apart), outlasting_sentences(c_), next_step(c_)};
     }
+    if (c_.input.source.earlier && !c_.input.source.one_offs.empty() && !grid_.is_estimated)
+      parts.emplace_back("The rows of this older folder still count one-off faults.");
     parts.push_back(exit_code_sentence(c_));
     std::string out;
     for (const std::string& part : parts) out += (out.empty() || part.empty() ? "" : " ") + part;
@@ -344,6 +346,10 @@ class ConclusionWriter {
       out_.headline = "The results hold no setting";
     } else if (choice_.settings == 0) {
       out_.headline = "No setting was tried under every condition";
+      if (!c_.asked.limits.empty())
+        out_.answer.push_back({Priority::essential,
+                               "So the exit code is 10. It needs one setting that meets the "
+                               "targets under all of them."});
     } else if (const Limit* limit = limit_without_state(grid_, c_.asked)) {
       const std::string& state = limit->state;
       out_.headline = "No setting has the state " + state + ", which a target judges";
@@ -361,6 +367,9 @@ class ConclusionWriter {
       out_.answer.push_back({Priority::essential, "That is more than one " + alarm_word(grid_) +
                                                       " in ten heartbeats, or suspicion "
                                                       "most of the time. Try longer timeouts."});
+      if (grid_.trips.size() > 1)
+        out_.answer.back().text +=
+            " A one-off fault that fills most of the run has this effect too: simulate longer.";
     }
     if (!c_.asked.limits.empty()) out_.grounds.push_back({Priority::essential, asked_words()});
   }

@@ -11,6 +11,7 @@
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "results/one_off_columns.hpp"
+#include "results/outside_kind.hpp"
 
 namespace flatline::report {
 
@@ -47,7 +48,8 @@ std::string survivor_sentences(const Conclusion& c) {
            : survivor.apart.standing == Standing::missed ? ", which misses the targets"
                                                          : ", which may miss the targets";
   if (const std::optional<GridGap> gap = gap_beside_survivor(c))
-    out += ". Nothing between " + exact_value(c.grid, gap->parameter, *gap->neighbour) + " and " +
+    out += ". No " + c.grid.table.parameters[gap->parameter].name + " between " +
+           exact_value(c.grid, gap->parameter, *gap->neighbour) + " and " +
            exact_value(c.grid, gap->parameter, gap->chosen) + " was tried";
   return out + ".";
 }
@@ -86,6 +88,12 @@ std::string outlasting_sentences(const Conclusion& c) {
   std::vector<std::string> names = best.outlasts ? one_off_names(c) : c.grid.trips[best.tripped];
   std::erase(names, kRestarts);
   if (names.empty()) return "";
+  // Only the ordinary run has tried these.
+  const bool is_untried =
+      results::is_outside_kind(c.grid.detectors[best.detector].kind) || c.input.source.earlier;
+  if (best.outlasts && is_untried)
+    return "In this run, " + format_faults(names) + " added no " + alarm_word(c.grid) +
+           " to this setting.";
   if (best.outlasts) return "This setting outlasts " + format_faults(names) + ".";
   return "This setting does not outlast " + format_faults(names) + ", which the rates leave out." +
          survivor_sentences(c);

@@ -52,6 +52,7 @@ std::string gain_and_price(const Conclusion& conclusion, const GridPoint& next,
   if (best.messages > 0 && (is_cheaper(next, best) || is_cheaper(best, next)))
     (is_cheaper(next, best) ? gains : prices)
         .push_back("needs " + share_of_messages(next.messages / best.messages));
+  if (next.outlasts && !best.outlasts) gains.emplace_back("outlasts one-off faults");
   if (gains.empty())
     return prices.empty() ? "Its figures are about the same."
                           : "It gains nothing, and " + joined(prices, " and ") + ".";

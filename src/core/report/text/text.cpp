@@ -97,7 +97,8 @@ std::vector<Column> columns_of(Rows rows, const Shape& shape) {
   const auto add_time = [&](const char* heading, Measure measure) {
     add(heading, true, [=](const Row& row) { return readable_time(row.of(measure).mean); });
   };
-  if (shape.is_judged) add("targets", false, standing_in_words);
+  if (shape.is_judged)
+    add(shape.has_two_verdicts ? "targets without\none-offs" : "targets", false, standing_in_words);
   add("detector", false, [&](const Row& row) { return printable(name_of(rows, row)); });
   if (std::any_of(rows.parameters.begin(), rows.parameters.end(),
                   [](const Parameter& p) { return p.varies; })) {
