@@ -249,8 +249,10 @@ std::vector<std::vector<std::string>> names_by_row(const Scenario& scenario,
                                                    const std::vector<FaultTrial>& trials,
                                                    Duration warm_up, Duration patience,
                                                    Duration longest) {
-  std::vector<std::vector<std::string>> out(
-      sim::rows_of(settings, sim::has_several_monitors(scenario.push)).size());
+  // The tally of a team has rows that no table shows.
+  std::vector<std::vector<std::string>> out;
+  for (const sim::JudgedRow& row : sim::rows_of(settings, sim::has_several_monitors(scenario.push)))
+    out.resize(std::max(out.size(), row.tallied + 1));
   for (const FaultTrial& trial : trials) {
     const std::vector<std::string>& names = trial.names;
     Scenario alone = scenario;
@@ -258,7 +260,7 @@ std::vector<std::vector<std::string>> names_by_row(const Scenario& scenario,
               [&](std::size_t f, const Fault&) { return holds(trial.places, f); });
     const std::vector<bool> tripped =
         rows_tripped(std::move(alone), settings, warm_up, patience, longest);
-    for (std::size_t row = 0; row < tripped.size(); ++row) {
+    for (std::size_t row = 0; row < std::min(tripped.size(), out.size()); ++row) {
       const bool is_named = std::find_first_of(out[row].begin(), out[row].end(), names.begin(),
                                                names.end()) != out[row].end();
       if (tripped[row] && !is_named) out[row].push_back(joined(names, " with "));

@@ -56,7 +56,7 @@ class Proposals(Deciding):
         self.succeed("merge", "parts")
         self.assertEqual(digest(self.folder / "parts"), digest(whole.folder))
         self.succeed("figure", "parts", "--out", "figures")
-        point = next(csv.DictReader((self.folder / "figures/data.csv").read_text().splitlines()))
+        point = next(csv.DictReader((self.folder / "figures/figure.csv").read_text().splitlines()))
         for prefix in ("", "recurring_"):
             self.assertAlmostEqual(3600 * float(point[prefix + "mistake_rate_per_s"]),
                                    whole.rows[0][prefix + "mistake_rate_per_hour"], places=6)

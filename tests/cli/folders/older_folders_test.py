@@ -10,7 +10,7 @@ from program import DATA, ProgramTest, digest, main
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 5  # of today's numbers
+EDITION = 6  # of today's numbers
 
 
 class Older(ProgramTest):
