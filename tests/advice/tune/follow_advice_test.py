@@ -105,6 +105,8 @@ class FollowAdvice(ProgramTest):
         axes = {key: values[len(values) // 3::len(values) // 2 or 1][:2]
                 for key, values in scenario["sweep"].items() if key != "where"}
         axes["interval"] = axes["interval"][:1]
+        if "sample_nodes" in scenario:
+            scenario["sample_nodes"] = 10
         scenario.update(down_to="20/day", duration=f"{5000 * float(comparable('interval', axes['interval'][0]))}s",
                         sweep={**scenario["sweep"], **axes})
         other = {**scenario, "name": "etcd", "sweep": {**scenario["sweep"], **{key: axes[key][::-1] for key in axes}}}
