@@ -14,7 +14,7 @@ from advice_cases import Case, Drawing, kind_of
 from program import WIDE, ProgramTest, main
 from tiers import slow
 
-USUAL_SEEDS = (1025, 1008, 1013)
+USUAL_SEEDS = (1002, 1008, 1013)
 SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
 LONGEST_PROPOSAL_S = 30
 COMMAND = r"flatline ((?:tune|sweep|run|report) (?:\S+\.json|out\d+).*)"
