@@ -47,7 +47,7 @@ std::string assumptions(const systems::System& system, const std::vector<std::st
 
 /// How an answer begins that rests on nothing but the product's file.
 inline constexpr std::string_view kUsualTrouble =
-    "Nothing is known of your cluster, so its usual trouble is assumed.";
+    "Nothing is known of your cluster, so its usual faults are assumed.";
 
 /// Whether the user has said how its nodes pause.
 bool has_own_pauses(const systems::System& system);

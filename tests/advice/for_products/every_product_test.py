@@ -24,6 +24,10 @@ OFF = {"grpc"}
 SLOW = {"akka", "akka-cross-dc", "akka-watch", "cockroachdb-epoch", "consul", "corosync", "erlang", "etcd", "hdfs",
         "nats", "orleans", "redis-cluster", "redis-sentinel", "valkey-cluster"}
 
+# Only simulated crashes give their detection times, and one day has too few to prove any.
+TEAMS = {"consul", "corosync", "etcd", "keepalived", "kubernetes-leader-election", "mongodb", "orleans", "patroni",
+         "redis-cluster", "redis-sentinel", "valkey-cluster"}
+
 
 def cases(is_full):
     """All of them if `is_full`; otherwise each product takes the next kind of targets."""
@@ -83,7 +87,7 @@ class EveryProduct(ProductTest):
             options, codes = TARGETS[kind]
             with self.subTest(system=name, targets=kind):
                 # The targets do not change what is simulated, so one run of full length is enough.
-                brief = [] if is_full and kind == "loose" else ["--set", "duration=1d"]
+                brief = [] if (is_full or name in TEAMS) and kind == "loose" else ["--set", "duration=1d"]
                 told = self.answered(["run", name, *options, *brief, "--out", f"{name}-{kind}", "-q"], codes)
                 self.assertIn("detection time", told)
 

@@ -87,7 +87,7 @@ class Members(ProgramTest):
         done = self.succeed("run", "etcd", "--set", "duration=1d")
         self.assertIn("replaced: another node has taken its place", done.out)
         self.assertNotIn("majority", done.out)
-        self.assertIn("False alarms come from troubles", done.out)
+        self.assertIn("False alarms come from faults and loss", done.out)
 
     def test_products_and_protocols_are_told_apart(self):
         for name, protocol in (("etcd", "raft"), ("consul", "memberlist")):

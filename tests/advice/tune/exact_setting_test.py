@@ -65,7 +65,7 @@ class ExactSetting(ProgramTest):
         self.assertEqual(self.tuned(world(sweep=axes))["setting"]["timeout"], "9.5s")
         axes["where"] = "(timeout > 6s and loss > 0) or (timeout < 6s and loss == 0)"
         self.write("s.json", world(sweep=axes))
-        self.refuse(3, ["tune", "s.json", *TARGETS], "no setting under every condition")
+        self.refuse(10, ["tune", "s.json", *TARGETS], "no setting under every condition")
 
     def test_the_answer_shows_the_largest_cluster(self):
         scenario = world(faults=[PAUSES], sweep={"timeout": ["2500ms"], "worker": [2, 8]})
@@ -90,7 +90,7 @@ class ExactSetting(ProgramTest):
         for limit in ("200/day", "5/day"):
             answer = self.tuned(scenario, targets=["--at-most", limit])
             self.assertEqual(answer["verdict"], "met")
-            self.assertRegex(answer["sentences"][1], "makes a false alarm at: .*stall at 10")
+            self.assertRegex(answer["sentences"][1], "(does not outlast the|makes a false alarm at:) stall at 10")
 
     @slow
     def test_the_scenario_of_the_answer_has_the_chosen_wait(self):

@@ -247,7 +247,7 @@ class Tune(ProgramTest):
         self.refuse(3, ["tune", path, "--within", "5s"], 'add a "crash" to "faults"')
         for wish in ([], ["--within", "5s"]):
             done = self.flatline("run", path, "--out", "r", *wish)
-            self.assertIn('add a "crash" to "faults"', done.err)
+            self.assertIn('add a "crash" to "faults"', " ".join(done.err.split()))
             self.assertNotIn("longer", done.err)
 
     def test_options_that_make_no_sense_are_refused_with_what_would(self):

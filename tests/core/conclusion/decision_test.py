@@ -4,7 +4,7 @@
 import json
 import re
 
-from decisions import PAUSES, PUSH, Deciding, timeout, world
+from decisions import PAUSES, Deciding, timeout, world
 from program import main
 
 LOSSY = {"link": {"delay": "1ms..9ms", "loss": 0.03}, "faults": []}
@@ -109,7 +109,7 @@ class Facts(Deciding):
 
     def test_the_question_is_printed_and_gray_failures_come_first(self):
         gray = {"gray_failure": {"nodes": "db", "mean_time_between": "6h", "length": "5m"}}
-        answer = self.decide(world(watch=PUSH, faults=[PAUSES, gray], why="Which one?", expect="None.",
+        answer = self.decide(world(faults=[PAUSES, gray], why="Which one?", expect="None.",
                                    sweep={"timeout": ["40s", "60s"]}))
         self.assertTrue(answer.headline.startswith("No setting detects gray failures."), answer.text)
         self.assertIn("The question: Which one?\nExpected: None.", answer.text)

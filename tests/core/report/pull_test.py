@@ -101,7 +101,7 @@ class BesideDetectors(Answering):
         self.assertIn("left out here", self.file("report.html"))
         # The exit code counts every row, so the answer has to say why it differs.
         text = self.answer(scenario, *QUIET, "--within", "150s")
-        self.assertRegex(text, "^No setting meets the targets.* Only they meet the targets")
+        self.assertRegex(text, "^No setting meets the targets.* The exit code is 0 because the rows .pull. meet")
         self.assertEqual(self.done.code, 0)
 
     def test_a_counter_with_values_of_its_own_competes(self):
@@ -154,7 +154,7 @@ class Fleet(Answering):
         daily = [float(row["false_alarms_per_cluster_week" + end]) / 7 for end in ("", "_lo", "_hi")]
         self.assertAlmostEqual(mean / daily[0], 1, delta=0.05)  # two digits
         self.assertTrue(least <= daily[1] and most >= daily[2], (said, daily))
-        self.assertIn("Its traffic is 4,000 messages and 520 kB a second, or 27 MB per node a month.", text)
+        self.assertIn("It sends 4,000 messages and 520 kB a second (27 MB/node/month).", text)
         self.assertIn("20 of 50,000 nodes were simulated.", text)
         self.assertIn("at most 20 were simulated", flowing(self.succeed("run", "s.json", "--out", self.out).err))
 

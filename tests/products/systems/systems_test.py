@@ -364,7 +364,7 @@ class Systems(ProductTest):
         self.assertEqual(scenario["watch"]["vrrp"]["preempt"], False)
 
     def test_targets_judge_the_row_that_is_the_verdict(self):
-        done = self.succeed("run", "etcd", "--set", "duration=1d", "--within", "5s", "--format", "json", "-q")
+        done = self.succeed("run", "etcd", "--set", "duration=1d", "--within", "p50:5s", "--format", "json", "-q")
         self.assertEqual([row["targets"] for row in json.loads(done.out)], [None, "met"])
 
     def test_members_are_judged_by_the_silences_of_a_trace_and_by_no_model_of_it(self):

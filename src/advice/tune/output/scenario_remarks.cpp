@@ -72,7 +72,9 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   if (!figures.counted_because.empty())
     all.push_back("These false alarms were counted, not estimated, because " +
                   figures.counted_because + ".");
-  if (!figures.tripped_by.empty())
+  if (!searched.on_one_offs.empty())
+    advice.reasons.push_back(searched.on_one_offs);
+  else if (!figures.tripped_by.empty())
     advice.reasons.push_back("This setting makes a false alarm at: " + figures.tripped_by +
                              ". The rate and the verdict leave that out.");
   if (!figures.is_swept && keeps_one_offs(request.base()))

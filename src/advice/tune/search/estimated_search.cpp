@@ -5,7 +5,6 @@
 #include <memory>
 #include <utility>
 
-#include "flatline/base/words.hpp"
 #include "flatline/study/dial.hpp"
 #include "tune/search/narrower.hpp"
 #include "tune/search/swept_grid.hpp"
@@ -72,11 +71,9 @@ class EstimatedSearch {
     Selection out = around(narrower, decision->place);
     out.concluded = decision->standing;
     out.is_counted = swept.grid == options_.counted_grid;
-    Shown& chosen = out.all[out.chosen];
-    if (chosen.figures.tripped_by.empty())
-      chosen.figures.tripped_by = joined(decision->tripped_by, " and ");
+    out.on_one_offs = decision->on_one_offs;
     if (options_.down_to.empty()) return out;
-    out.rests_on_tie = rests_on_tie(chosen);
+    out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
     out.unlisted = unlisted_beside(narrower, decision->place);
     return out;
   }

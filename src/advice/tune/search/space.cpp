@@ -21,6 +21,7 @@ namespace {
 
 using scenario::JudgedSetting;
 
+constexpr int kAnswerIsNo = 10;  // the exit code of a sweep without a setting
 // Values of a dial in the first look, all lines together and of each.
 constexpr std::size_t kAllValues = 960;
 constexpr std::size_t kMostValues = 96;
@@ -226,7 +227,7 @@ Space with_lines(const TuneRequest& request, std::vector<Site> sites, Duration l
     space.lines.insert(space.lines.end(), lines.begin(), lines.end());
   }
   if (space.lines.empty())
-    fail(kInvalid,
+    fail(kAnswerIsNo,
          "\"where\" allows no setting under every condition; expected one that tune can judge "
          "under all of them");
 

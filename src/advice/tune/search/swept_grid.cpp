@@ -6,6 +6,7 @@
 
 #include "conclusion/decision.hpp"
 #include "flatline/study/dial.hpp"
+#include "report/text/one_off_words.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/search/space.hpp"
 #include "tune/trials/estimated_trial.hpp"
@@ -117,7 +118,7 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   const auto place =
       best ? place_of_cell.find(static_cast<std::size_t>(best->cell)) : place_of_cell.end();
   if (place == place_of_cell.end()) return std::nullopt;
-  return Decision{place->second, best->apart.standing, conclusion.grid.trips[best->tripped]};
+  return Decision{place->second, best->apart.standing, report::outlasting_sentences(conclusion)};
 }
 
 }  // namespace flatline::study

@@ -39,7 +39,7 @@ class SweptGrid {
   struct Decision {
     Place place;
     Standing standing = Standing::undecided;  ///< Without one-off faults.
-    std::vector<std::string> tripped_by;      ///< The one-off faults that make a false alarm.
+    std::string on_one_offs;                  ///< What the sweep says about them. May be empty.
   };
   /// The choice of a sweep for the targets of the question. Nothing if the space has more than the
   /// grid, or if a sweep names no setting. Throws Failure.

@@ -41,6 +41,7 @@ struct Selection {
   bool is_listed = false;         ///< `all` are the values that an axis lists.
   std::optional<Standing> concluded;  ///< The verdict of a sweep, if its conclusion has chosen.
   bool is_counted = false;            ///< That sweep has no "down_to".
+  std::string on_one_offs;            ///< What that sweep says about one-off faults.
   bool rests_on_tie = false;      ///< With any jitter, the chosen one would miss a target.
   std::optional<Shown> unlisted;  ///< A better setting, whose value is not listed.
 };

@@ -57,9 +57,9 @@ std::string fleet_figures(const Conclusion& c, const GridPoint& point) {
   const auto nodes = static_cast<double>(c.input.watched_nodes);
   const double each = nodes > 0 ? point.bytes / nodes / kOnceAMonth : kAbsent;
   if (point.messages > 0)
-    out += " Its traffic is " + messages_cell(point) + " messages" +
+    out += " It sends " + messages_cell(point) + " messages" +
            (point.bytes > 0 ? " and " + format_bytes(point.bytes) : "") + " a second" +
-           (each > 0 ? ", or " + format_bytes(each) + " per node a month." : ".");
+           (each > 0 ? " (" + format_bytes(each) + "/node/month)." : ".");
   return out;
 }
 

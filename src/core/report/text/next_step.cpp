@@ -5,6 +5,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
+#include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/grid_words.hpp"
 #include "results/outside_kind.hpp"
@@ -83,6 +84,9 @@ std::string next_step(const Conclusion& c) {
     return "Only a longer record of the network can tell, not a longer simulation." +
            (times > 0 ? " Record " + plain_number(std::max(2.0, times)) + " times as long." : "");
   }
+  if (ground == Ground::met && c.choice.meeting > 1 && !best.rate.has_mean() &&
+      std::isnan(rate_limit(c.grid, c.asked)) && can_estimate(c))
+    return "A slower setting may be quieter. Add --down-to 1/year to tell.";
   if (ground == Ground::seems_quiet && can_estimate(c))
     return "Add --down-to 1/year to measure rare " + alarm_word(c.grid) + "s.";
   return "";
