@@ -112,7 +112,7 @@ class Facts(Deciding):
         answer = self.decide(world(faults=[PAUSES, gray], why="Which one?", expect="None.",
                                    sweep={"timeout": ["40s", "60s"]}))
         self.assertTrue(answer.headline.startswith("No setting detects gray failures."), answer.text)
-        self.assertIn("The question: Which one?\nExpected: None.", answer.text)
+        self.assertIn("The question: Which one? Expected: None.", answer.text)
 
 
 if __name__ == "__main__":

@@ -33,7 +33,7 @@ class Demo(ProgramTest):
         self.assertIn(next(line for line in whole if line.startswith("> ")), lines)
         with (self.root / "results/demo-recording/cells.csv").open() as file:
             counts = [row["mistakes"] for row in csv.DictReader(file)]
-        self.assertEqual(re.findall(r"(\d+) at \d+ m?s", lines[-3]), counts)
+        self.assertEqual(re.findall(r"(\d+) at \d+ m?s", lines[-2]), counts)
 
         again = self.demo(self.root / "tools")
         self.assertEqual(*([line for line in said if not line.startswith("Open ")] for said in (lines, again)))

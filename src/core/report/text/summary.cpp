@@ -36,6 +36,19 @@ std::string laid_out(const ConclusionWords& words, const PageTable& rows, std::s
   return out + (table.empty() ? "" : "\n" + table) + (below.empty() ? "" : "\n" + below);
 }
 
+std::string question_of(const Source& source) {
+  constexpr std::size_t kLongest = 300;
+  std::string out;
+  for (const auto& [lead, text] :
+       {std::pair("The question: ", source.why), std::pair("Expected: ", source.expect)}) {
+    if (!text.empty())
+      out.append(out.empty() ? "" : " ")
+          .append(lead)
+          .append(layout::shortened(printable(text), kLongest));
+  }
+  return out;
+}
+
 bool drop_remark(ConclusionWords& words, Priority priority) {
   for (std::vector<Remark>* remarks : {&words.grounds, &words.answer, &words.doubts}) {
     const auto last = std::find_if(remarks->rbegin(), remarks->rend(), [&](const Remark& remark) {
@@ -57,15 +70,9 @@ std::string summary_text(const Conclusion& conclusion, std::size_t width) {
     words.answer.push_back(
         {Priority::essential, "These results are incomplete: rows are missing."});
   // A replay and a product bring texts that no user wrote.
-  if (!source.replayed && !conclusion.asked.survives) {
-    for (const auto& [lead, text] :
-         {std::pair("The question: ", source.why), std::pair("Expected: ", source.expect)}) {
-      constexpr std::size_t kLongest = 300;
-      if (!text.empty())
-        words.grounds.push_back(
-            {Priority::important, lead + layout::shortened(printable(text), kLongest)});
-    }
-  }
+  const std::string question =
+      source.replayed || conclusion.asked.survives ? "" : question_of(source);
+  if (!question.empty()) words.grounds.push_back({Priority::important, question});
   words.grounds.push_back({Priority::useful, (source.name.empty() ? "" : source.name + ": ") +
                                                  joined(words.facts, ", ") + "."});
   while (drop_remark(words, Priority::page_only)) {
