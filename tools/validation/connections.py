@@ -20,7 +20,7 @@ def crashes(page: Any, flatline: str) -> None:
     def times(figures: dict[str, float]) -> str:
         return ", ".join(f"{figures[part]:.1f}" for part in ("mean", "p50", "p90")) + " s"
 
-    page.text("A crash is a link that stays silent. The time until each end notices, in 300 connections:")
+    page.text("A crash is a link that stays silent. The time until each end detects it, in 300 connections:")
     page.table(["case", "end", "real: mean, median, 90 %", "simulated"],
                [[label(case), end, times(seen), times(real.noticed_s(flatline, case, end))]
                 for case in real.cases("crash") for end, seen in case["noticed_s"].items()])

@@ -35,7 +35,7 @@ std::string to_decide(const Judging& judging, std::size_t target, const qos::Est
   const double times = std::max(2.0, std::ceil(times_as_long(judging, target, measured)));
   // No simulation narrows what the record leaves open.
   if (times >= kMuchLonger || judging.rarest_per_hour) return what + "much longer to know";
-  const std::string out = what + plain_number(times) + " times as long to know";
+  std::string out = what + plain_number(times) + " times as long to know";
   if (judging.simulated && judging.replications > 1)
     return out + " (--set replications=" + format_number(times * judging.replications) + ")";
   const bool fits =

@@ -172,7 +172,7 @@ class OneAnswer(ProgramTest):
 
     def test_a_fault_that_comes_once_is_named_beside_the_rate(self):
         self.write("s.json", {**SLOW["a fault that comes once"][0], "sweep": {"timeout": ["6500ms"]}})
-        self.assertIn("stall at 1h", " ".join(self.tuned(*MONTHLY)[1]["sentences"]))
+        self.assertIn("does not outlast the stall at 1 h", " ".join(self.tuned(*MONTHLY)[1]["sentences"]))
 
     def test_a_setting_that_rests_on_a_tie_says_so(self):
         # A timeout of 3 s errs after three losses in a row, 2.6 times a month. With any jitter two are enough.
