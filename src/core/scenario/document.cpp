@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "flatline/scenario/node.hpp"
+#include "scenario/places.hpp"
 #include "scenario/time_range.hpp"
 
 namespace flatline::scenario {
@@ -166,18 +167,8 @@ Document Document::without(std::string_view pointer) const {
   const auto segments = split_pointer(pointer);
   if (!segments) return *this;
   Node root = *root_;
-  Node* parent = &root;
-  for (std::size_t i = 0; i + 1 < segments->size(); ++i) {
-    const std::string& segment = (*segments)[i];
-    const auto index = index_of(segment);
-    if (parent->kind == Kind::list && index && *index < parent->members.size()) {
-      parent = &parent->members[*index].value;
-    } else {
-      parent = parent->find(segment);
-    }
-    if (parent == nullptr) return *this;
-  }
-  if (parent->kind != Kind::object) return *this;
+  Node* const parent = node_at(root, pointer.substr(0, pointer.rfind('/')));
+  if (parent == nullptr || parent->kind != Kind::object) return *this;
   std::erase_if(parent->members, [&](const Member& m) { return m.name == segments->back(); });
   Document changed = *this;
   changed.root_ = std::make_shared<const Node>(std::move(root));

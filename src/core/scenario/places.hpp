@@ -1,11 +1,28 @@
-// What a scenario takes at a place.
+// What a scenario has and takes at a place.
 #pragma once
 
+#include <string>
 #include <string_view>
+#include <vector>
+
+#include "flatline/scenario/node.hpp"
 
 namespace flatline::scenario {
 
 /// Whether the value at this pointer is a whole number.
 bool takes_count(std::string_view pointer);
+
+/// Null if the tree has nothing there. The empty pointer gives `root`, which is a Node.
+template <typename Tree>
+Tree* node_at(Tree& root, std::string_view pointer) {
+  Tree* at = &root;
+  for (const std::string& segment : split_pointer(pointer).value_or(std::vector<std::string>{})) {
+    const auto index = index_of(segment);
+    const bool is_entry = at->kind == Kind::list && index && *index < at->members.size();
+    at = is_entry ? &at->members[*index].value : at->find(segment);
+    if (at == nullptr) break;
+  }
+  return at;
+}
 
 }  // namespace flatline::scenario

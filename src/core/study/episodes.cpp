@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "study/plan_facts.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::study {
 namespace {
@@ -39,11 +40,9 @@ std::optional<double> usual_partition(const world::Faults& faults) {
 std::optional<sweep::World> world_with(const sweep::Plan& plan, const report::Grid& grid,
                                        const std::vector<report::GridPoint>& settings) {
   const auto first = static_cast<std::size_t>(settings.front().cell);
-  const auto outline = std::find_if(
-      plan.worlds.begin(), plan.worlds.end(),
-      [&](const sweep::WorldOutline& one) { return first < one.first_cell + one.cells; });
-  if (outline == plan.worlds.end()) return std::nullopt;
-  sweep::World world = plan.world(static_cast<std::size_t>(outline - plan.worlds.begin()));
+  if (first >= plan.cells) return std::nullopt;
+  const sweep::WorldOutline& outline = sweep::outline_of_cell(plan, first);
+  sweep::World world = plan.how(plan, outline);
   // A page starts no program.
   const auto is_program = [&](std::size_t cell) {
     return detect::is_program(*world.cells[cell].judged.info);
@@ -52,7 +51,7 @@ std::optional<sweep::World> world_with(const sweep::Plan& plan, const report::Gr
   const double part =
       (world.warm_up.seconds() + 30 * settings.front().time.mean) /
       ((world.warm_up + world.scenario.duration).seconds() * world.scenario.replications);
-  if (outline->coupled && sweep::expected_ns(*outline) * part > kMostEpisodeNs) return std::nullopt;
+  if (outline.coupled && sweep::expected_ns(outline) * part > kMostEpisodeNs) return std::nullopt;
   std::vector<sweep::Cell> cells;
   std::vector<scenario::DetectorEntry> detectors;
   for (const report::GridPoint& point : settings) {

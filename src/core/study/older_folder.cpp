@@ -11,6 +11,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "scenario/places.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::study {
@@ -27,9 +28,7 @@ std::vector<std::string> pauses_of_product(const sweep::Plan& plan) {
   std::vector<std::string> out;
   for (const std::string pointer :
        {"/reconnect", "/watch/lease/after_pause", "/watch/totem/carrier"}) {
-    const scenario::Node* node = &root;
-    const std::vector<std::string> path = *scenario::split_pointer(pointer);
-    for (const std::string& key : path) node = node == nullptr ? nullptr : node->find(key);
+    const scenario::Node* const node = node_at(root, pointer);
     if (node != nullptr) out.push_back(pointer + "=" + scenario::setting_of(*node));
   }
   return out;

@@ -6,23 +6,11 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
+#include "scenario/places.hpp"
 #include "study/loading.hpp"
 
 namespace flatline::study {
 namespace {
-
-// Null if the document has nothing there.
-const scenario::Node* node_at(const scenario::Document& document, const std::string& pointer) {
-  const scenario::Node* at = &document.root();
-  for (const std::string& segment :
-       scenario::split_pointer(pointer).value_or(std::vector<std::string>{})) {
-    const auto index = scenario::index_of(segment);
-    const bool is_entry = at->kind == scenario::Kind::list && index && *index < at->members.size();
-    at = is_entry ? &at->members[*index].value : at->find(segment);
-    if (at == nullptr) break;
-  }
-  return at;
-}
 
 std::vector<std::string> places_or_none(const scenario::Document& document,
                                         const std::string& key) {
@@ -39,13 +27,13 @@ std::optional<std::string> set_inside(scenario::Document document, const std::st
     if (!place.starts_with(whole + "/")) continue;
     // The first step may name an alternative, such as "push", which must not be added to another.
     const std::string step = place.substr(0, place.find('/', whole.size() + 1));
-    if ((step != place || whole == "/watch") && node_at(document, step) == nullptr) continue;
+    if ((step != place || whole == "/watch") && node_at(document.root(), step) == nullptr) continue;
     auto changed = document.with(place, value, "");
     if (!changed) continue;
     document = std::move(changed).value();
     has_key = true;
   }
-  const scenario::Node* const object = has_key ? node_at(document, whole) : nullptr;
+  const scenario::Node* const object = has_key ? node_at(document.root(), whole) : nullptr;
   return object != nullptr ? std::optional(scenario::json_of(*object)) : std::nullopt;
 }
 
@@ -63,7 +51,7 @@ std::optional<scenario::Document> with_setting_in_axis(const scenario::Document&
                                                        const std::string& axis,
                                                        const std::string& set) {
   const auto [key, value] = in_scenario_words(set);
-  const scenario::Node* const list = node_at(document, scenario::child("/sweep", axis));
+  const scenario::Node* const list = node_at(document.root(), scenario::child("/sweep", axis));
   const std::vector<std::string> places = places_or_none(document, axis);
   if (places.empty() || list == nullptr || list->kind != scenario::Kind::list) return std::nullopt;
   const scenario::Document plain = document.without("/sweep");
@@ -89,8 +77,9 @@ scenario::Document with_axes_pinned(scenario::Document document,
   for (const std::string& text : set) {
     const std::string key = key_value(text, "--set").first;
     const std::vector<std::string> places = places_or_none(document, key);
-    if (places.empty() || node_at(document, scenario::child("/sweep", key)) == nullptr) continue;
-    if (const scenario::Node* const own = node_at(document, places.front()))
+    if (places.empty() || node_at(document.root(), scenario::child("/sweep", key)) == nullptr)
+      continue;
+    if (const scenario::Node* const own = node_at(document.root(), places.front()))
       document = with_axis_values(document, key, {scenario::json_of(*own)}, "--set " + text);
   }
   return document;
@@ -103,11 +92,11 @@ bool is_overruled(const scenario::Document& document, const std::string& set,
     for (const std::string& swept : places_or_none(document, axis.name)) {
       const bool is_inside = place.starts_with(swept + "/");
       if (!is_inside && place != swept && !swept.starts_with(place + "/")) continue;
-      const scenario::Node* const wanted = node_at(plain, place);
+      const scenario::Node* const wanted = node_at(plain.root(), place);
       if (wanted == nullptr) continue;
       const auto keeps = [&](const std::string& value) {
         const auto world = plain.with(swept, value, "");
-        const scenario::Node* const found = world ? node_at(world.value(), place) : nullptr;
+        const scenario::Node* const found = world ? node_at(world.value().root(), place) : nullptr;
         return found != nullptr && scenario::json_of(*found) == scenario::json_of(*wanted);
       };
       if (is_inside ? std::ranges::none_of(axis.values, keeps)

@@ -13,12 +13,6 @@ namespace flatline::sweep {
 
 namespace {
 
-const WorldOutline& outline_of_cell(const Plan& plan, std::size_t cell) {
-  return *std::partition_point(
-      plan.worlds.begin(), plan.worlds.end(),
-      [&](const WorldOutline& one) { return one.first_cell + one.cells <= cell; });
-}
-
 bool loses_messages(const world::LinkRule& rule) {
   return (rule.loss && (rule.loss->bursts || rule.loss->probability > 0)) ||
          (rule.queue && rule.queue->buffer_bytes > 0);
@@ -69,6 +63,12 @@ const std::vector<PlacedAxis>& axes_of(const Plan& plan) {
 const PlanSummary& summary_of(const Plan& plan) {
   static const PlanSummary kNone;
   return plan.planner ? plan.planner->summary() : kNone;
+}
+
+const WorldOutline& outline_of_cell(const Plan& plan, std::size_t cell) {
+  return *std::partition_point(
+      plan.worlds.begin(), plan.worlds.end(),
+      [&](const WorldOutline& one) { return one.first_cell + one.cells <= cell; });
 }
 
 std::vector<Assignment> assignments_of(const Plan& plan, std::size_t cell) {

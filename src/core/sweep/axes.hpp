@@ -51,6 +51,9 @@ struct Assignment {
 /// The value of each axis that applies to a cell, in the order of the axes.
 /// REQUIRES: cell < plan.cells.
 std::vector<Assignment> assignments_of(const Plan& plan, std::size_t cell);
+/// The outline of the world that has a cell. REQUIRES: the same.
+const WorldOutline& outline_of_cell(const Plan& plan, std::size_t cell);
+
 /// The world of a cell, with that cell alone. REQUIRES: the same.
 World world_of_cell(const Plan& plan, std::size_t cell);
 

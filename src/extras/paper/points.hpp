@@ -14,13 +14,13 @@
 
 namespace flatline::study {
 
-/// One setting under one condition.
 /// The figures of a row that count one-off faults. Charts leave these faults out.
 struct WithOneOffs {
   report::Estimate rate, inaccuracy;
   double mistakes = 0;
 };
 
+/// One setting under one condition.
 struct PaperPoint {
   std::size_t folder = 0;
   std::int64_t cell = 0;
