@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <map>
 #include <set>
 #include <string_view>
 
@@ -208,12 +209,13 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
                  : kFaultPhases / std::max<std::int64_t>(1, std::ssize(senders)),
       1, kFaultPhases);
   const sim::PreparedWorld spared(without, warm_up, 0, false);
+  std::map<std::size_t, std::optional<qos::Tally>> calm_runs;  // by sender, for all phases
   std::vector<bool> tripped;
   for (std::int64_t phase = 0; phase < phases; ++phase) {
     const sim::PreparedWorld struck(alone, warm_up, 0, false);
     for (const std::size_t sender : senders) {
       const qos::Tally with = run(struck, sender);
-      std::optional<qos::Tally> calm;
+      std::optional<qos::Tally>& calm = calm_runs[sender];
       tripped.resize(with.rows.size());
       for (std::size_t row = 0; row < with.rows.size(); ++row) {
         if (tripped[row] || with.rows[row].batches.front().mistakes == 0) continue;

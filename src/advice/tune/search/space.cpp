@@ -84,18 +84,18 @@ bool keeps_fall(const Site& site, const std::vector<Line>& lines) {
 }
 
 // The settings that a sweep chooses from, put together to lines.
-std::vector<Line> given_lines(const TuneRequest& request, const Site& site, std::size_t number) {
+std::vector<Line> given_lines(const TuneRequest& request, const Site& site, std::size_t number,
+                              bool is_counter_idle) {
+  const bool has_where = !request.base().sweep.where.empty();
   std::map<std::string, std::set<std::size_t>> worlds_with;
-  for (std::size_t w = 0; w < site.worlds.size(); ++w) {
+  for (std::size_t w = 0; has_where && w < site.worlds.size(); ++w) {
     for (const sweep::Cell& cell : site.worlds[w].world.cells)
       worlds_with[setting_key({}, cell.detector, cell.judged)].insert(w);
   }
-  const bool has_where = !request.base().sweep.where.empty();
   std::vector<Line> lines;
   std::map<std::string, std::size_t> line_of;
   for (const sweep::Cell& cell : site.worlds.front().world.cells) {
-    if ((is_counter(site.scenario(), cell.detector) &&
-         sweep::is_counter_idle(request.plans.front())) ||
+    if ((is_counter_idle && is_counter(site.scenario(), cell.detector)) ||
         (has_where &&
          worlds_with[setting_key({}, cell.detector, cell.judged)].size() < site.worlds.size()))
       continue;
@@ -220,8 +220,9 @@ std::vector<sweep::World> worlds_of(const sweep::Plan& plan, const GridAxes& axe
 Space with_lines(const TuneRequest& request, std::vector<Site> sites, Duration longest) {
   drop_partial_sites(request.plans.front(), sites);
   Space space{std::move(sites), {}};
+  const bool is_counter_idle = sweep::is_counter_idle(request.plans.front());
   for (std::size_t s = 0; s < space.sites.size(); ++s) {
-    std::vector<Line> lines = given_lines(request, space.sites[s], s);
+    std::vector<Line> lines = given_lines(request, space.sites[s], s, is_counter_idle);
     if (request.search_detector) add_detectors(lines, space.sites[s], s);
     if (request.search_window) add_windows(lines);
     space.lines.insert(space.lines.end(), lines.begin(), lines.end());

@@ -51,6 +51,15 @@ bool lower_bounds(Row& row, double hourly) {
   return true;
 }
 
+// During a long fault, many false alarms have other sources. Only its start counts then.
+bool are_brief(const OneOffs& faults, const Source& source) {
+  constexpr double kBrief = 0.2;
+  const auto duration = parse_duration(source.duration);
+  double length = 0;
+  for (const auto& [from, to] : faults.spans) length += to - from;
+  return duration.ok() && length <= kBrief * duration.value().seconds();
+}
+
 bool is_during(const OneOffs& faults, double start, double slack, bool is_brief) {
   return std::any_of(faults.spans.begin(), faults.spans.end(), [&](const auto& span) {
     return start >= span.first && start <= (is_brief ? span.second : span.first) + slack;
@@ -129,16 +138,9 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
             (runs <= 1 && std::all_of(faults.spans.begin(), faults.spans.end(), is_before_end)));
   };
   constexpr double kNotable = 10;  // times the most false alarms that one fault can cause
-  // During a long fault, many false alarms have other sources. Only its start counts then.
-  const auto is_brief = [&](const OneOffs& faults) {
-    constexpr double kBrief = 0.2;
-    const auto duration = parse_duration(source_->duration);
-    double length = 0;
-    for (const auto& [from, to] : faults.spans) length += to - from;
-    return duration.ok() && length <= kBrief * duration.value().seconds();
-  };
   double left_out = 0;
   for (const OneOffs& faults : source_->one_offs) {
+    const bool is_brief = are_brief(faults, *source_);
     double of_these = 0;
     for (std::size_t c = 0; c < causes.size(); ++c) {
       const bool is_own = std::count(faults.causes.begin(), faults.causes.end(), causes[c]) > 0;
@@ -146,10 +148,10 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
       double taken = row.causes[c];
       if (!is_own || !faults.is_only_source) {
         const auto during = std::count_if(listed.begin(), listed.end(), [&](const Listed& one) {
-          return one.cause == causes[c] && is_during(faults, one.start, slack, is_brief(faults));
+          return one.cause == causes[c] && is_during(faults, one.start, slack, is_brief);
         });
         taken = std::min(taken, static_cast<double>(during));
-        if (is_own && taken < row.causes[c] && !(is_listed(faults) && is_brief(faults)))
+        if (is_own && taken < row.causes[c] && !(is_listed(faults) && is_brief))
           out.is_unknown = true;
       }
       row.causes[c] -= taken;
