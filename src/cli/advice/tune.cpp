@@ -131,10 +131,13 @@ std::optional<study::Seen> seen_of(const po::variables_map& values) {
 void remark_on_search(const Texts& set, const study::Loaded& loaded, study::TuneRequest& request) {
   for (const std::string& text : set) {
     const std::string key = text.substr(0, text.find('='));
-    if (loaded.system || !study::is_dial(loaded, key)) continue;
-    request.origin.remarks.push_back(
-        "tune searches " + key + " itself, so --set " + text +
-        " is ignored. To compare that value with the proposal: --now " + text);
+    if (loaded.system) continue;
+    std::string remark = study::is_dial(loaded, key)
+                             ? "tune searches " + key + " itself, so --set " + text +
+                                   " is ignored. To compare that value with the proposal: --now " +
+                                   text
+                             : overruled_remark(loaded.document, loaded.scenario.sweep.axes, text);
+    if (!remark.empty()) request.origin.remarks.push_back(std::move(remark));
   }
 }
 

@@ -52,18 +52,25 @@ void print_remarks(const LoadedScenario& loaded) {
   for (const std::string& remark : loaded.product->remarks()) print_remark(remark);
 }
 
+std::string overruled_remark(const scenario::Document& document,
+                             const std::vector<scenario::Axis>& axes, const std::string& set) {
+  const auto [key, value] = study::key_value(set, "--set");
+  const auto places = document.places(key);
+  for (const scenario::Axis& axis : axes) {
+    if (!study::is_overruled(document, set, axis)) continue;
+    const bool is_same = places && document.places(axis.name).value() == places.value();
+    return "--set " + set + " is overruled by the axis " + axis.name + " of the sweep" +
+           (is_same && !value.starts_with('{')
+                ? ". To try only that value: --axis " + for_shell(axis.name + "=" + value)
+                : ", where both set the same key.");
+  }
+  return "";
+}
+
 void remark_on_swept(const LoadedScenario& loaded, const std::vector<std::string>& set) {
   for (const std::string& text : set) {
-    const auto [key, value] = study::key_value(text, "--set");
-    const auto places = loaded.document.places(key);
-    for (const scenario::Axis& axis : loaded.scenario.sweep.axes) {
-      if (!study::is_overruled(loaded.document, text, axis)) continue;
-      const bool is_same = places && loaded.document.places(axis.name).value() == places.value();
-      print_remark("--set " + text + " is overruled by the axis " + axis.name + " of the sweep" +
-                   (is_same && !value.starts_with('{')
-                        ? ". To try only that value: --axis " + for_shell(axis.name + "=" + value)
-                        : ", where both set the same key."));
-    }
+    const std::string remark = overruled_remark(loaded.document, loaded.scenario.sweep.axes, text);
+    if (!remark.empty()) print_remark(remark);
   }
 }
 

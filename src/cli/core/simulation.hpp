@@ -36,6 +36,9 @@ void add_set_option(boost::program_options::options_description& options);
 void print_remarks(const LoadedScenario& loaded);
 /// Says which of the settings in `set` an axis of the sweep overrules.
 void remark_on_swept(const LoadedScenario& loaded, const std::vector<std::string>& set);
+/// The remark on one --set. Empty if no axis overrules it.
+std::string overruled_remark(const scenario::Document& document,
+                             const std::vector<scenario::Axis>& axes, const std::string& set);
 
 /// What they say, --plugin included, which it loads. Throws Failure(kUsage).
 Simulation simulation_of(const boost::program_options::variables_map& values);

@@ -49,7 +49,12 @@ std::optional<std::vector<std::string>> set_of(const sweep::Plan& plan, std::siz
   const bool is_product = manifest.product && !manifest.product->empty();
   if (is_product && (!manifest.axes || manifest.axes->size() != axes.size())) return std::nullopt;
   std::vector<std::string> out;
-  for (const auto& [axis, value] : sweep::assignments_of(plan, cell)) {
+  std::vector<sweep::Assignment> all = sweep::assignments_of(plan, cell);
+  // Another way to watch may have a key of the same name as a detector, such as "timeout".
+  if (std::ranges::any_of(axes, [](const auto& axis) { return axis.places.front() == "/watch"; }))
+    std::ranges::stable_partition(
+        all, [](const auto& one) { return one.axis->places.front().starts_with("/detectors"); });
+  for (const auto& [axis, value] : all) {
     if (!axis->is_setting) continue;
     const std::vector<std::string>& values = axis->axis.values;
     const auto own =

@@ -49,6 +49,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
   out.names_pull = std::any_of(plan.judges.begin(), plan.judges.end(), [](const auto& judge) {
     return !judge.by_protocol && judge.label == "pull";
   });
+  out.has_roles = all.has_roles;
   out.is_connected = all.has_only_connections;
   if (all.loses_or_cuts && !sweeps_transport) {
     out.has_tcp = all.has_tcp;

@@ -39,6 +39,7 @@ void PlanSummary::add(const scenario::Scenario& world) {
   const auto* pull = std::get_if<protocol::PullSettings>(&world.watch);
   const bool is_all_tcp = scenario::is_connected({world.push.to, world.push.from}, model);
   has_one_offs = has_one_offs || rare::has_one_offs(world);
+  has_roles = has_roles || world.team || world.push.gossips;
   has_tcp = has_tcp || world::has_tcp(model);
   has_udp = has_udp || !is_all_tcp;
   loses_or_cuts = loses_or_cuts || world::any_link_rule(model, loses_messages) ||

@@ -29,6 +29,7 @@ struct PlacedAxis {
 struct PlanSummary {
   bool is_swept = false;  ///< The plan uses the scenario's axes.
   bool has_one_offs = false;
+  bool has_roles = false;  ///< Members act on each other, so their states differ from run to run.
   bool has_tcp = false, has_udp = false;
   bool loses_or_cuts = false;
   bool has_only_pings = true;        ///< All worlds have `pull` with `fall` 1.

@@ -110,7 +110,7 @@ class Bursts(RecordTest):
 
     @slow
     def test_the_same_holds_in_a_scenario(self):
-        self.write("small.json", small(link={"delay": "20ms", "loss": 0.05}, down_to="1/year"))
+        self.write("small.json", small(link={"delay": "20ms", "loss": 0.05}))
         self.assert_allowance("small.json", "--axis", "timeout=4s,5s", limit="5s", shorter="4s")
 
     def assert_allowance(self, *asked, limit, shorter):

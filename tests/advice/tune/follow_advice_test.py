@@ -76,11 +76,11 @@ class FollowAdvice(ProgramTest):
             except subprocess.TimeoutExpired:  # A far longer run may be good advice, and a refusal comes at once.
                 self.cut_short.append(shlex.join(words))
 
-    def check_tune(self, file, case, choice, setting):
+    def check_tune(self, file, case, text, choice, setting):
         tuned = json.loads(self.answer("tune", file, *case.options, "--format", "json").out)
         if any(target["by_allowance"] for target in tuned["targets"]):
             return
-        if choice["targets"] == "undecided" and "down_to" not in case.scenario:
+        if (choice["targets"] == "undecided" or "may be quieter" in text) and "down_to" not in case.scenario:
             # tune goes on where the count proves nothing: with the estimate, or else by occurrence.
             if self.flatline("run", file, "--down-to", "1/day", "--jobs", "1", "--out", self.new_folder()).code == 0:
                 _, choice, setting = self.sweep(file, case, "--down-to", "1/year")
@@ -119,10 +119,10 @@ class FollowAdvice(ProgramTest):
         file = self.write(f"s{seed}.json", {**case.scenario, "seed": seed})
         other_file = self.write(f"other {seed}.json", {**other.scenario, "seed": seed})
         text, choice, setting = self.sweep(file, case)
-        _, other_choice, other_setting = self.sweep(other_file, other)
+        other_text, other_choice, other_setting = self.sweep(other_file, other)
         self.assertTrue((setting, choice["targets"]) == (other_setting, other_choice["targets"]),
                         f"{setting} {choice['targets']}, but respelled {other_setting} {other_choice['targets']}")
-        self.check_tune(other_file, other, other_choice, other_setting)
+        self.check_tune(other_file, other, other_text, other_choice, other_setting)
         self.follow_proposals(text, ["sweep", file, *case.options])
         self.check_run(file, case, choice)
 

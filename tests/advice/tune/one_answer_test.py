@@ -128,6 +128,23 @@ class OneAnswer(ProgramTest):
     def test_tune_agrees_with_sweep_in_scenarios_of_all_kinds(self):
         self.compare_all(SLOW)
 
+    def counted_grid(self, **stall):
+        self.write("s.json", without("down_to", grid(faults=[{"stall": {"nodes": "worker", "length": "8s", **stall}}],
+                                                     duration="1d")))
+
+    def test_the_quietest_setting_needs_the_estimate_if_no_false_alarm_was_counted(self):
+        self.counted_grid(mean_time_between="200d")
+        self.assertEqual(self.tuned("--within", "30s")[1]["setting"]["timeout"], "9.5s")
+
+    def test_a_stricter_limit_does_not_hide_faults_that_repeat_a_few_times(self):
+        self.counted_grid(at="10m", every="10m", times=20)
+        for limit in ("5/day", "1/month"):
+            self.assertEqual(self.tuned("--at-most", limit)[1]["setting"]["timeout"], "9.5s")
+
+    def test_tune_promises_nothing_where_the_sweep_finds_no_usable_setting(self):
+        self.write("s.json", grid(faults=[{"stall": {"nodes": "worker", "at": "1m", "length": "110m"}}]))
+        self.assertEqual(self.tuned(*MONTHLY)[0], self.flatline("sweep", "s.json", *MONTHLY).code)
+
     def test_only_the_allowance_sets_them_apart(self):
         # The last heartbeat is 20 ms on its way, so a timeout of 6.5 s needs 6.51 s.
         self.write("s.json", grid(link={"delay": "20ms"}))

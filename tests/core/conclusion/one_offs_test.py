@@ -36,6 +36,12 @@ class OneOffs(Deciding):
         self.assertIn("This setting outlasts the", self.decide(world(faults=[CUT]), "--axis", "timeout=1m,70s").text)
         self.assertIn("No setting that was tried does", self.decide(world(faults=[CUT]), "--axis=timeout=9s,20s").text)
 
+    def test_members_that_act_on_each_other_are_never_said_to_outlast_a_fault(self):
+        stall = {"stall": {"node": "db/0", "at": "5m", "length": "1s"}}
+        text = self.decide(world(**SWIM, faults=[stall]), targets=TARGETS[2:]).text
+        self.assertIn("Whether that always holds is unknown", text)
+        self.assertNotIn("setting outlasts", text)
+
     def test_a_long_fault_that_hides_other_alarms_still_trips(self):
         answer = self.decide(world(faults=[PAUSES, {"stall": {"node": "db/0", "at": "1m", "length": "20h"}}]))
         self.assertLess(answer.rows[0]["mistakes"], answer.rows[0]["recurring_mistakes"])

@@ -6,6 +6,7 @@
 
 #include "flatline/rare/estimate.hpp"
 #include "flatline/tune/advice_words.hpp"
+#include "report/adapter/one_offs.hpp"
 #include "tune/trials/estimated_trial.hpp"
 #include "tune/trials/one_offs.hpp"
 
@@ -75,8 +76,9 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   if (!searched.on_one_offs.empty())
     advice.reasons.push_back(searched.on_one_offs);
   else if (!figures.tripped_by.empty())
-    advice.reasons.push_back("This setting makes a false alarm at: " + figures.tripped_by +
-                             ". The rate and the verdict leave that out.");
+    advice.reasons.push_back("This setting does not outlast " +
+                             report::format_triggering_fault(figures.tripped_by) +
+                             ", which the rates leave out.");
   if (!figures.is_swept && keeps_one_offs(request.base()))
     all.emplace_back("The rate counts each one-off fault as if it came once in every run.");
   if (searched.rests_on_tie)

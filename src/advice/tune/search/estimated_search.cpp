@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "flatline/study/dial.hpp"
+#include "rare/scripted.hpp"
 #include "tune/search/narrower.hpp"
 #include "tune/search/swept_grid.hpp"
 
@@ -62,25 +63,40 @@ class EstimatedSearch {
     TrialOptions swept = options_;
     std::optional<SweptGrid::Decision> decision;
     for (const auto& grid : {options_.counted_grid, options_.grid}) {
-      if (!grid || (decision && decision->standing != Standing::undecided)) continue;
+      if (!grid || (decision && !decision->is_open)) continue;
+      auto own = grid->decide(request_, question_, space);
+      if (decision && own && own->place && is_refuted_by_count(space, *own->place)) continue;
       swept.grid = grid;
-      decision = grid->decide(request_, question_, space);
+      decision = std::move(own);
     }
     if (!decision) return std::nullopt;
     const Narrower narrower(request_, question_, swept, space);
-    Selection out = around(narrower, decision->place);
+    if (!decision->place && !narrower.nearest() && !rare::has_one_offs(request_.base()))
+      fail_as_useless();
+    const Place place =
+        decision->place.value_or(Place{space.lines.size() - 1, space.lines.back().size() - 1});
+    Selection out = around(narrower, place);
     out.concluded = decision->standing;
     out.is_counted = swept.grid == options_.counted_grid;
     out.on_one_offs = decision->on_one_offs;
     if (options_.down_to.empty()) return out;
     out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
-    out.unlisted = unlisted_beside(narrower, decision->place);
+    if (!out.is_counted) out.unlisted = unlisted_beside(narrower, place);
     return out;
   }
 
  private:
   [[nodiscard]] Space whole_space() const {
     return space_of(request_, longest_, longest_time(request_, question_));
+  }
+
+  // The count has faults that repeat a few times, and the estimate leaves them out.
+  [[nodiscard]] bool is_refuted_by_count(const Space& space, Place place) const {
+    const Line& line = space.lines[place.line];
+    const Figures counted =
+        options_.counted_grid->figures(space.sites[line.site], line, place.value);
+    const Figures estimated = options_.grid->figures(space.sites[line.site], line, place.value);
+    return counted.monthly.lo > estimated.monthly.hi && !estimated.tripped_by.empty();
   }
 
   [[nodiscard]] Narrower narrower_of(Space space) const {

@@ -6,6 +6,8 @@
 
 #include "conclusion/decision.hpp"
 #include "flatline/study/dial.hpp"
+#include "report/text/conclusion_words.hpp"
+#include "report/text/next_step.hpp"
 #include "report/text/one_off_words.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/search/space.hpp"
@@ -115,10 +117,12 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   const auto batches = [&](const report::UseLot& use) { return use(table_); };
   const report::Conclusion conclusion = conclude(plan_, batches, judging);
   const std::optional<report::GridPoint>& best = conclusion.choice.best;
-  const auto place =
-      best ? place_of_cell.find(static_cast<std::size_t>(best->cell)) : place_of_cell.end();
+  if (!best) return Decision{{}, Standing::missed, report::verdict_sentences(conclusion)};
+  const auto place = place_of_cell.find(static_cast<std::size_t>(best->cell));
   if (place == place_of_cell.end()) return std::nullopt;
-  return Decision{place->second, best->apart.standing, report::outlasting_sentences(conclusion)};
+  return Decision{
+      place->second, best->apart.standing, report::outlasting_sentences(conclusion),
+      best->apart.standing == Standing::undecided || report::is_quietest_unknown(conclusion)};
 }
 
 }  // namespace flatline::study

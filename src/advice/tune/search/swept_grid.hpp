@@ -37,12 +37,13 @@ class SweptGrid {
   Figures figures(const Site& site, const Line& line, std::size_t i);
 
   struct Decision {
-    Place place;
+    std::optional<Place> place;               ///< Empty if the sweep finds no setting usable.
     Standing standing = Standing::undecided;  ///< Without one-off faults.
     std::string on_one_offs;                  ///< What the sweep says about them. May be empty.
+    bool is_open = false;  ///< Rarer false alarms could change the choice or its verdict.
   };
   /// The choice of a sweep for the targets of the question. Nothing if the space has more than the
-  /// grid, or if a sweep names no setting. Throws Failure.
+  /// grid. Throws Failure.
   std::optional<Decision> decide(const TuneRequest& request, const Question& question,
                                  const Space& space);
 

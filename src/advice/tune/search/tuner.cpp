@@ -181,8 +181,7 @@ void fail_as_useless() {
 Selection best_setting(const TuneRequest& request, const Question& question,
                        const TrialOptions& options) {
   std::optional<Selection> swept = choice_of_sweep(request, question, options);
-  if (swept && (!swept->is_counted || swept->concluded != Standing::undecided))
-    return *std::move(swept);
+  if (swept && (options.grid || swept->concluded != Standing::undecided)) return *std::move(swept);
   Selection out = options.down_to.empty()
                       ? selection_in(request, Tuner(request, question, options).decide())
                       : search_with_estimate(request, question, options);

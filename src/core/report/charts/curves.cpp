@@ -246,7 +246,7 @@ std::string curves_caption(const Curves& curves) {
                   [](const ShownPanel& p) { return p.survivor != nullptr; }))
     out +=
         " The rates leave out one-off faults. An upright line marks the fastest setting that "
-        "outlasts them.";
+        "outlasted them.";
   if (curves.is_asked) out += " The shaded corner holds the targets.";
   if (curves.strip_bound > 0) {
     out += grid.is_estimated

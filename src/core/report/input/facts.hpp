@@ -36,6 +36,8 @@ struct Facts {
   std::optional<Pulling> pull;       ///< Empty unless all rows are of one `pull`.
   bool names_pull = false;           ///< One of the scenario's detectors has the label "pull".
   bool is_connected = false;         ///< All pings go over TCP.
+  /// Members act on each other. Trials of a fault cannot meet all their roles and states.
+  bool has_roles = false;
   /// Both are false if nothing is lost or cut, or if the transport varies with an axis.
   bool has_tcp = false, has_udp = false;
   std::optional<std::int64_t> sample_nodes;

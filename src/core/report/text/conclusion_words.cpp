@@ -369,7 +369,8 @@ class ConclusionWriter {
                                                       "most of the time. Try longer timeouts."});
       if (grid_.trips.size() > 1)
         out_.answer.back().text +=
-            " A one-off fault that fills most of the run has this effect too: simulate longer.";
+            " A one-off fault has this effect too, if it fills most of the run or if nodes stay "
+            "suspected after it.";
     }
     if (!c_.asked.limits.empty()) out_.grounds.push_back({Priority::essential, asked_words()});
   }

@@ -73,6 +73,11 @@ std::string both_ends(const Conclusion& c) {
 
 }  // namespace
 
+bool is_quietest_unknown(const Conclusion& c) {
+  return c.choice.ground == Ground::met && c.choice.meeting > 1 &&
+         !c.choice.best->rate.has_mean() && std::isnan(rate_limit(c.grid, c.asked));
+}
+
 std::string next_step(const Conclusion& c) {
   const GridPoint& best = *c.choice.best;
   const Ground ground = c.choice.ground;
@@ -84,8 +89,7 @@ std::string next_step(const Conclusion& c) {
     return "Only a longer record of the network can tell, not a longer simulation." +
            (times > 0 ? " Record " + plain_number(std::max(2.0, times)) + " times as long." : "");
   }
-  if (ground == Ground::met && c.choice.meeting > 1 && !best.rate.has_mean() &&
-      std::isnan(rate_limit(c.grid, c.asked)) && can_estimate(c))
+  if (is_quietest_unknown(c) && can_estimate(c))
     return "A slower setting may be quieter. Add --down-to 1/year to tell.";
   if (ground == Ground::seems_quiet && can_estimate(c))
     return "Add --down-to 1/year to measure rare " + alarm_word(c.grid) + "s.";

@@ -7,6 +7,9 @@
 
 namespace flatline::report {
 
+/// Whether the quietest setting is wanted, but several may tie because none had a false alarm.
+bool is_quietest_unknown(const Conclusion& conclusion);
+
 /// Sentences that name a longer run, an estimate, or settings that meet one target. May be empty.
 /// REQUIRES: the conclusion has a choice.
 std::string next_step(const Conclusion& conclusion);

@@ -37,11 +37,19 @@ std::vector<std::string> one_off_names(const Conclusion& c) {
   return names;
 }
 
+// Whether a fault that tripped nothing here could trip the setting at another moment.
+bool may_be_luck(const Conclusion& c, const GridPoint& point) {
+  return facts_about(c.grid).has_roles || c.input.source.earlier ||
+         results::is_outside_kind(c.grid.detectors[point.detector].kind);
+}
+
 std::string survivor_sentences(const Conclusion& c) {
   if (c.choice.settings == 1) return "";
   if (!c.choice.survivor) return " No setting that was tried does.";
   const GridPoint& survivor = *c.choice.survivor;
-  std::string out = " The fastest setting that does is " + name_in_sentence(c.grid, survivor);
+  std::string out = (may_be_luck(c, survivor) ? " The fastest setting that did in this run is "
+                                              : " The fastest setting that does is ") +
+                    name_in_sentence(c.grid, survivor);
   if (survivor.time.has_mean()) out += " (" + time_cell(c, survivor) + ")";
   if (!c.asked.limits.empty())
     out += survivor.apart.standing == Standing::met      ? ", which meets the targets"
@@ -88,12 +96,9 @@ std::string outlasting_sentences(const Conclusion& c) {
   std::vector<std::string> names = best.outlasts ? one_off_names(c) : c.grid.trips[best.tripped];
   std::erase(names, kRestarts);
   if (names.empty()) return "";
-  // Only the ordinary run has tried these.
-  const bool is_untried =
-      results::is_outside_kind(c.grid.detectors[best.detector].kind) || c.input.source.earlier;
-  if (best.outlasts && is_untried)
+  if (best.outlasts && may_be_luck(c, best))
     return "In this run, " + format_faults(names) + " added no " + alarm_word(c.grid) +
-           " to this setting.";
+           " to this setting. Whether that always holds is unknown.";
   if (best.outlasts) return "This setting outlasts " + format_faults(names) + ".";
   return "This setting does not outlast " + format_faults(names) + ", which the rates leave out." +
          survivor_sentences(c);

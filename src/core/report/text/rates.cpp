@@ -60,7 +60,7 @@ std::string years_between(double per_second, Rounding rounding) {
   return rough_count(kOnceAYear / per_second, rounding == Rounding::nearest ? rounding : other);
 }
 
-std::string rate_said(double per_second, Rounding rounding, bool is_sentence) {
+std::string format_rate(double per_second, Rounding rounding, bool is_sentence) {
   const bool is_rare = is_rarer_than_yearly(per_second);
   const std::string years = is_rare ? years_between(per_second, rounding) : "1";
   if (years != "1") return (is_sentence ? "once in " : "1 in ") + years + " years";
@@ -72,7 +72,7 @@ std::string rate_said(double per_second, Rounding rounding, bool is_sentence) {
 }  // namespace
 
 std::string times_said(double per_second) {
-  return rate_said(per_second, Rounding::nearest, true);
+  return format_rate(per_second, Rounding::nearest, true);
 }
 
 std::string limit_said(double per_second) {
@@ -96,7 +96,7 @@ std::string limit_said(double per_second) {
 std::string times_said(const Estimate& rate) {
   const bool has_bound = rate.hi > 0 && std::isfinite(rate.hi);
   if (!(rate.mean > 0))
-    return has_bound ? "less than " + rate_said(rate.hi, Rounding::up, true)
+    return has_bound ? "less than " + format_rate(rate.hi, Rounding::up, true)
                      : "an unknown number of times";
   const std::string about = "about " + times_said(rate.mean);
   if (!has_bound) return about + " (too few to give an interval)";
@@ -107,7 +107,7 @@ std::string times_said(const Estimate& rate) {
   if (is_rarer_than_yearly(rate.mean) || !(rate.lo * kWide > rate.mean) ||
       rate.hi > kWide * rate.mean) {
     const std::string bound = rate.hi < unit.once
-                                  ? rate_said(rate.hi, Rounding::up, true)
+                                  ? format_rate(rate.hi, Rounding::up, true)
                                   : so_many_times(most) + " " + std::string(unit.name);
     return bound == times_said(rate.mean) ? about : about + " (at most " + bound + ")";
   }
@@ -116,9 +116,9 @@ std::string times_said(const Estimate& rate) {
 }
 
 std::string count_said(const Estimate& rate) {
-  if (rate.mean > 0) return rate_said(rate.mean, Rounding::nearest, false);
+  if (rate.mean > 0) return format_rate(rate.mean, Rounding::nearest, false);
   if (!(rate.hi > 0) || std::isinf(rate.hi)) return "unknown";
-  return "< " + rate_said(rate.hi, Rounding::up, false);
+  return "< " + format_rate(rate.hi, Rounding::up, false);
 }
 
 std::string span_said(double seconds) {
