@@ -87,6 +87,10 @@ class ProgramTest(unittest.TestCase):
 
     def on_terminal(self, *arguments):
         """The exit code, and the lines that stay on a terminal of 80 x 24."""
+        code, shown = self.written_to_terminal(*arguments)
+        return code, [line.rpartition("\r\033[K")[2] for line in shown.split("\r\n")[:-1]]
+
+    def written_to_terminal(self, *arguments):
         outer, inner = pty.openpty()
         fcntl.ioctl(inner, termios.TIOCSWINSZ, struct.pack("HHHH", 24, 80, 0, 0))
         shown = b""
@@ -99,7 +103,7 @@ class ProgramTest(unittest.TestCase):
             except OSError:  # The program has closed the terminal.
                 pass
         os.close(outer)
-        return running.returncode, [line.rpartition("\r\033[K")[2] for line in shown.decode().split("\r\n")[:-1]]
+        return running.returncode, shown.decode()
 
     def helps(self):
         """The help of every command, and of the topics of explain that have options of their own."""

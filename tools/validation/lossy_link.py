@@ -72,9 +72,9 @@ def sweep(flatline: str, scenario: str, timeouts: str) -> dict[float, int]:
 class Link:
     """The trials at one round trip, beside the simulation."""
 
-    def __init__(self, flatline: str, round_trip: str) -> None:
+    def __init__(self, flatline: str, round_trip: str, name: str) -> None:
         self.flatline, self.round_trip = flatline, round_trip
-        self.trials = json.loads(gzip.decompress((TRIALS / f"link-{round_trip.replace(' ', '')}.json.gz").read_bytes()))
+        self.trials = json.loads(gzip.decompress((TRIALS / f"link-{name}.json.gz").read_bytes()))
         self.rates = [rate for row in self.trials["loss"] if row["loss"] for rate in self.rates_of(row)]
         self.silences = [self.silence_of(row) for row in self.trials["cuts"]]
 
@@ -85,6 +85,10 @@ class Link:
             watch = {"pull": {"from": "monitor", "to": "worker", "interval": interval, "timeout": "2m"}}
         link = {"delay": {"lognormal": {"median": f"{law['median_s']}s", "sigma": law["sigma"]}},
                 "loss": row.get("loss", 0), "transport": "udp" if row["kind"] == "udp" else "tcp"}
+        if "bursts" in row:
+            good, bad, loss_bad = row["bursts"]
+            link["loss"] = {"gilbert_elliott": {"good_mean": f"{good}s", "bad_mean": f"{bad}s",
+                                                "loss_good": row["loss"], "loss_bad": loss_bad}}
         scenario = {"name": "link", "nodes": {"worker": NODES, "monitor": 1}, "watch": watch, "link": link,
                     "detectors": [{"fixed_timeout": {"timeout": "3s"}}], **more}
         return sweep(self.flatline, json.dumps(scenario), timeouts)
@@ -129,7 +133,8 @@ def is_example(rate: Rate) -> bool:
 
 
 def compare(page: Any, lab: Any) -> None:
-    links = [Link(lab.flatline, round_trip) for round_trip in ("60 ms", "200 ms")]
+    links = [Link(lab.flatline, f"{ms} ms", f"{ms}ms") for ms in (60, 200)]
+    bursts = Link(lab.flatline, "40 ms", "bursts")
     page.heading("TCP")
     page.text("3,250 real senders ran between two network namespaces of Linux 7.3, over UDP, TCP and the WebSocket "
               "library `ws`. A forwarder delayed each packet, and dropped it with the same chance in each direction. "
@@ -137,6 +142,9 @@ def compare(page: Any, lab: Any) -> None:
     page.text("A rate of false alarms agrees unless it differs by more than a factor of 2, and by more than chance. "
               "The silence around a cut agrees if its median and its 90 % point are within 20 %.")
     page.table(["round trip", "length", "2 % loss", "10 % loss", "25 % loss", "cuts", "all"], map(agreement, links))
+    page.text("Another trial of 12 min had a round trip of 40 ms and loss in bursts: every 60 to 90 s, 30 to 100 % of "
+              f"the packets were lost for 1 to 5 s on average. {sum(rate.agrees() for rate in bursts.rates)} of its "
+              f"{len(bursts.rates)} rates agree.")
     head = ["round trip", "sender", "loss", "timeout", "real (count)", "simulated"]
     page.text("Some of the rates, in false alarms per connection and hour:")
     page.table(head, [line for link in links for line in rate_lines(link, is_example)])
@@ -147,9 +155,10 @@ def compare(page: Any, lab: Any) -> None:
                 for link in links for one in link.silences
                 if (one.row["kind"], one.row["interval_s"]) == ("tcp", 1)])
     page.heading("Where the model stops agreeing", 3)
-    page.text("With several heartbeats within one retransmission timeout, flatline has too few false alarms. The "
-              "cause is not known; flatline has no congestion window, for one thing.")
-    page.text("These are all rates that do not agree:")
-    page.table(head, [line for link in links for line in rate_lines(link, lambda rate: not rate.agrees())])
-    page.text("The trials had no loss above 25 %, no bursts of loss, no full queues and no other traffic on the "
-              "connection. They say nothing about systems other than Linux, or about rates below one in 70 hours.")
+    page.text("With several heartbeats within one retransmission timeout, flatline has too few short silences: about "
+              "half at 25 % loss. It allows two open segments in place of a congestion window.")
+    if apart := [line for link in (*links, bursts) for line in rate_lines(link, lambda rate: not rate.agrees())]:
+        page.text("These are all rates that do not agree:")
+        page.table(head, apart)
+    page.text("The trials had no steady loss above 25 %, no full queues and no other traffic on the connection. They "
+              "say nothing about systems other than Linux, or about rates below one in 70 hours.")

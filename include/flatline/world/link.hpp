@@ -148,9 +148,9 @@ class Link {
 
   /// Whether transmit_run() may be used: always.
   [[nodiscard]] bool runs() const;
-  /// When the link is next cut, held up or steered: `t` if it is, never() if it will never be. A
-  /// connection stays interrupted while messages wait for one that was cut off or held up.
-  /// REQUIRES: `t` never goes back.
+  /// When the link is next cut, held up, or steered one message at a time: `t` if it is, never() if
+  /// it will never be. A connection stays interrupted while messages wait for one that was cut off
+  /// or held up. REQUIRES: `t` never goes back.
   [[nodiscard]] SimInstant next_interruption(SimInstant t);
   /// transmit() of messages `first`, `first` + 1 ... sent at `sent`: when each arrives, or never()
   /// if it is lost. It tells nothing of copies. REQUIRES: runs(), and the last is sent before

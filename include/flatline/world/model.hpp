@@ -95,7 +95,7 @@ struct Tcp {
   /// The least margin above the round trip before the first retransmission, > 0.
   Duration first_timeout = milliseconds(200);
   Duration longest_timeout = seconds(120);     ///< The timeout doubles up to this.
-  /// After a probe and so many more the connection is reset: what waits is lost. 0 to 63.
+  /// Linux's tcp_retries2. After the time that it stands for, what waits is lost. 0 to 63.
   std::int64_t retries = 15;
 };
 

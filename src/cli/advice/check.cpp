@@ -180,6 +180,7 @@ int check_command(const Command& command, const Arguments& arguments) {
   request.set = simulation.overrides.set;
   request.seed = simulation.overrides.seed;
   ProgressMeter meter(delivery.quiet);
+  meter.begin("");
   request.execute = [&](const sweep::Plan& plan) {
     return execute_options(simulation, engine_of(simulation, plan), meter);
   };

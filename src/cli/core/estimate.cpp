@@ -5,9 +5,12 @@
 #include <vector>
 
 #include "cli/core/programs.hpp"
+#include "conclusion/doubts.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/random/kept_laws.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/sweep/slice.hpp"
+#include "sweep/estimated.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -95,9 +98,37 @@ std::vector<std::size_t> samples_of(const sweep::Plan& plan) {
   return samples;
 }
 
+// The seconds that a planned nanosecond of an estimate takes here, by the beginning of one. A few
+// rows can be far harder than the others, so this corrects the plan only within limits.
+double seconds_per_planned_ns(const sweep::Plan& plan) {
+  constexpr double kTrialSeconds = 0.6, kAsPlanned = 1e-9, kMostOff = 3;
+  if (!plan.base.down_to) return kAsPlanned;
+  const sweep::World world = plan.world(plan.worlds.size() / 2);
+  const double planned = sweep::planned_estimate_ns(world), begin = core_seconds();
+  double done = 0;
+  const auto go_on = [&](double share) {
+    done = share;
+    return core_seconds() - begin < kTrialSeconds;
+  };
+  const bool is_whole = sweep::Estimated::of(world, go_on).has_value();
+  const double each = (core_seconds() - begin) / std::max(1.0, (is_whole ? 1 : done) * planned);
+  if (is_whole && planned > 0) return each;
+  return done > 0 ? std::clamp(each, kAsPlanned / kMostOff, kAsPlanned * kMostOff) : kAsPlanned;
+}
+
+double estimates_ns(const sweep::Plan& plan) {
+  return plan.base.down_to ? sweep::planned_estimate_ns(plan) : 0;
+}
+
 }  // namespace
 
-double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine) {
+double share_before_margins(const sweep::Plan& plan) {
+  const random::KeptLaws kept;
+  const double rows = sweep::expected_ns(plan) + estimates_ns(plan);
+  return rows / std::max(1.0, rows + study::planned_margins_ns(plan));
+}
+
+double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, bool with_margins) {
   const std::vector<std::size_t> samples = samples_of(plan);
   const double all = sweep::expected_ns(plan);
   // The first slice also pays for memory that all others find ready, as the first world will.
@@ -115,9 +146,10 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine) {
     running += cost.per_heartbeat * world.heartbeats / sweep::expected_ns(world);
   }
   const auto count = static_cast<double>(samples.size());
-  double estimates_ns = 0;
-  for (const sweep::WorldOutline& world : plan.worlds) estimates_ns += world.estimate_ns;
-  return first + estimates_ns * 1e-9 +
+  const random::KeptLaws kept;
+  const double further_ns =
+      estimates_ns(plan) + (with_margins ? study::planned_margins_ns(plan) : 0);
+  return first + further_ns * seconds_per_planned_ns(plan) +
          (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
 }
 

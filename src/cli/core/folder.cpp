@@ -15,7 +15,7 @@ namespace flatline::cli {
 namespace {
 
 // The rows of a finished folder, judged by the targets of the plan.
-int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view) {
+int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, View view) {
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
   const study::Judging judging = study::judging_of(plan.base, manifest.engine != study::kReplay);
   const std::string wide =
@@ -26,9 +26,8 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
   if (!view.summary && judging.targets.empty()) return kOk;
   report::Conclusion conclusion = study::conclude(folder.path(), &plan, judging);
   if (!view.summary) return finish_with(conclusion, view);
-  conclusion.doubts =
-      study::doubts_of(view.origin ? *view.origin : study::origin_of(folder.path(), plan),
-                       conclusion, plan, judging, {view.jobs, &interrupted()});
+  add_doubts(conclusion, view.origin ? *view.origin : study::origin_of(folder.path(), plan), plan,
+             judging, view);
   if (interrupted())
     fail(kInterrupted, "interrupted; the results are saved in " + folder.path() +
                            ", the same command shows them");

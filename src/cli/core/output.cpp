@@ -21,6 +21,7 @@ namespace po = boost::program_options;
 
 namespace {
 
+constexpr double kShareOfFirstStep = 0.4, kShareOfStep = 0.15;
 constexpr std::chrono::milliseconds kRewriteEvery(100);
 // A recorder calls about once a second; half of that is tolerance.
 constexpr std::chrono::milliseconds kLineEvery(9500);
@@ -173,35 +174,41 @@ std::string TimeLeft::text(double elapsed, double worked, double done) {
   return left <= 90 * kMinute ? about(kMinute, kMinute, "min") : about(kHour / 2, kHour, "hours");
 }
 
+void ProgressMeter::enter(double share, std::string what) {
+  before_ = shown_;
+  span_ = share * (1 - shown_);
+  of_phase_ = 0;
+  what_ = std::move(what);
+}
+
 void ProgressMeter::begin(const std::string& what) {
-  line_.finish();
-  if (!quiet_) print_remark(what);
-  begin_ = Clock::now();
-  left_ = {};
+  if (!quiet_ && !what.empty() && !line_.is_on_terminal()) print_remark(what);
+  enter(is_step_ ? kShareOfStep : kShareOfFirstStep, what);
   is_step_ = true;
-  done_at_begin_ = -1;
 }
 
 void ProgressMeter::operator()(const sweep::Progress& progress) {
-  if (done_at_begin_ < 0) {
-    done_at_begin_ = progress.done;
-    if (progress.resumed && !quiet_) {
-      print_remark("resuming: " + std::to_string(progress.worlds_done) + " of " +
-                   std::to_string(progress.worlds) + " simulations are done");
-    }
-  }
-  if (quiet_) note_activity("the simulation is done", progress.done);  // another command may run it
+  const std::string worlds = std::to_string(progress.worlds_done) + " of " +
+                             std::to_string(progress.worlds) + " simulations";
+  if (done_at_begin_ < 0 && progress.resumed && !quiet_)
+    print_remark("resuming: " + worlds + " are done");
+  if (progress.done < of_phase_ / 2) enter(kShareOfStep, what_);  // A further simulation has begun.
+  if (progress.worlds > 1 && !is_step_) what_ = worlds;
+  advance(progress.done);
+}
+
+void ProgressMeter::advance(double done) {
+  of_phase_ = done;
+  shown_ = std::max(shown_, before_ + span_ * done);
+  if (done_at_begin_ < 0) done_at_begin_ = shown_;
+  if (quiet_) note_activity("the simulation is done", shown_);  // another command may run it
   if (!line_.is_due()) return;
   const std::chrono::duration<double> elapsed = Clock::now() - begin_;
   const std::string left =
-      left_.text(elapsed.count(), progress.done - done_at_begin_, progress.done);
-  std::string text = std::to_string(static_cast<int>(progress.done * 100)) + " %";
-  if (progress.worlds > 1 && !is_step_) {
-    text += ", " + std::to_string(progress.worlds_done) + " of " + std::to_string(progress.worlds) +
-            " simulations";
-  }
-  if (!left.empty()) text += ", " + left + (is_step_ ? " of this step" : "");
-  line_.show((line_.is_on_terminal() ? bar_of(progress.done) : "") + text);
+      is_step_ ? "" : left_.text(elapsed.count(), shown_ - done_at_begin_, shown_);
+  line_.show((line_.is_on_terminal() ? bar_of(shown_) : "") +
+             std::to_string(static_cast<int>(shown_ * 100)) + " %" +
+             (what_.empty() ? "" : ", " + what_) + (left.empty() ? "" : ", " + left));
 }
 
 }  // namespace flatline::cli

@@ -70,11 +70,16 @@ class TimeLeft {
   double end_ = -1;  // in seconds since the begin
 };
 
-/// How far a simulation is, with an estimate of the time left.
+/// One bar for a whole command, with an estimate of the time left. It never goes back.
 class ProgressMeter {
  public:
   explicit ProgressMeter(bool quiet);
-  /// Of the next of several simulations.
+  /// The next phase takes this share of the work that is left.
+  void enter(double share, std::string what);
+  /// `done`: the share of the phase.
+  void advance(double done);
+  /// A step of a search, whose length nobody knows. Each simulation then takes a part of what is
+  /// left.
   void begin(const std::string& what);
   void operator()(const sweep::Progress& progress);
   void finish() { line_.finish(); }
@@ -85,7 +90,11 @@ class ProgressMeter {
   StatusLine line_;
   Clock::time_point begin_;
   TimeLeft left_;
-  bool is_step_ = false;       // one of several simulations
+  bool is_step_ = false;  // of a search
+  std::string what_;
+  double shown_ = 0;
+  double before_ = 0, span_ = 1;  // the part of the bar that the phase has
+  double of_phase_ = 0;
   double done_at_begin_ = -1;  // what a resumed run did not have to do again
 };
 

@@ -8,6 +8,7 @@
 #include "cli/core/pictures.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
+#include "cli/core/view.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/doubts.hpp"
 #include "flatline/base/printable.hpp"
@@ -63,12 +64,11 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
   return latest;
 }
 
-report::Conclusion conclusion_of(const std::string& folder, const study::Judging& judging) {
+report::Conclusion conclusion_of(const std::string& folder, const study::Judging& judging,
+                                 View& view) {
   const std::optional<sweep::Plan> plan = study::plan_in(folder);
   report::Conclusion conclusion = study::conclude(folder, plan ? &*plan : nullptr, judging);
-  if (plan)
-    conclusion.doubts = study::doubts_of(study::origin_of(folder, *plan), conclusion, *plan,
-                                         judging, {all_cores(), nullptr});
+  if (plan) add_doubts(conclusion, study::origin_of(folder, *plan), *plan, judging, view);
   return conclusion;
 }
 
@@ -79,6 +79,7 @@ void print_path(const std::string& path) {
 int report_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_targets(options);
+  add_margins_option(options);
   options.add_options()(
       "summary",
       "print the conclusion in place of the names of the charts (default on a terminal)")(
@@ -87,15 +88,18 @@ int report_command(const Command& command, const Arguments& arguments) {
   if (!parse(command, arguments, options, {"folder"}, values)) return kOk;
   const std::vector<scenario::Target> targets = targets_of(values);
   const std::string folder = folder_of(values, command);
-  const report::Conclusion conclusion = conclusion_of(folder, study::judging_in(folder, targets));
-  const report::WrittenPage written = study::write_report(folder, conclusion);
   const bool quiet = values.contains("quiet");
+  View view{"table",     quiet, values.contains("summary") || (is_terminal(Stream::out) && !quiet),
+            all_cores(), {},    !values.contains("no-margins")};
+  const report::Conclusion conclusion =
+      conclusion_of(folder, study::judging_in(folder, targets), view);
+  const report::WrittenPage written = study::write_report(folder, conclusion);
   tell_of(written.files, quiet);
   const std::vector<std::string> pictures = write_pngs(folder, written.files, quiet);
   const std::string remark = study::remark_on_edition(folder);
   if (!remark.empty() && !quiet) print_remark(remark);
-  if (values.contains("summary") || (is_terminal(Stream::out) && !quiet)) {
-    print_as("table", report::summary_text(conclusion, terminal_width(Stream::out)));
+  if (view.summary) {
+    print_conclusion(conclusion, "", view);
     print_path("Curves: " + written.html);
     return kOk;
   }

@@ -86,6 +86,7 @@ void add_options(po::options_description& options, bool sweep) {
   add_down_to_option(options);
   add_targets(options);
   add_view_options(options);
+  add_margins_option(options);
   options.add_options()("quiet,q", "no progress, no messages");
 }
 
@@ -130,7 +131,8 @@ study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
           request.simulation.overrides.axes};
 }
 
-void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::Engine engine) {
+void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::Engine engine,
+                const View& view) {
   std::size_t index = 0;
   for (const sweep::WorldOutline& outline : plan.worlds) {
     const sweep::World world = plan.world(index);
@@ -149,7 +151,7 @@ void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::En
               << report::readable_count(outline.heartbeats) << " heartbeats\n";
   }
   const double heartbeats = sweep::planned_heartbeats(plan);
-  const double seconds = estimated_seconds(plan, engine);
+  const double seconds = estimated_seconds(plan, engine, view.summary && view.has_margins);
   std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " simulation, " : " simulations, ")
             << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
             << report::readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
@@ -349,7 +351,11 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
         "and its rows stay in " +
         earlier);
   if (!request.view.quiet && !request.shard) remark_on_fleet(loaded, plan, engine);
-  ProgressMeter meter(request.view.quiet);
+  View view = request.view;
+  ProgressMeter meter(view.quiet);
+  view.meter = &meter;
+  if (!view.quiet && !request.shard && view.summary && view.has_margins)
+    meter.enter(share_before_margins(plan), "");
   auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
   meter.finish();
   if (!executed) {
@@ -366,7 +372,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
   }
   if (request.shard) return report_shard(request, folder.path(), "is done");
   const int code = finish_folder(folder, plan, sweep::executed_files(plan, folder, done),
-                                 made_by(request, plan), request.view);
+                                 made_by(request, plan), view);
   print_notes(request, loaded);
   return code;
 }
@@ -406,7 +412,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   sweep::Plan plan = plan_to_run(loaded, request.axes, request.view.quiet);
   plan.with_detection = request.with_detection;
   if (request.dry_run) {
-    print_plan(loaded, plan, engine_of(request.simulation, plan));
+    print_plan(loaded, plan, engine_of(request.simulation, plan), request.view);
     return kOk;
   }
   if (!request.record.empty()) write_recording(request.record, plan.world(0), request.view.quiet);

@@ -1,5 +1,7 @@
 #include "cli/core/view.hpp"
 
+#include <iostream>
+
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
 #include "cli/core/output.hpp"
@@ -10,6 +12,7 @@
 #include "flatline/base/shell.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
+#include "report/text/summary_lead.hpp"
 
 namespace flatline::cli {
 
@@ -28,15 +31,43 @@ View view_of(const po::variables_map& values) {
     fail(kUsage, "--summary and --all contradict each other; expected one of them");
   const bool is_for_reader =
       !values.contains("all") && values["format"].defaulted() && is_terminal(Stream::out);
-  return {format_of(values), values.contains("quiet"), values.contains("summary") || is_for_reader,
-          jobs_of(values)};
+  return {format_of(values),
+          values.contains("quiet"),
+          values.contains("summary") || is_for_reader,
+          jobs_of(values),
+          {},
+          !values.contains("no-margins")};
+}
+
+void add_margins_option(po::options_description& options) {
+  options.add_options()("no-margins",
+                        "do not search how much worse the faults may be; that saves some seconds");
+}
+
+void add_doubts(report::Conclusion& conclusion, const study::ScenarioOrigin& origin,
+                const sweep::Plan& plan, const study::Judging& judging, View& view) {
+  view.has_shown_choice = !view.prints_rows() && is_terminal(Stream::out);
+  if (view.has_shown_choice) {
+    print_as("table", report::summary_lead(conclusion, terminal_width(Stream::out)));
+    std::cout.flush();
+  }
+  ProgressMeter own(view.quiet);
+  ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
+  meter.enter(1, "trying worse faults");
+  const auto advance = [&](double done) { meter.advance(done); };
+  conclusion.doubts = study::doubts_of(origin, conclusion, plan, judging,
+                                       {view.jobs, &interrupted(), advance, view.has_margins});
+  meter.finish();
 }
 
 void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,
                       const View& view) {
   if (!view.prints_rows()) {
-    print_as("table", report::summary_text(conclusion, terminal_width(Stream::out)));
-    print_text(last_lines);
+    const std::size_t width = terminal_width(Stream::out);
+    const std::size_t shown =
+        view.has_shown_choice ? report::summary_lead(conclusion, width).size() : 0;
+    print_as("table", report::summary_text(conclusion, width).substr(shown));
+    if (!last_lines.empty()) print_text(last_lines);
   } else if (!view.quiet) {
     print_remark(report::summary_text(conclusion, terminal_width(Stream::err)) + last_lines);
   }

@@ -9,6 +9,8 @@
 
 namespace flatline::cli {
 
+class ProgressMeter;
+
 struct View {
   std::string format;  ///< Of the rows.
   bool quiet = false;
@@ -16,6 +18,9 @@ struct View {
   unsigned jobs = 1;  ///< Threads for the margins of the conclusion.
   std::optional<study::ScenarioOrigin> origin =
       {};  ///< For proposed commands. Empty: the results folder.
+  bool has_margins = true;
+  ProgressMeter* meter = nullptr;  ///< Of the simulation that came before, if any.
+  bool has_shown_choice = false;
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }
@@ -25,6 +30,13 @@ struct View {
 void add_view_options(boost::program_options::options_description& options);
 /// Throws Failure(kUsage).
 View view_of(const boost::program_options::variables_map& values);
+
+/// Adds --no-margins.
+void add_margins_option(boost::program_options::options_description& options);
+
+/// Adds the doubts to a conclusion. They take time, so a terminal gets the choice first.
+void add_doubts(report::Conclusion& conclusion, const study::ScenarioOrigin& origin,
+                const sweep::Plan& plan, const study::Judging& judging, View& view);
 
 /// Prints the conclusion and `last_lines`: on stdout, or on stderr if stdout has the rows.
 void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,

@@ -28,6 +28,7 @@ study::Answer answer_of(const std::string& scenario, const Simulation& simulatio
   study::Loaded loaded = study::load(scenario, simulation.overrides);
   count_only(loaded.document, loaded.scenario, "explain causes", quiet);
   ProgressMeter meter(quiet);
+  meter.begin("");
   return study::explain_causes(
       loaded,
       execute_options(simulation, engine_of(simulation, study::plan_of(loaded, false)), meter));

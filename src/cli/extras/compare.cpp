@@ -66,6 +66,7 @@ int compare_command(const Command& command, const Arguments& arguments) {
     if (suitable != sweep::Engine::stream) engine = suitable;
   }
   ProgressMeter meter(delivery.quiet);
+  meter.begin("");
   request.execute = execute_options(simulation, engine, meter);
   const study::Answer answer = study::compare(request);
   meter.finish();

@@ -21,10 +21,14 @@
 #include "flatline/sweep/rows.hpp"
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
+#include "report/choice/grid_gap.hpp"
+#include "report/input/facts.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/next_step.hpp"
 #include "study/add_ons.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/estimated.hpp"
 
 namespace flatline::study {
 namespace {
@@ -52,8 +56,9 @@ std::optional<std::vector<std::string>> set_of(const sweep::Plan& plan, std::siz
   std::vector<sweep::Assignment> all = sweep::assignments_of(plan, cell);
   // Another way to watch may have a key of the same name as a detector, such as "timeout".
   if (std::ranges::any_of(axes, [](const auto& axis) { return axis.places.front() == "/watch"; }))
-    std::ranges::stable_partition(
-        all, [](const auto& one) { return one.axis->places.front().starts_with("/detectors"); });
+    std::stable_partition(all.begin(), all.end(), [](const auto& one) {
+      return one.axis->places.front().starts_with("/detectors");
+    });
   for (const auto& [axis, value] : all) {
     if (!axis->is_setting) continue;
     const std::vector<std::string>& values = axis->axis.values;
@@ -83,14 +88,27 @@ void restore_digits(const sweep::Plan& plan, std::size_t cell, report::Conclusio
   }
 }
 
-// Whether --down-to serves every world. Only an open question needs to know.
-bool may_estimate(const sweep::Plan& plan, report::Ground ground) {
+// Whether --down-to serves every world.
+bool may_estimate(const sweep::Plan& plan) {
   constexpr std::size_t kMostWorlds = 200;
-  if (ground != report::Ground::open && ground != report::Ground::seems_quiet) return true;
   const std::vector<std::size_t> worlds = evenly(plan.worlds.size(), kMostWorlds);
   return std::all_of(worlds.begin(), worlds.end(), [&](std::size_t w) {
     return rare::obstacle_in(plan.world(w).scenario).empty();
   });
+}
+
+// If the answer will propose an estimate or a search, finds out whether it can, and what it costs.
+void prepare_proposal(const sweep::Plan& plan, report::Conclusion& c) {
+  const report::Ground ground = c.choice.ground;
+  if (ground != report::Ground::open && ground != report::Ground::seems_quiet &&
+      !report::is_quietest_unknown(c) && !report::gap_beside_choice(c))
+    return;
+  const bool estimates = may_estimate(plan);
+  c.asked.can_estimate = c.asked.can_estimate && estimates;
+  report::Facts facts = *c.input.facts;
+  facts.proposal_s =
+      1e-9 * (sweep::expected_ns(plan) + (estimates ? sweep::planned_estimate_ns(plan) : 0));
+  c.grid.situation = c.input.facts = std::make_shared<const report::Facts>(std::move(facts));
 }
 
 // Chooses, and then adds what only the world of the choice can tell.
@@ -107,8 +125,8 @@ report::Conclusion decide(report::GridInput input, report::Asked asked, const sw
   describe_faults(world, c.input.source);
   c.asked.unlike = unlike_nodes_of(world);
   c.asked.no_crashes = missing_crashes(world);
-  c.asked.can_estimate = c.asked.can_estimate && may_estimate(*plan, c.choice.ground);
   if (!c.choice.best) return c;
+  prepare_proposal(*plan, c);
   c.choice.set = set_of(*plan, cell, manifest);
   restore_digits(*plan, cell, c);
   return c;

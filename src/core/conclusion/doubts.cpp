@@ -6,6 +6,7 @@
 
 #include "conclusion/examples.hpp"
 #include "conclusion/margins.hpp"
+#include "conclusion/prober.hpp"
 #include "conclusion/tune_command.hpp"
 #include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
@@ -55,7 +56,29 @@ void add_examples(const std::vector<sweep::World>& worlds, report::Doubts& doubt
       doubts.examples.size() == kAllExamples && std::all_of(all.begin(), all.end(), is_example);
 }
 
+// A trial of members that act on their verdicts costs as much as their whole row did. So does
+// that of a program, which a results folder must not start anyway.
+bool is_too_costly(const sweep::World& world) {
+  return world.scenario.team || detect::is_program(*world.cells.front().judged.info);
+}
+
 }  // namespace
+
+double planned_margins_ns(const sweep::Plan& plan) {
+  constexpr double kProbesOfMargin = 1.5;
+  std::size_t conditions = 1;
+  for (const sweep::PlacedAxis& axis : sweep::axes_of(plan))
+    conditions *= axis.is_setting ? 1 : axis.axis.values.size();
+  const sweep::WorldOutline& middle = plan.worlds[plan.worlds.size() / 2];
+  const sweep::World world = sweep::world_of_cell(plan, middle.first_cell + middle.cells / 3);
+  const bool may_prove = !plan.base.targets.empty() || (plan.base.down_to && plan.cells > 1);
+  if (!may_prove || conditions > kMostConditions || is_too_costly(world)) return 0;
+  Judging judging;
+  judging.targets = plan.base.targets;
+  sweep::Cores cores(0);
+  return kProbesOfMargin * static_cast<double>(conditions * worsenings_of(world.scenario).size()) *
+         Prober({world}, judging, 1, 1, nullptr, cores).planned_ns();
+}
 
 ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan) {
   const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
@@ -96,14 +119,9 @@ report::Doubts doubts_of(const ScenarioOrigin& origin, const report::Conclusion&
   add_examples(worlds, doubts);
   const bool is_proved = c.choice.ground == report::Ground::met ||
                          (c.choice.ground == report::Ground::surely_quiet && c.choice.settings > 1);
-  // A trial of members that act on their verdicts costs as much as their whole row did. So does
-  // that of a program, which a results folder must not start anyway.
-  const auto is_costly = [](const sweep::World& world) {
-    return world.scenario.team || detect::is_program(*world.cells.front().judged.info);
-  };
-  if (is_proved && source.complete && !source.earlier &&
+  if (effort.has_margins && is_proved && source.complete && !source.earlier &&
       c.grid.conditions.size() <= kMostConditions &&
-      std::none_of(worlds.begin(), worlds.end(), is_costly))
+      std::none_of(worlds.begin(), worlds.end(), is_too_costly))
     doubts.margins = margins_of(c, std::move(worlds), asked, effort);
   return doubts;
 }

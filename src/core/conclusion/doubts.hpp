@@ -2,6 +2,7 @@
 // What a conclusion rests on: assumed fault rates, and a grid with gaps.
 
 #include <atomic>
+#include <functional>
 #include <string>
 
 #include "flatline/report/conclusion.hpp"
@@ -14,6 +15,9 @@ namespace flatline::study {
 struct Effort {
   unsigned jobs = 1;                        ///< Threads. The result does not depend on them.
   const std::atomic<bool>* stop = nullptr;  ///< Once it is set, the result is incomplete.
+  /// Gets the share of the margins that is found, from one thread at a time. May be empty.
+  std::function<void(double)> on_progress = {};
+  bool has_margins = true;
 };
 
 /// How another command can load the scenario of some results.
@@ -26,6 +30,10 @@ struct ScenarioOrigin {
 /// What the manifest names, if that still gives the scenario of the plan. Otherwise the folder's
 /// own scenario. Throws Failure.
 ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan);
+
+/// About how many nanoseconds of a core with 2 GHz the margins of a plan's choice will take. The
+/// choice is not known yet, so a setting from the middle of the plan stands in for it.
+double planned_margins_ns(const sweep::Plan& plan);
 
 /// The doubts of a conclusion whose rows come from `plan`. Margins take further
 /// simulations of the chosen setting, for some seconds at most.

@@ -63,9 +63,9 @@ class Forecast {
   std::vector<Anchor> anchors_;
 };
 
-// The middle step. After a failure at the largest factor, a wide one may end the search at once.
+// The middle step. A failure at the largest factor often has a wide margin just below it.
 std::size_t step_between(std::size_t holds, std::size_t fails) {
-  if (fails + 1 < kFactors.size()) return (holds + fails) / 2;
+  if (fails + 1 < kFactors.size() || kFactors[holds] >= kWideFactor) return (holds + fails) / 2;
   const auto wide = std::upper_bound(kFactors.begin(), kFactors.end(), kWideFactor) + 1;
   return static_cast<std::size_t>(wide - kFactors.begin());
 }
@@ -89,11 +89,6 @@ void search_margin(const Growth& growth, const std::function<Probed(double)>& pr
     const std::size_t guess = forecast.last_step();
     // A forecast that a trial has refuted tells nothing.
     const bool follows = is_guided && trial < kGuidedTrials && guess >= holds && guess < fails;
-    // Bisection takes many trials, which a wide margin is not worth.
-    if (!follows && kFactors[holds] >= kWideFactor) {
-      is_found = false;
-      break;
-    }
     const std::size_t step = follows ? std::max(guess, holds + 1) : step_between(holds, fails);
     const Probed found = probe(kFactors[step]);
     // Such a trial has cost the most. Only the first is followed by a smaller factor.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
-#include <future>
+#include <mutex>
 #include <tuple>
 #include <utility>
 
@@ -48,19 +48,6 @@ std::vector<Worsening> worsenings_in(const std::vector<sweep::World>& worlds) {
   return out;
 }
 
-// Runs each job once, on at most `threads` threads.
-void run_jobs(const std::vector<std::function<void()>>& jobs, unsigned threads) {
-  std::atomic<std::size_t> next = 0;
-  const auto work = [&] {
-    for (std::size_t job = next++; job < jobs.size(); job = next++) jobs[job]();
-  };
-  std::vector<std::future<void>> others;
-  for (std::size_t i = 1; i < std::min<std::size_t>(threads, jobs.size()); ++i)
-    others.push_back(std::async(std::launch::async, work));
-  work();
-  for (std::future<void>& other : others) other.get();
-}
-
 class MarginFinder {
  public:
   MarginFinder(const report::Conclusion& c, std::vector<sweep::World> worlds,
@@ -71,8 +58,9 @@ class MarginFinder {
         interval_s_(worlds.front().scenario.push.interval.seconds()),
         silence_s_(std::max(best_.time.mean / 2, best_.time.mean - interval_s_ / 2)),
         load_(load_of(best_, judging)),
-        prober_(std::move(worlds), judging, load_, spread_of(best_), effort.stop),
-        threads_(effort.jobs) {}
+        cores_(std::max(1U, effort.jobs) - 1),
+        prober_(std::move(worlds), judging, load_, spread_of(best_), effort.stop, cores_),
+        effort_(effort) {}
 
   std::vector<Margin> find() {
     std::vector<std::function<void()>> jobs;
@@ -90,7 +78,7 @@ class MarginFinder {
       }
     }
     if (!slight.empty()) jobs.insert(jobs.begin(), [&] { try_together(slight); });
-    run_jobs(jobs, threads_);
+    cores_.for_each(jobs.size(), [&](std::size_t job) { jobs[job](); });
     const auto place = [](const Margin& margin) {
       return std::tuple(margin.end == Margin::End::unknown && margin.factor == 1, margin.factor);
     };
@@ -176,6 +164,8 @@ class MarginFinder {
     search_margin(
         growth_of(all_[i]), [&](double factor) { return prober_.probe({all_[i]}, factor); },
         margins_[i]);
+    const std::lock_guard lock(reporting_);
+    if (effort_.on_progress) effort_.on_progress(++found_ / static_cast<double>(all_.size()));
   }
 
   // Troubles that hardly matter are tried all at once. If the choice holds then, it holds for each.
@@ -185,13 +175,10 @@ class MarginFinder {
     for (const std::size_t i : slight) together.push_back(all_[i]);
     const bool holds = slight.size() > 1 &&
                        prober_.probe(together, kLargestFactor).outcome == Probed::Outcome::holds;
+    if (!holds) return cores_.for_each(slight.size(), [&](std::size_t i) { search(slight[i]); });
     for (const std::size_t i : slight) {
-      if (holds) {
-        margins_[i].factor = kLargestFactor;
-        margins_[i].end = Margin::End::beyond;
-      } else {
-        search(i);
-      }
+      margins_[i].factor = kLargestFactor;
+      margins_[i].end = Margin::End::beyond;
     }
   }
 
@@ -201,8 +188,11 @@ class MarginFinder {
   double interval_s_;
   double silence_s_;  // about the shortest silence that makes a false alarm
   double load_;
+  sweep::Cores cores_;
   Prober prober_;
-  unsigned threads_;
+  const Effort& effort_;
+  std::mutex reporting_;
+  double found_ = 0;             // margins
   std::vector<Margin> margins_;  // by worsening
 };
 

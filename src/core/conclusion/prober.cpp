@@ -10,9 +10,11 @@
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/sim/knowledge.hpp"
+#include "flatline/study/months.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/scripted.hpp"
+#include "scenario/node_sample.hpp"
 #include "sweep/estimated.hpp"
 #include "sweep/world_measurer.hpp"
 
@@ -69,7 +71,7 @@ double ordinary_ns(const sweep::World& world) {
 // The calls of rare::GoOn after which an estimate is given up. An easy one takes about 40. A wide
 // margin matters less than a tight one, and a step with pings takes longer.
 int steps_for(const sweep::World& world, double factor) {
-  constexpr int kOfTight = 800, kOfWide = 240;
+  constexpr int kOfTight = 1300, kOfWide = 400;
   return (factor < kWideFactor ? kOfTight : kOfWide) / (world.scenario.push.asks ? 2 : 1);
 }
 
@@ -93,12 +95,13 @@ std::vector<report::Row> measured_rows(const sweep::World& world, const qos::Tal
 }  // namespace
 
 Prober::Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, double spread,
-               const std::atomic<bool>* stop)
+               const std::atomic<bool>* stop, sweep::Cores& cores)
     : worlds_(std::move(worlds)),
       judging_(judging),
       ceiling_(std::fmax(kUsedOfLimit, std::sqrt(load))),
       spread_(spread),
-      stop_(stop) {
+      stop_(stop),
+      cores_(&cores) {
   // Nearly all crashes, or all, need the whole run.
   const bool needs_tail =
       std::any_of(judging.targets.begin(), judging.targets.end(), [](const auto& target) {
@@ -115,6 +118,15 @@ Prober::Prober(std::vector<sweep::World> worlds, const Judging& judging, double 
     if (world.scenario.down_to) estimates += rare::expected_ns(world.scenario, 1);
   }
   is_affordable_ = ordinary <= kMostOrdinaryNs && estimates <= kMostEstimateNs;
+}
+
+double Prober::planned_ns() const {
+  double sum = 0;
+  for (const sweep::World& world : worlds_) {
+    if (is_affordable_)
+      sum += ordinary_ns(world) + (world.scenario.down_to ? sweep::planned_estimate_ns(world) : 0);
+  }
+  return sum;
 }
 
 Probed Prober::probe(const std::vector<Worsening>& worse, double factor) const {
@@ -144,9 +156,17 @@ Probed Prober::judge(const sweep::World& world, int steps) const {
       !tally)
     return {};
   std::optional<sweep::Estimated> estimated;
-  if (world.scenario.down_to) {
+  if (world.scenario.down_to && std::ranges::any_of(judging_.targets, &scenario::Target::is_rate)) {
+    std::vector<sweep::WantedRate> wanted;
+    for (const scenario::Target& target : judging_.targets) {
+      if (target.is_rate())
+        wanted.push_back(
+            {target.state, target.most * monthly_per(target, watched_in_all(world.scenario)) *
+                               ceiling_ / spread_});
+    }
     estimated = sweep::Estimated::of(
-        world, [&](double) { return --steps > 0 && (stop_ == nullptr || !*stop_); });
+        world, [&](double) { return --steps > 0 && (stop_ == nullptr || !*stop_); }, cores_,
+        wanted);
     if (!estimated) return {};
   }
   const std::vector<report::Row> rows = measured_rows(world, *tally, estimated);

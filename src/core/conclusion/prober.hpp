@@ -8,6 +8,7 @@
 #include "conclusion/worsening.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "flatline/tune/judging.hpp"
+#include "sweep/cores.hpp"
 
 namespace flatline::study {
 
@@ -15,9 +16,9 @@ class Prober {
  public:
   /// `worlds`: one for each condition, with the chosen setting as its only cell. `load`: the upper
   /// bound of the choice's false alarms over the limit. `spread`: that bound over their mean, or 1.
-  /// `stop` may be null. REQUIRES: `judging` and `stop` outlive this.
+  /// `stop` may be null. REQUIRES: `judging`, `stop` and `cores` outlive this.
   Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, double spread,
-         const std::atomic<bool>* stop);
+         const std::atomic<bool>* stop, sweep::Cores& cores);
 
   /// Whether the detector remembers nothing, and no fault strikes a monitor. Rare troubles then
   /// neither move its detection time nor change how it takes the next trouble.
@@ -25,6 +26,8 @@ class Prober {
   /// The share of a limit that a margin may use.
   [[nodiscard]] double ceiling() const { return ceiling_; }
 
+  /// About how many nanoseconds of a core with 2 GHz a probe takes.
+  [[nodiscard]] double planned_ns() const;
   /// All of `worse` are `factor` times as bad. May be called from several threads.
   [[nodiscard]] Probed probe(const std::vector<Worsening>& worse, double factor) const;
 
@@ -35,6 +38,7 @@ class Prober {
   const Judging& judging_;
   double ceiling_, spread_;
   const std::atomic<bool>* stop_;
+  sweep::Cores* cores_;
   bool is_plain_ = true, is_affordable_ = true;
 };
 

@@ -1,6 +1,7 @@
 #include "rare/attempts.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <utility>
 
@@ -9,9 +10,8 @@ namespace {
 
 // About ln x, with straight lines between the powers of two.
 double rough_log(double x) {
-  int exponent = 0;
-  const double fraction = std::frexp(x, &exponent);
-  return 0.693 * (exponent + 2 * (fraction - 1));
+  constexpr double kExponentOfOne = 1023;
+  return 0.693 * (static_cast<double>(std::bit_cast<std::int64_t>(x)) * 0x1p-52 - kExponentOfOne);
 }
 
 // The tail of `steered` that stands for the delays of `law` above a length.
@@ -24,11 +24,11 @@ Tails::Tail steered_tail(const world::LinkLaw& law, const Tails& steered, Durati
 
 }  // namespace
 
-double chance_to_go_on(double failure) {
+double chance_to_go_on(double failure, double together) {
   constexpr double kLogOfRun = 30;  // a mean forced run has an unforced probability of e^-30
   constexpr double kLeastStop = 0.002, kMostStop = 0.5, kWhileNoneFails = 0.9;
   if (failure <= 0) return kWhileNoneFails;
-  return 1 - std::clamp(rough_log(failure) / -kLogOfRun, kLeastStop, kMostStop);
+  return 1 - std::clamp(together * rough_log(failure) * (-1 / kLogOfRun), kLeastStop, kMostStop);
 }
 
 random::Sampler steered_delay(const world::LinkLaw& law) {
@@ -83,8 +83,10 @@ std::optional<world::Transmission> AttemptScript::open(SimInstant sent, double l
   loss_ = loss;
   loss_of_reply_ = loss_of_reply;
   failure_ = loss + (1 - loss) * (loss_of_reply + (1 - loss_of_reply) * late());
-  if (is_in_run_) {
-    is_in_run_ = draws_.hits(chance_to_go_on(failure_));
+  if (is_in_run_ && forcing_.length > 0) {
+    is_in_run_ = --forcing_.length > 0;
+  } else if (is_in_run_) {
+    is_in_run_ = draws_.hits(forcing_.chance > 0 ? chance_to_go_on(failure_) : goes_on_jointly());
   } else if (sent >= forcing_.from) {
     is_in_run_ = true;
     forcing_.from = SimInstant::never();
@@ -117,13 +119,22 @@ std::optional<world::Transmission> AttemptScript::close(double loss) {
   return world::Transmission{false, lateness_->replies.draw(lateness_->too_late[band_], draws_)};
 }
 
-AttemptStep AttemptScript::weigh(const world::Transmission& outcome) {
-  AttemptStep step{pair_};
-  if (turn_ == Turn::other) return step;
+double AttemptScript::goes_on_jointly() const {
+  constexpr double kStruckShare = 0.8, kMostTogether = 5;
+  return chance_to_go_on(failure_,
+                         std::min(kMostTogether, kStruckShare * static_cast<double>(pairs_)));
+}
+
+double AttemptScript::weigh(SimInstant sent, const world::Transmission& outcome, double chance) {
+  if (turn_ == Turn::other) return 1;
+  AttemptStep unlisted;
+  AttemptStep& step = pairs_ > 1 ? steps_.emplace_back() : unlisted;
+  step.sent = sent;
   double failure_now = outcome.is_lost ? 1 : 0;  // the chance that the attempt fails
   if (turn_ == Turn::request) {
     step.begins = true;
-    step.goes_on = chance_to_go_on(failure_);
+    if (pairs_ > 1) step.goes_on = goes_on_jointly();
+    chance_of_run_ = chance_of_run_ * chance_to_go_on(failure_) + (1 - chance_of_run_) * chance;
     awaits_reply_ = lateness_ != nullptr && !outcome.is_lost;
     if (awaits_reply_ && late() > 0) band_ = lateness_->band_of(outcome.delay->time);
     if (awaits_reply_) failure_now = failure_of_reply(loss_of_reply_);
@@ -133,11 +144,6 @@ AttemptStep AttemptScript::weigh(const world::Transmission& outcome) {
     if (late() > 0 && outcome.delay->time > lateness_->too_late[band_].above) failure_now = 1;
   }
   if (failure_ > 0) step.ratio = failure_now / failure_;
-  return step;
-}
-
-double AttemptScript::filter(const AttemptStep& step, double chance) {
-  if (step.begins) chance_of_run_ = chance_of_run_ * step.goes_on + (1 - chance_of_run_) * chance;
   const double ratio = 1 - chance_of_run_ + chance_of_run_ * step.ratio;
   chance_of_run_ = ratio > 0 ? chance_of_run_ * step.ratio / ratio : 0;
   return ratio;

@@ -16,7 +16,8 @@
 namespace flatline::rare {
 
 /// The chance that a forced run goes on, if an unforced attempt fails with probability `failure`.
-double chance_to_go_on(double failure);
+/// Runs that have to strike several pairs `together` are shorter.
+double chance_to_go_on(double failure, double together = 1);
 
 /// Correlated delays are steered through their uniform draws, not their values. So a uniform
 /// distribution stands in for theirs.
@@ -40,18 +41,28 @@ struct Lateness {
 
 /// What a transmission says about a run of failed attempts.
 struct AttemptStep {
-  std::size_t pair = 0;
+  SimInstant sent{};
   bool begins = false;  ///< Whether it begins an attempt. Only then can a run begin or end.
   double goes_on = 1;   ///< The chance that a run reaches this attempt from the one before.
   double ratio = 1;     ///< Its probability within a run, divided by its unforced probability.
 };
 
+/// The runs of failed attempts that a joint failure forces.
+struct JointRuns {
+  std::vector<SimInstant> from;  ///< By pair: when its run begins, or never. Empty: none does.
+  std::size_t length = 0;        ///< The attempts of each run. 0: each ends at random.
+};
+
 class AttemptScript {
  public:
   /// `lateness` is null for heartbeats. REQUIRES: it outlives this.
-  AttemptScript(std::size_t pair, const Lateness* lateness, bool is_connected,
+  AttemptScript(std::size_t pair, std::size_t pairs, const Lateness* lateness, bool is_connected,
                 const random::Stream& draws)
-      : pair_(pair), lateness_(lateness), is_connected_(is_connected), draws_(draws) {}
+      : pair_(pair),
+        pairs_(pairs),
+        lateness_(lateness),
+        is_connected_(is_connected),
+        draws_(draws) {}
 
   [[nodiscard]] std::size_t pair() const { return pair_; }
 
@@ -59,6 +70,7 @@ class AttemptScript {
   struct Forcing {
     double chance = 0;
     SimInstant from = SimInstant::never();
+    std::size_t length = 0;  ///< As in JointRuns.
   };
   /// Does nothing if the episode has already begun.
   void begin(std::size_t episode, const Forcing& forcing);
@@ -68,10 +80,11 @@ class AttemptScript {
   std::optional<world::Transmission> open(SimInstant sent, double loss, double loss_of_reply);
   /// Announces a reply, in the same way.
   std::optional<world::Transmission> close(double loss);
-  /// Weighs the outcome of the transmission that was just announced.
-  AttemptStep weigh(const world::Transmission& outcome);
-  /// The likelihood ratio of a step if runs begin at each attempt with this chance.
-  double filter(const AttemptStep& step, double chance);
+  /// Weighs the outcome of the transmission that was just announced. Returns its likelihood ratio
+  /// if runs begin at each attempt with this chance.
+  double weigh(SimInstant sent, const world::Transmission& outcome, double chance);
+  /// What a joint failure needs to weigh the transmissions. Empty with a single pair.
+  [[nodiscard]] const std::vector<AttemptStep>& steps() const { return steps_; }
 
  private:
   enum class Turn : std::uint8_t { other, request, reply };
@@ -79,7 +92,10 @@ class AttemptScript {
   [[nodiscard]] double failure_of_reply(double loss) const;
   world::Transmission failing_request();
 
-  std::size_t pair_;
+  [[nodiscard]] double goes_on_jointly() const;
+
+  std::size_t pair_, pairs_;
+  std::vector<AttemptStep> steps_;
   const Lateness* lateness_;
   bool is_connected_;
   SequentialDraws draws_;

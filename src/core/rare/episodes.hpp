@@ -7,7 +7,7 @@
 // No trouble strikes during the rest, so the effects of the previous episode wear off. During the
 // past, the detectors fill their memory. During the window, troubles and losses are forced. Only
 // false alarms that begin in the slot count. The lead before it is as long as a silence needs to
-// cause a false alarm.
+// cause a false alarm. The shorter timeouts of a group have their slots earlier.
 
 #include <algorithm>
 #include <cstddef>
@@ -35,7 +35,12 @@ struct Episodes {
 
   /// REQUIRES: t >= 0.
   [[nodiscard]] std::size_t at(SimInstant t) const {
-    return static_cast<std::size_t>(t.ns / length().ns);
+    // Many processors divide doubles far sooner than integers. Rounding can be off by one.
+    const std::int64_t each = length().ns;
+    const auto near =
+        static_cast<std::int64_t>(static_cast<double>(t.ns) / static_cast<double>(each));
+    const std::int64_t left = t.ns - near * each;
+    return static_cast<std::size_t>(near + (left >= each ? 1 : 0) - (left < 0 ? 1 : 0));
   }
   [[nodiscard]] SimInstant end(std::size_t episode) const {
     return {length().ns * static_cast<std::int64_t>(episode + 1)};

@@ -1,6 +1,8 @@
 #include "flatline/rare/estimate.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <set>
 
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/rare/one_offs.hpp"
@@ -16,51 +18,186 @@ namespace flatline::rare {
 using scenario::JudgedSetting;
 using scenario::Scenario;
 
+namespace {
+
+// The sum of the rates of two disjoint sets of false alarms, whose errors hardly correlate.
+// REQUIRES: `a` has a mean.
+Rate sum_of_rates(Rate a, const Rate& b) {
+  if (!b.monthly.mean) return a;
+  const qos::Estimate x = a.monthly, y = b.monthly;
+  const auto joint = [](double one, double other) { return std::sqrt(one * one + other * other); };
+  const double mean = *x.mean + *y.mean;
+  a.monthly = {mean, mean - joint(*x.mean - *x.lo, *y.mean - *y.lo),
+               mean + joint(*x.hi - *x.mean, *y.hi - *y.mean)};
+  for (std::size_t c = 0; c < qos::kCauses; ++c)
+    a.shares[c] = (a.shares[c] * *x.mean + b.shares[c] * *y.mean) / mean;
+  return a;
+}
+
+// Estimates one group after the other, from the shortest waits to the longest.
+class WorldEstimate {
+ public:
+  WorldEstimate(const Scenario& steady, const std::vector<SenderClass>& classes,
+                const std::vector<JudgedSetting>& settings, const Task& task)
+      : steady_(steady),
+        classes_(classes),
+        settings_(settings),
+        task_(task),
+        patience_(patience_of(steady, classes, settings)),
+        grouping_(steady, settings, patience_, kLowest * task.down_to),
+        rows_(settings.size()) {
+    for (const sim::JudgedRow& row :
+         sim::rows_of(settings, sim::has_several_monitors(steady.push))) {
+      rows_[row.setting].push_back(row);
+      rates_.emplace_back();
+      open_.insert(row.setting);
+    }
+    estimates_.assign(rates_.size(), RowEstimate(classes.size()));
+  }
+
+  [[nodiscard]] double work_left() const {
+    double work = 0;
+    for (const Group& group : grouping_.groups_of({open_.begin(), open_.end()}))
+      work += usual_work(steady_, classes_.size(), group);
+    return work;
+  }
+
+  std::optional<std::vector<VouchedRate>> run() {
+    while (!open_.empty()) {
+      if (!run_group(grouping_.groups_of({open_.begin(), open_.end()}).front()))
+        return std::nullopt;
+      bound_longer_timeouts();
+    }
+    add_unforced(steady_, classes_, settings_, task_.down_to, rates_);
+    for (const std::size_t s : grouping_.order().descending) build_on_longer_timeout(s);
+    for (const std::vector<sim::JudgedRow>& rows : rows_) {
+      for (const sim::JudgedRow& row : rows) add_doubts(row);
+    }
+    return std::move(rates_);
+  }
+
+ private:
+  bool run_group(const Group& group) {
+    const Subset own(steady_, settings_, group.settings);
+    const double share = (1 - done_) * usual_work(steady_, classes_.size(), group) / work_left();
+    Task task{
+        task_.down_to,
+        [&, before = done_](double done) { return task_.go_on(done_ = before + share * done); },
+        task_.for_each, std::vector<RowGoal>(own.rows.size())};
+    std::vector<RowEstimate> so_far(own.rows.size(), RowEstimate(0));
+    for (const Subset::Row& row : own.rows) {
+      so_far[row.own] = estimates_[row.among_all];
+      if (!task_.goals.empty()) task.goals[row.own] = task_.goals[row.among_all];
+    }
+    GroupEstimate found(steady_, classes_, group, own.settings, std::move(task), std::move(so_far));
+    if (!found.run()) return false;
+    for (std::size_t s = 0; s < group.settings.size(); ++s) {
+      if (found.left_open()[s]) {
+        grouping_.mark_as_hard(group.settings[s]);
+      } else {
+        open_.erase(group.settings[s]);
+      }
+    }
+    for (const Subset::Row& row : own.rows) {
+      estimates_[row.among_all] = found.so_far(row.own);
+      if (!open_.contains(row.setting)) rates_[row.among_all] = found.rate(row.own);
+    }
+    return true;
+  }
+
+  // If a timeout has too few false alarms for a figure, the longer ones need no episodes.
+  void bound_longer_timeouts() {
+    const auto is_too_rare = [&](const sim::JudgedRow& row) {
+      const auto& [rate, doubt] = rates_[row.tallied];
+      return doubt.empty() && !rate.monthly.mean && rate.monthly.hi;
+    };
+    const TimeoutOrder& order = grouping_.order();
+    for (auto s = order.descending.rbegin(); s != order.descending.rend(); ++s) {
+      const std::optional<std::size_t> longer = order.longer[*s];
+      if (!longer || !is_plain_timeout(settings_[*s]) ||
+          !std::ranges::all_of(rows_[*s], is_too_rare) || open_.erase(*longer) == 0)
+        continue;
+      for (std::size_t i = 0; i < rows_[*s].size(); ++i)
+        rates_[rows_[*longer][i].tallied] = rates_[rows_[*s][i].tallied];
+    }
+  }
+
+  // A timeout has the false alarms of the next longer one, and those that end in between. That sum
+  // serves where the episodes of the longer timeout have by chance found more than its own.
+  void build_on_longer_timeout(std::size_t setting) {
+    const std::optional<std::size_t> longer = grouping_.order().longer[setting];
+    for (std::size_t i = 0; longer && i < rows_[setting].size(); ++i) {
+      const sim::JudgedRow& row = rows_[setting][i];
+      const VouchedRate& next = rates_[rows_[*longer][i].tallied];
+      Rate& own = rates_[row.tallied].rate;
+      // Elsewhere suspicions can merge, so that a very short wait really has fewer.
+      const bool is_nested = row.state == State::suspected && is_plain_timeout(settings_[setting]);
+      if (next.doubt.empty() && own.monthly.hi && next.rate.monthly.mean > own.monthly.mean &&
+          (is_nested || next.rate.monthly.lo <= own.monthly.hi))
+        own = sum_of_rates(next.rate, estimates_[row.tallied].spared.rate());
+    }
+  }
+
+  void add_doubts(const sim::JudgedRow& row) {
+    constexpr double kMayBeMissed = 0.2;  // a share of the estimate
+    auto& [rate, doubt] = rates_[row.tallied];
+    const double tolerated =
+        std::max(kLowest * task_.down_to, kMayBeMissed * rate.monthly.mean.value_or(0));
+    // This also explains why the episodes may have found too few false alarms.
+    if (std::string own = doubt_about_setting(steady_, patience_[row.setting], tolerated);
+        !own.empty())
+      doubt = std::move(own);
+    const bool needs_joint_failures = row.state == State::majority || row.state == State::all ||
+                                      rate.shares[index_of(qos::Cause::combination)] > kMayBeMissed;
+    if (doubt.empty() && rate.monthly.mean && needs_joint_failures)
+      doubt = doubt_about_joint_failures(steady_);
+  }
+
+  const Scenario& steady_;
+  const std::vector<SenderClass>& classes_;
+  const std::vector<JudgedSetting>& settings_;
+  const Task& task_;
+  std::vector<Duration> patience_;
+  Grouping grouping_;
+  std::vector<std::vector<sim::JudgedRow>> rows_;  // by setting
+  std::set<std::size_t> open_;                     // the settings without rates
+  std::vector<VouchedRate> rates_;
+  std::vector<RowEstimate> estimates_;
+  double done_ = 0;
+};
+
+}  // namespace
+
 bool is_tight(const qos::Estimate& monthly, double down_to) {
   return monthly.hi && (*monthly.hi < down_to || *monthly.hi <= 2 * monthly.lo.value_or(0));
 }
 
 std::optional<std::vector<VouchedRate>> estimate_with_doubts(
-    const Scenario& scenario, const std::vector<JudgedSetting>& settings, double down_to,
-    const GoOn& go_on) {
-  constexpr double kMayBeMissed = 0.2;  // a share of the estimate
+    const Scenario& scenario, const std::vector<JudgedSetting>& settings, const Task& task) {
   const random::KeptLaws kept;
   const Scenario steady = steady_part(scenario);
-  const std::vector<sim::JudgedRow> rows =
-      sim::rows_of(settings, sim::has_several_monitors(steady.push));
   const std::vector<SenderClass> classes = classes_of(steady);
-  std::vector<VouchedRate> rates(rows.size(), {{}, doubt_about_world(steady, classes.size())});
-  if (classes.empty() || rates.empty() || !rates.front().doubt.empty()) return rates;
-  const std::vector<Duration> patience = patience_of(steady, classes, settings);
-  const std::vector<Group> groups = groups_of(steady, settings, patience, kLowest * down_to);
-  for (const Group& group : groups) {
-    const Subset own(steady, settings, group.settings);
-    GroupEstimate found(steady, classes, group, own.settings, down_to);
-    const auto of_all = [&](double done) {
-      return go_on((static_cast<double>(&group - groups.data()) + done) /
-                   static_cast<double>(groups.size()));
-    };
-    if (!found.run(of_all)) return std::nullopt;
-    for (const Subset::Row& row : own.rows) rates[row.among_all] = found.rate(row.own);
-  }
-  add_unforced(steady, classes, settings, down_to, rates);
-  for (const sim::JudgedRow& row : rows) {
-    auto& [rate, doubt] = rates[row.tallied];
-    const double tolerated =
-        std::max(kLowest * down_to, kMayBeMissed * rate.monthly.mean.value_or(0));
-    if (doubt.empty()) doubt = doubt_about_setting(steady, patience[row.setting], tolerated);
-    const bool needs_joint_failures = row.state == State::majority || row.state == State::all ||
-                                      rate.shares[index_of(qos::Cause::combination)] > kMayBeMissed;
-    if (doubt.empty() && rate.monthly.mean && needs_joint_failures)
-      doubt = doubt_about_joint_failures(steady);
-  }
-  return rates;
+  const std::string doubt = doubt_about_world(steady, classes.size());
+  if (classes.empty() || settings.empty() || !doubt.empty())
+    return std::vector<VouchedRate>(
+        sim::rows_of(settings, sim::has_several_monitors(steady.push)).size(), {{}, doubt});
+  return WorldEstimate(steady, classes, settings, task).run();
+}
+
+double planned_ns(const Scenario& scenario, const std::vector<JudgedSetting>& settings,
+                  double down_to) {
+  const random::KeptLaws kept;
+  const Scenario steady = steady_part(scenario);
+  const std::vector<SenderClass> classes = classes_of(steady);
+  if (classes.empty() || settings.empty() || !doubt_about_world(steady, classes.size()).empty())
+    return 0;
+  return WorldEstimate(steady, classes, settings, {down_to, {}}).work_left();
 }
 
 std::optional<std::vector<Rate>> estimate(const Scenario& scenario,
                                           const std::vector<JudgedSetting>& settings,
                                           double down_to, const GoOn& go_on) {
-  const auto found = estimate_with_doubts(scenario, settings, down_to, go_on);
+  const auto found = estimate_with_doubts(scenario, settings, {down_to, go_on});
   if (!found) return std::nullopt;
   std::vector<Rate> rates;
   rates.reserve(found->size());

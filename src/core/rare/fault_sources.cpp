@@ -151,7 +151,9 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
     : sender(of_sender),
       is_connected(probe.scenario.push.asks && probe.scenario.push.asks->connected),
       proposals({group.episodes.is_remembered, probe.scenario.push.asks.has_value(),
-                 probe.scenario.push.monitors_of(sender).size() > 1}),
+                 probe.scenario.push.monitors_of(sender).size() > 1,
+                 world::any_link_rule(probe.scenario.world,
+                                      [](const auto& rule) { return rule.loss.has_value(); })}),
       probe_(&probe),
       wait_(group.wait) {
   const BuildContext context{probe, group, rarest};

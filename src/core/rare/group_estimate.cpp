@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <mutex>
 #include <utility>
 
+#include "base/time_units.hpp"
 #include "rare/steered_run.hpp"
 #include "world/link_rules.hpp"
 
@@ -13,13 +15,13 @@ namespace {
 // A fraction of the target rate. Steering forces troubles that are as rare as this.
 constexpr double kRarest = 1e-3;
 
-// Work is counted in plain heartbeats, so that it is the same on every machine. A heartbeat in a
-// window costs more, and so does one that an engine must take alone. So does an event.
-constexpr double kWorkInWindow = 10, kWorkAlone = 6, kWorkOfEvent = 4, kWorkOfRun = 2000;
+// Work follows from counts, so that it is the same on every machine. Its unit is about a nanosecond
+// of a core with 2 GHz.
+constexpr double kWorkOfEvent = 200, kWorkOfEpisode = 2000, kWorkOfRun = 1e5;
 // Up to kWorkForSmooth, a group aims at kSmooth, which gives a smooth curve. After that it aims at
-// kPromised, up to kMostWork (about a minute). It seeks ways that it has hardly seen up to
+// kPromised, up to kMostWork (at most about a minute). It seeks ways that it has hardly seen up to
 // kWorkForSeeking.
-constexpr double kWorkForSmooth = 8e6, kWorkForSeeking = 5e7, kMostWork = 8e8;
+constexpr double kWorkForSmooth = 1e8, kWorkForSeeking = 8e8, kMostWork = 2e10;
 // Effective counts of false alarms at which the ends of an interval differ by a factor of 1.25 and
 // of 1.8.
 constexpr double kSmooth = 400, kPromised = 60;
@@ -27,7 +29,7 @@ constexpr double kSmooth = 400, kPromised = 60;
 constexpr double kFewestToBound = 12;
 // No interval is trusted before each kind of trouble has been forced in many ways. Cheap episodes
 // go on up to kLeastWork, because a trouble may have to hit one short moment between heartbeats.
-constexpr double kFewestEpisodes = 4000, kFewestRuns = 24, kLeastWork = 3e6;
+constexpr double kFewestEpisodes = 3000, kFewestRuns = 24, kLeastWork = 4e7;
 constexpr double kPartIfLarge = 0.25;  // of these, if they would take half of kMostWork
 // A row that has seen next to nothing needs kExploring times as many, and must lie kSafety times
 // below its bound.
@@ -50,66 +52,104 @@ double part_of_class(std::size_t classes) {
   return std::max(1 / count, std::clamp(kOfAll / count, kOfMany, kOfFew));
 }
 
+double work_of_run(const scenario::Scenario& steady, const Episodes& episodes) {
+  struct OfHeartbeat {
+    double plain = 0, steered = 0;
+  };
+  const OfHeartbeat each = sim::needs_events(steady) ? OfHeartbeat{400, 350}
+                           : steady.push.asks        ? OfHeartbeat{100, 1000}
+                           : has_tcp(steady.world)   ? OfHeartbeat{50, 400}
+                                                     : OfHeartbeat{15, 130};
+  const double of_pair =
+      (each.plain * episodes.length().seconds() + each.steered * episodes.window().seconds()) /
+      episodes.interval.seconds();
+  return (of_pair + kWorkOfEpisode) *
+             static_cast<double>(episodes.count * steady.push.most_monitors()) +
+         kWorkOfEvent * troubles_per_second(steady) * episodes.whole_run().seconds() + kWorkOfRun;
+}
+
+// The runs of each class before a rate is trusted.
+double runs_wanted(std::size_t classes, const Episodes& episodes, double work_of_one) {
+  return part_of_class(classes) *
+         std::max({kFewestRuns, kFewestEpisodes / static_cast<double>(episodes.count),
+                   kLeastWork / work_of_one});
+}
+
 }  // namespace
+
+double usual_work(const scenario::Scenario& steady, std::size_t classes, const Group& group) {
+  // Rows on which several monitors agree take the most episodes.
+  const double beyond_fewest = steady.push.most_monitors() > 1 ? 4 : 1.3;
+  const double one = work_of_run(steady, group.episodes);
+  return std::clamp(beyond_fewest * one * static_cast<double>(classes) *
+                        runs_wanted(classes, group.episodes, one),
+                    kWorkForSmooth, kMostWork);
+}
 
 GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
                              const std::vector<SenderClass>& classes, const Group& group,
-                             std::vector<scenario::JudgedSetting> settings, double down_to)
+                             std::vector<scenario::JudgedSetting> settings, Task task,
+                             std::vector<RowEstimate> so_far)
     : scenario_(scenario_for(steady, group)),
       world_(scenario_, {}, kAllMistakes, false),
       classes_(classes),
-      episodes_(group.episodes),
+      group_(group),
       settings_(std::move(settings)),
-      down_to_(down_to),
+      task_(std::move(task)),
       probe_(scenario_, settings_.front()),
       progress_(classes.size()),
-      rows_(sim::rows_of(settings_, sim::has_several_monitors(steady.push)).size(),
-            RateEstimator(classes.size())),
+      rows_(std::move(so_far)),
       coincidences_(rows_.size()),
-      troubles_of_run_(troubles_per_second(steady) * episodes_.whole_run().seconds()) {
+      left_open_(settings_.size()),
+      is_joint_(rows_.size()),
+      work_of_run_(work_of_run(steady, group.episodes)) {
   for (const SenderClass& one : classes)
-    sources_.emplace_back(probe_, one.sender, group, kRarest * down_to);
+    sources_.emplace_back(probe_, one.sender, group, kRarest * task_.down_to);
   can_troubles_meet_ = std::any_of(sources_.begin(), sources_.end(), [](const FaultSources& one) {
     return !one.troubles.empty() || one.pairs.size() > 1;
   });
-  double work_of_round = 0;
-  for (std::size_t c = 0; c < classes.size(); ++c) work_of_round += work_of_run(c);
-  const double wanted =
-      part_of_class(classes.size()) *
-      std::max({kFewestRuns, kFewestEpisodes / static_cast<double>(episodes_.count),
-                kLeastWork / work_of_run(0)});
+  const double work_of_round = work_of_run_ * static_cast<double>(classes.size());
+  const double wanted = runs_wanted(classes.size(), group.episodes, work_of_run_);
   runs_needed_ = std::min(wanted, kMostWork / 2 / work_of_round);
   is_too_large_ = runs_needed_ < kPartIfLarge * wanted;
-  expect_runs(group);
+  expect_runs();
+  for (const RowEstimate& row : rows_) {
+    work_ = std::max(work_, row.work);
+    runs_ = std::max(runs_, row.next_run);
+  }
 }
 
 // Aimed troubles miss heartbeats that jitter or drift. The row of a setting that counts deaths has
 // the setting's patience, and its row of suspicions needs less.
-void GroupEstimate::expect_runs(const Group& group) {
+void GroupEstimate::expect_runs() {
   for (const auto& [setting, state, row] :
        sim::rows_of(settings_, sim::has_several_monitors(scenario_.push))) {
-    if (state == State::majority || state == State::all) continue;
+    is_joint_[row] = state == State::majority || state == State::all;
+    if (is_joint_[row]) continue;
     for (std::size_t c = 0; c < classes_.size(); ++c) {
       const auto pairs = static_cast<double>(sources_[c].pairs.size());
       for (const FaultSources::Pair& pair : sources_[c].pairs) {
-        coincidences_[row] +=
-            classes_[c].share_of_pairs / pairs *
-            monthly_runs(pair.struck_briefly, episodes_.interval, group.patience[setting]);
+        coincidences_[row] += classes_[c].share_of_pairs / pairs *
+                              monthly_runs(pair.struck_briefly, group_.episodes.interval,
+                                           group_.members[setting].patience);
       }
     }
   }
 }
 
-bool GroupEstimate::run(const GoOn& go_on) {
+bool GroupEstimate::run() {
+  constexpr std::size_t kAtOnce = 16;
+  constexpr double kNearEnd = 0.8;
+  const double before = work_, usual = usual_work(scenario_, classes_.size(), group_);
   double done = 0;
-  while (work_ < kMostWork && !is_too_large_) {
+  while (work_ < kMostWork && !is_too_large_ && !are_all_above_limits()) {
     const std::vector<std::size_t> runs = next_runs();
-    if (runs.empty()) break;
-    done = std::max(done, std::min(share_tried(), share_known()));
-    for (const std::size_t of_class : runs) {
-      if (work_ >= kMostWork) break;
-      if (!go_on(done)) return false;
-      add_run(of_class);
+    if (runs.empty() || leave_hard_settings_open()) break;
+    done = std::max({done, std::min(kNearEnd, (work_ - before) / usual),
+                     std::min(share_tried(), share_known())});
+    for (std::size_t i = 0; i < runs.size() && work_ < kMostWork; i += kAtOnce) {
+      if (!add_runs(std::span(runs).subspan(i, std::min(kAtOnce, runs.size() - i)), done))
+        return false;
     }
     learn();
     update_coincidences();
@@ -117,28 +157,78 @@ bool GroupEstimate::run(const GoOn& go_on) {
   return true;
 }
 
+bool GroupEstimate::leave_hard_settings_open() {
+  constexpr double kNearlyDone = 0.5, kCostlyAlarms = 2;
+  // A new group has to try every kind of fault again.
+  const double of_runs = work_of_run_ * runs_;
+  if (share_tried() < 1 || work_ < 2 * kWorkForSmooth || work_ > kMostWork / 3 ||
+      (share_known() > kNearlyDone && work_ < kCostlyAlarms * of_runs))
+    return false;
+  std::vector<bool> open(settings_.size());
+  for (const auto& [setting, state, row] :
+       sim::rows_of(settings_, sim::has_several_monitors(scenario_.push))) {
+    if (task_.goals[row].is_wanted && need_of(row) != Need::nothing) open[setting] = true;
+  }
+  if (3 * std::ranges::count(open, true) > 2 * std::ssize(open)) return false;
+  left_open_ = std::move(open);
+  return true;
+}
+
+RowEstimate GroupEstimate::so_far(std::size_t row) const {
+  RowEstimate out = rows_[row];
+  out.work = work_;
+  out.next_run = runs_;
+  return out;
+}
+
 VouchedRate GroupEstimate::rate(std::size_t row) const {
-  if (share_tried() < 1)
+  if (!task_.goals[row].is_wanted && (share_tried() < 1 || need_of(row) == Need::exploring))
+    return {{}, "no target needs this state"};
+  if (share_tried() < 1 && !are_all_above_limits())
     return {{}, "trying every kind of trouble would take the estimate too long"};
-  if (rows_[row].heard() <= 0) return {};
-  const Rate found = rows_[row].rate();
+  if (rows_[row].all.heard() <= 0) return {};
+  const Rate found = rows_[row].all.rate();
   if (lies_below_chance(row))
     return {found, "the estimate found fewer false alarms than chance alone would make"};
-  if (found.monthly.hi.value_or(0) < kLowest * down_to_)
-    return {{{{}, {}, kLowest * down_to_}, {}}, {}};
-  if (rows_[row].effective_count() < kFewestToBound)
+  if (found.monthly.hi.value_or(0) < kLowest * task_.down_to)
+    return {{{{}, {}, kLowest * task_.down_to}, {}}, {}};
+  if (rows_[row].all.effective_count() < kFewestToBound && is_decided(row))
+    return {{{{}, {}, cautious_bound(row)}, {}}, {}};
+  if (rows_[row].all.effective_count() < kFewestToBound)
     return {found, "the estimate found too few of its false alarms within its limit of work"};
   return {found, {}};
 }
 
-void GroupEstimate::add_run(std::size_t of_class) {
+// The runs read the same proposals, and are added in their order. So threads change no result.
+bool GroupEstimate::add_runs(std::span<const std::size_t> of_classes, double done) {
+  std::vector<WeightedAlarms> found(of_classes.size());
+  std::mutex asking;
+  bool goes_on = true;
+  const auto job = [&](std::size_t i) {
+    {
+      const std::lock_guard lock(asking);
+      goes_on = goes_on && task_.go_on(done);
+      if (!goes_on) return;
+    }
+    found[i] = run_episodes(world_, settings_, sources_[of_classes[i]], group_,
+                            runs_ + static_cast<std::uint32_t>(i), urgency_);
+  };
+  if (task_.for_each) task_.for_each(found.size(), job);
+  for (std::size_t i = 0; !task_.for_each && i < found.size(); ++i) job(i);
+  for (std::size_t i = 0; goes_on && i < found.size(); ++i) add_run(of_classes[i], found[i]);
+  return goes_on;
+}
+
+void GroupEstimate::add_run(std::size_t of_class, WeightedAlarms& found) {
   const SenderClass& senders = classes_[of_class];
-  FaultSources& sources = sources_[of_class];
-  WeightedAlarms found = run_episodes(world_, settings_, sources, episodes_, runs_++, urgency_);
+  ++runs_;
+  sources_[of_class].proposals.add_variances(*found.charged);
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const double share = row < found.pair_rows ? senders.share_of_pairs : senders.share_of_nodes;
     for (double& monthly : found.monthly[row]) monthly *= share;
-    rows_[row].add(of_class, found.monthly[row], share * found.heard[row]);
+    rows_[row].all.add(of_class, found.monthly[row], share * found.heard[row]);
+    for (double& monthly : found.spared[row]) monthly *= share;
+    rows_[row].spared.add(of_class, found.spared[row], share * found.heard[row]);
   }
   Progress& progress = progress_[of_class];
   progress.runs += 1;
@@ -150,32 +240,82 @@ void GroupEstimate::add_run(std::size_t of_class) {
       progress.suspicions[row][pair].share_of_time += found.suspicions[row][pair].share_of_time;
     }
   }
-  work_ += work_of_run(of_class) + kWorkOfEvent * static_cast<double>(found.alarms);
+  work_ += work_of_run_ + kWorkOfEvent * static_cast<double>(found.alarms);
 }
 
-double GroupEstimate::work_of_run(std::size_t of_class) const {
-  const double each = scenario_.push.asks || has_tcp(scenario_.world) ? kWorkAlone : 1;
-  const double seconds =
-      each * episodes_.length().seconds() + kWorkInWindow * episodes_.window().seconds();
-  return seconds / episodes_.interval.seconds() *
-             static_cast<double>(episodes_.count * sources_[of_class].links.size()) +
-         kWorkOfEvent * troubles_of_run_ + kWorkOfRun;
+// The fewer false alarms an interval rests on, the more it may have missed.
+double GroupEstimate::cautious_bound(std::size_t row) const {
+  const RateEstimator& own = rows_[row].all;
+  return own.rate().monthly.hi.value_or(0) * kSafety / std::max(1.0, own.effective_count());
+}
+
+// Whether a caller who needs less than the promise knows enough.
+bool GroupEstimate::is_decided(std::size_t row) const {
+  constexpr double kFewestToDecide = 25;
+  const RowGoal& goal = task_.goals[row];
+  const qos::Estimate rate = rows_[row].all.rate().monthly;
+  const double alarms = rows_[row].all.effective_count();
+  if (alarms >= kFewestToDecide)
+    return goal.is_rough || (goal.limit > 0 && (rate.hi < goal.limit || rate.lo > goal.limit));
+  return (alarms >= kFewestToBound || share_tried() >= kExploring) &&
+         cautious_bound(row) < goal.limit;
+}
+
+// Rows do not depend on the targets, so that a folder can be judged again. But most limits are
+// round, and a little more work often decides them.
+bool GroupEstimate::straddles_round_limit(std::size_t row) const {
+  constexpr std::array kDaysOfLimits{1., 7., 30., 365.};
+  constexpr double kEnough = 1000, kTimesFewest = 2.5;
+  const double fewest = runs_needed_ * work_of_run_ * static_cast<double>(classes_.size());
+  const RateEstimator& own = rows_[row].all;
+  if (task_.goals[row].limit > 0 || is_joint_[row] || own.effective_count() >= kEnough ||
+      work_ >= kTimesFewest * std::max(fewest, kWorkForSmooth))
+    return false;
+  const qos::Estimate rate = own.rate().monthly;
+  return std::ranges::any_of(
+      kDaysOfLimits, [&](double days) { return rate.lo < 30 / days && rate.hi > 30 / days; });
+}
+
+// What several monitors remember cannot be forced at once. If their agreement rests on that, false
+// alarms may come so slowly that no affordable work would find enough.
+bool GroupEstimate::is_hopeless(std::size_t row) const {
+  constexpr double kAffordable = 0.6 * kMostWork;
+  const double alarms = rows_[row].all.effective_count();
+  const double needed =
+      rows_[row].all.rate().monthly.hi < task_.down_to ? kFewestToBound : kPromised;
+  return is_joint_[row] && group_.episodes.is_remembered && work_ > kWorkForSeeking &&
+         alarms < kFewestToBound && (alarms + 1) * kAffordable < needed * work_of_run_ * runs_;
+}
+
+// Ways to a false alarm that no episode has tried yet could only add to these rates.
+bool GroupEstimate::are_all_above_limits() const {
+  for (std::size_t row = 0; row < rows_.size(); ++row) {
+    const auto [is_wanted, limit, is_rough] = task_.goals[row];
+    if (is_wanted && (limit <= 0 || rows_[row].all.effective_count() < kPromised ||
+                      rows_[row].all.rate().monthly.lo <= limit))
+      return false;
+  }
+  return share_tried() >= kPartIfLarge;
 }
 
 // Adapts the proposals. The rows with the least precise rates have the most influence.
 void GroupEstimate::learn() {
-  constexpr double kFirstEpisodes = 1000, kFirstPart = 0.3, kLater = 1.7;
+  constexpr double kFirstEpisodes = 900, kFirstPart = 0.3, kLater = 1.7;
   urgency_.clear();
-  for (const RateEstimator& row : rows_) {
+  for (std::size_t number = 0; number < rows_.size(); ++number) {
+    const RateEstimator& row = rows_[number].all;
     const qos::Estimate rate = row.rate().monthly;
     const double monthly = rate.mean.value_or(0);
     const double alarms = std::max(kFewestToBound, row.effective_count());
-    const bool matters = monthly > 0 && rate.hi >= kLowest * down_to_ / kSafety;
-    const double scale = std::max(monthly, kLowest * down_to_);
-    urgency_.push_back(matters ? 1 / (scale * scale * alarms) : 0);
+    const bool matters = monthly > 0 && rate.hi >= kLowest * task_.down_to / kSafety;
+    const double scale = std::max(monthly, kLowest * task_.down_to);
+    const bool needs_less =
+        rate.hi < task_.down_to || is_decided(number) || !task_.goals[number].is_wanted;
+    urgency_.push_back(
+        matters ? (needs_less ? kFewestToBound / kPromised : 1) / (scale * scale * alarms) : 0);
   }
   for (std::size_t c = 0; c < classes_.size(); ++c) {
-    const double episodes = progress_[c].runs * static_cast<double>(episodes_.count);
+    const double episodes = progress_[c].runs * static_cast<double>(group_.episodes.count);
     if (episodes < std::max(kFirstEpisodes, kLater * progress_[c].learnt_at) ||
         progress_[c].runs < kFirstPart * runs_needed_)
       continue;
@@ -190,7 +330,7 @@ void GroupEstimate::update_coincidences() {
   for (const auto& [setting, state, row] :
        sim::rows_of(settings_, sim::has_several_monitors(scenario_.push))) {
     if (state == State::suspected || state == State::dead) of_pairs = row;
-    if (state != State::majority && state != State::all) continue;
+    if (!is_joint_[row]) continue;
     coincidences_[row] = 0;
     for (std::size_t c = 0; c < classes_.size(); ++c) {
       if (progress_[c].runs == 0) continue;
@@ -199,6 +339,16 @@ void GroupEstimate::update_coincidences() {
       for (Suspicion& monitor : monitors)
         monitor = {monitor.monthly / progress_[c].runs, monitor.share_of_time / progress_[c].runs};
       const std::size_t enough = state == State::all ? monitors.size() : monitors.size() / 2 + 1;
+      // Monitors that miss the same heartbeat suspect together, however briefly. If they have to
+      // remember the right past for that, the episodes may never show it.
+      for (Suspicion& monitor : monitors) {
+        const double of_heartbeat =
+            monitor.monthly * group_.episodes.interval.seconds() / units::kSecondsPerMonth;
+        if (group_.episodes.is_remembered && !scenario_.push.asks &&
+            rows_[row].all.effective_count() < kFewestToBound)
+          monitor.share_of_time =
+              std::max(monitor.share_of_time, of_heartbeat / static_cast<double>(enough));
+      }
       coincidences_[row] += classes_[c].share_of_nodes * monthly_coincidences(monitors, enough);
     }
   }
@@ -219,8 +369,8 @@ double GroupEstimate::share_tried() const {
 double GroupEstimate::share_known() const {
   double least = 1;
   for (std::size_t row = 0; row < rows_.size(); ++row) {
-    const Need need = need_of(row);
-    const double alarms = rows_[row].effective_count();
+    const Need need = task_.goals[row].is_wanted ? need_of(row) : Need::nothing;
+    const double alarms = rows_[row].all.effective_count();
     if (need == Need::exploring) least = std::min(least, share_tried() / kExploring);
     if (need != Need::precision) continue;
     least = std::min({least, std::max(alarms / kPromised, work_ / kMostWork),
@@ -231,38 +381,45 @@ double GroupEstimate::share_known() const {
 
 // A precise estimate needs no such check. Its monitors may also be unable to err together.
 bool GroupEstimate::lies_below_chance(std::size_t row) const {
-  const double most = std::max(rows_[row].rate().monthly.hi.value_or(0), kLowest * down_to_);
-  return coincidences_[row] > kBelowChance * most && rows_[row].effective_count() < kPromised;
+  const double most =
+      std::max(rows_[row].all.rate().monthly.hi.value_or(0), kLowest * task_.down_to);
+  return coincidences_[row] > kBelowChance * most && rows_[row].all.effective_count() < kPromised;
 }
 
 GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
-  const double most = rows_[row].rate().monthly.hi.value_or(0);
-  const double alarms = rows_[row].effective_count(), lowest = kLowest * down_to_;
+  const double most = rows_[row].all.rate().monthly.hi.value_or(0);
+  const double alarms = rows_[row].all.effective_count(), lowest = kLowest * task_.down_to;
   const bool may_seek = work_ < kWorkForSeeking;
   if (may_seek && lies_below_chance(row)) return Need::exploring;
+  if (is_decided(row) || is_hopeless(row)) return Need::nothing;
   if (most < lowest) {
     if (alarms >= kFewestToBound || !may_seek) return Need::nothing;
     if (can_troubles_meet_ && share_tried() < kExploring) return Need::exploring;
     return most * kSafety < lowest ? Need::nothing : Need::precision;
   }
   const bool is_precise =
-      work_ < kWorkForSmooth ? alarms >= kSmooth
-                             : alarms >= kPromised || (alarms >= kFewestToBound && most < down_to_);
-  return is_precise ? Need::nothing : Need::precision;
+      work_ < kWorkForSmooth
+          ? alarms >= kSmooth
+          : alarms >= kPromised || (alarms >= kFewestToBound && most < task_.down_to);
+  return is_precise && !straddles_round_limit(row) ? Need::nothing : Need::precision;
 }
 
 // The class of each of the next runs; empty if all rows are precise enough.
 std::vector<std::size_t> GroupEstimate::next_runs() const {
   constexpr double kGrowth = 0.2;  // share of runs added between two checks of the precision
-  const auto grown = [](double runs) { return std::ceil(runs + 1 + kGrowth * runs); };
+  constexpr double kFewestMore = 4;  // keeps several threads busy
+  const auto grown = [&](double runs) {
+    const double more = std::max(kFewestMore, 2 * std::ceil(kGrowth * runs / 2));
+    return runs < runs_needed_ ? std::min(runs + more, std::ceil(runs_needed_)) : runs + more;
+  };
   bool explores = share_tried() < 1;
   const RateEstimator* least = nullptr;
   for (std::size_t row = 0; row < rows_.size() && !explores; ++row) {
-    const Need need = need_of(row);
+    const Need need = task_.goals[row].is_wanted ? need_of(row) : Need::nothing;
     explores = need == Need::exploring;
     if (need == Need::precision &&
-        (least == nullptr || rows_[row].effective_count() < least->effective_count()))
-      least = &rows_[row];
+        (least == nullptr || rows_[row].all.effective_count() < least->effective_count()))
+      least = &rows_[row].all;
   }
   std::vector<std::size_t> runs;
   const auto add = [&](std::size_t of_class, double in_all) {

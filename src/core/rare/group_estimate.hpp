@@ -9,6 +9,7 @@
 #include "rare/coincidence.hpp"
 #include "rare/fault_sources.hpp"
 #include "rare/rate_estimator.hpp"
+#include "rare/steered_run.hpp"
 #include "rare/vouched.hpp"
 
 namespace flatline::rare {
@@ -16,16 +17,34 @@ namespace flatline::rare {
 /// A fraction of the target rate. A row below it gets only that upper bound.
 inline constexpr double kLowest = 0.1;
 
+/// The work of a group whose rates are not hard to find, in nanoseconds.
+double usual_work(const scenario::Scenario& steady, std::size_t classes, const Group& group);
+
+/// What the episodes so far say about a row.
+struct RowEstimate {
+  explicit RowEstimate(std::size_t classes) : all(classes), spared(classes) {}
+
+  RateEstimator all;
+  RateEstimator spared;        ///< The false alarms that the next longer timeout would not make.
+  double work = 0;             ///< Of the groups that the row was in.
+  std::uint32_t next_run = 0;  ///< No earlier group has used the draws of this one.
+};
+
 class GroupEstimate {
  public:
-  /// REQUIRES: `classes` outlives this.
+  /// REQUIRES: `classes` and `group` outlive this, and the task has a goal for each row.
   GroupEstimate(const scenario::Scenario& steady, const std::vector<SenderClass>& classes,
-                const Group& group, std::vector<scenario::JudgedSetting> settings, double down_to);
+                const Group& group, std::vector<scenario::JudgedSetting> settings, Task task,
+                std::vector<RowEstimate> so_far);
 
-  /// Returns false if `go_on` stopped it.
-  bool run(const GoOn& go_on);
+  /// Ends early if a few settings need far more episodes than the others. They had better go on in
+  /// a group of their own. Returns false if `go_on` stopped it.
+  bool run();
   /// `row`: its number in a tally of the group's settings.
   [[nodiscard]] VouchedRate rate(std::size_t row) const;
+  [[nodiscard]] RowEstimate so_far(std::size_t row) const;
+  /// By setting: whether it has to go on in another group.
+  [[nodiscard]] const std::vector<bool>& left_open() const { return left_open_; }
 
  private:
   // What is known of one class of senders.
@@ -37,10 +56,16 @@ class GroupEstimate {
   // What a row still needs.
   enum class Need : std::uint8_t { nothing, precision, exploring };
 
-  void add_run(std::size_t of_class);
-  [[nodiscard]] double work_of_run(std::size_t of_class) const;
+  bool add_runs(std::span<const std::size_t> of_classes, double done);
+  void add_run(std::size_t of_class, WeightedAlarms& found);
+  [[nodiscard]] double cautious_bound(std::size_t row) const;
+  [[nodiscard]] bool is_hopeless(std::size_t row) const;
+  [[nodiscard]] bool straddles_round_limit(std::size_t row) const;
+  [[nodiscard]] bool is_decided(std::size_t row) const;
+  [[nodiscard]] bool are_all_above_limits() const;
+  bool leave_hard_settings_open();
   void learn();
-  void expect_runs(const Group& group);
+  void expect_runs();
   void update_coincidences();
   [[nodiscard]] double fewest_runs() const;
   [[nodiscard]] double share_tried() const;
@@ -52,17 +77,19 @@ class GroupEstimate {
   scenario::Scenario scenario_;
   sim::PreparedWorld world_;
   const std::vector<SenderClass>& classes_;
-  Episodes episodes_;
+  const Group& group_;
   std::vector<scenario::JudgedSetting> settings_;
-  double down_to_;
+  Task task_;
   Probe probe_;
   std::deque<FaultSources> sources_;  // by class
   std::vector<Progress> progress_;    // by class
   // By row of the group's tally.
-  std::vector<RateEstimator> rows_;
+  std::vector<RowEstimate> rows_;
   std::vector<double> urgency_, coincidences_;
+  std::vector<bool> left_open_;  // by setting
+  std::vector<bool> is_joint_;   // by row: several monitors have to agree
   bool can_troubles_meet_ = false, is_too_large_ = false;
-  double troubles_of_run_;
+  double work_of_run_;
   double runs_needed_ = 0;  // of each class, before any rate is trusted
   std::uint32_t runs_ = 0;
   double work_ = 0;

@@ -1,13 +1,11 @@
 #include "rare/groups.hpp"
 
 #include <algorithm>
-#include <map>
 #include <string_view>
 #include <tuple>
 #include <utility>
 
 #include "base/time_units.hpp"
-#include "detect/ping_counter.hpp"
 #include "flatline/sim/run.hpp"
 #include "rare/tails.hpp"
 #include "world/link_rules.hpp"
@@ -21,9 +19,9 @@ using scenario::Scenario;
 constexpr std::uint32_t kSilences = 4;  // silences tried on each class of senders
 // A silence is made longer until every setting has noticed it. In intervals.
 constexpr double kFirstSilence = 256, kLongestSilence = 1 << 20, kLongerSilence = 16;
-constexpr double kSpread = 3;  // largest ratio of leads, or of pasts, within a group
-constexpr double kHeartbeatsOfRun = 50'000, kMostAlarmsOfRun = 4e6, kMostTroublesOfRun = 2e5;
-constexpr double kShortestRun = 4, kLongestRun = 200;  // in episodes
+constexpr double kSpread = 4.5;  // largest ratio of leads within a group
+constexpr double kHeartbeatsOfRun = 2e5, kMostAlarmsOfRun = 1.5e6, kMostTroublesOfRun = 2e5;
+constexpr double kShortestRun = 4, kLongestRun = 125;  // in episodes
 
 template <typename Use>
 void for_each_rule(const world::Model& model, const Use& use) {
@@ -88,7 +86,7 @@ double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
 // How long a trouble that is cut off at the end of an episode can still have an effect.
 double rest_s(const world::Model& model, double active_s, Duration interval) {
   constexpr double kCorrelationTimes = 6;
-  // A round trip of a minute raises the timeout of tcp for this many messages.
+  // The timeout of tcp begins anew after each episode, and remembers this many round trips.
   constexpr double kRoundTripsRemembered = 64;
   double rest = kCorrelationTimes * correlation_s(model);
   Duration backoff = world::Tcp{}.longest_timeout;
@@ -129,14 +127,6 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
   out.count = static_cast<std::size_t>(
       std::max(1.0, std::min(fit, std::clamp(count, kShortestRun, kLongestRun))));
   return out;
-}
-
-// Puts `ratio` into a bucket on a logarithmic scale. Each bucket ends kSpread times as high as the
-// one before.
-int step_of(double ratio) {
-  int step = 0;
-  for (double size = 2 * kSpread; size < ratio; size *= kSpread) ++step;
-  return step;
 }
 
 // Stalls a sender until the run ends, and raises each setting's `patience` to the time that it took
@@ -181,27 +171,6 @@ bool remembers_late_heartbeats(const Scenario& scenario, const JudgedSetting& ju
       share = std::max(share, Tails(random::compile(*rule.delay).value()).above(late).share);
   });
   return keeps_order && share * units::kSecondsPerMonth / interval_s > negligible;
-}
-
-template <typename T>
-T value_of(const JudgedSetting& judged, std::string_view name) {
-  const std::vector<detect::ParameterInfo>& all = judged.info->parameters;
-  const auto at =
-      std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.name == name; });
-  return std::get<T>(*judged.setting[static_cast<std::size_t>(at - all.begin())]);
-}
-
-// Over a connection, each setting has a wait of its own.
-struct Wait {
-  Duration length{};
-  bool needs_runs = false;  // several checks must fail, so the steering has to know the wait
-};
-Wait wait_of(const protocol::PushSettings& push, const JudgedSetting& judged) {
-  if (detect::ping_counter_entry(*judged.info) == nullptr)
-    return {push.asks ? push.asks->timeout : Duration{}};
-  return {value_of<Duration>(judged, "timeout") + value_of<Duration>(judged, "interval") -
-              push.interval,
-          value_of<std::int64_t>(judged, "fall") > 1};
 }
 
 }  // namespace
@@ -260,22 +229,16 @@ std::vector<Duration> patience_of(const Scenario& steady, const std::vector<Send
   return patience;
 }
 
-std::vector<Group> groups_of(const Scenario& steady, const std::vector<JudgedSetting>& settings,
-                             const std::vector<Duration>& patience, double negligible) {
+Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& settings,
+                   const std::vector<Duration>& patience, double negligible)
+    : steady_(steady), order_(steady.push, settings) {
   // A margin, because the few trial silences may miss the longest wait.
   constexpr double kMargin = 1.25, kMarginInIntervals = 2;
-  struct Needs {
-    std::vector<std::size_t> settings;
-    std::vector<Duration> patience;
-    double lead_s = 0, memory_s = 0;
-    Duration wait = kLongestTime;
-  };
   const double interval_s = steady.push.interval.seconds();
   const double lingering = lingering_s(steady), of_backoff = backoff_memory_s(steady);
   // Over tcp, a retry may end one silence and begin the next. So the losses behind a false alarm
   // can begin a whole silence earlier.
   const double silences = has_tcp(steady.world) ? 2 : 1;
-  std::map<std::tuple<int, int, Duration>, Needs> by_steps;
   for (std::size_t s = 0; s < settings.size(); ++s) {
     const JudgedSetting& judged = settings[s];
     const Duration later =
@@ -284,20 +247,54 @@ std::vector<Group> groups_of(const Scenario& steady, const std::vector<JudgedSet
     const double lead_s = kMargin * silences * patience[s].seconds() +
                           kMarginInIntervals * interval_s + later.seconds() + lingering +
                           (remembers_late_heartbeats(steady, judged, negligible) ? memory : 0);
-    const Wait wait = wait_of(steady.push, judged);
-    Needs& needs = by_steps[{step_of(memory / interval_s), step_of(lead_s / interval_s),
-                             wait.needs_runs ? wait.length : Duration{}}];
-    needs.wait = std::min(needs.wait, wait.length);
-    needs.settings.push_back(s);
-    needs.patience.push_back(patience[s]);
-    needs.lead_s = std::max(needs.lead_s, lead_s);
-    needs.memory_s = std::max({needs.memory_s, memory, of_backoff});
+    needs_.push_back(
+        {lead_s, std::max(memory, of_backoff), patience[s], wait_of(steady.push, judged)});
   }
+}
+
+// Heartbeats that only fill a detector's memory are cheap. So a setting joins one with a longer
+// memory, unless that would be nearly all of its work.
+bool Grouping::may_join(const Needs& own, const Needs& longest) {
+  const double memory_in_leads = own.is_hard ? 15 : 150;
+  const auto [less, more] = std::minmax(own.memory_s, longest.memory_s);
+  const auto steered = [](const Wait& wait) { return wait.needs_runs ? wait.length : Duration{}; };
+  return own.is_hard == longest.is_hard && own.lead_s * kSpread >= longest.lead_s &&
+         steered(own.wait) == steered(longest.wait) &&
+         more <= kSpread * less + memory_in_leads * longest.lead_s;
+}
+
+Group Grouping::group_of(std::vector<std::size_t> settings) const {
+  std::ranges::sort(settings);
+  Group group{settings, {}, {}, kLongestTime};
+  double lead_s = 0, memory = 0;
+  Duration longest{};
+  for (const std::size_t s : settings) {
+    lead_s = std::max(lead_s, needs_[s].lead_s);
+    memory = std::max(memory, needs_[s].memory_s);
+    longest = std::max(longest, order_.timeouts[s]);
+    group.wait = std::min(group.wait, needs_[s].wait.length);
+  }
+  for (const std::size_t s : settings) {
+    const Duration own = order_.timeouts[s];
+    const Duration spare = time_of(lead_s - needs_[s].lead_s) + steady_.push.interval;
+    group.members.push_back({needs_[s].patience,
+                             own.ns > 0 ? std::min(longest - own, spare) : Duration{},
+                             order_.timeouts[order_.longer[s].value_or(s)] - own});
+  }
+  group.episodes = episodes_for(steady_, lead_s, memory, settings.size());
+  return group;
+}
+
+std::vector<Group> Grouping::groups_of(std::vector<std::size_t> settings) const {
+  std::ranges::stable_sort(settings, {}, [&](std::size_t s) { return needs_[s].lead_s; });
   std::vector<Group> groups;
-  for (auto& [steps, needs] : by_steps) {
-    const Episodes episodes =
-        episodes_for(steady, needs.lead_s, needs.memory_s, needs.settings.size());
-    groups.push_back({std::move(needs.settings), std::move(needs.patience), episodes, needs.wait});
+  while (!settings.empty()) {
+    const Needs& longest = needs_[settings.back()];
+    const auto own = std::stable_partition(settings.begin(), settings.end(), [&](std::size_t s) {
+      return !may_join(needs_[s], longest);
+    });
+    groups.insert(groups.begin(), group_of({own, settings.end()}));
+    settings.erase(own, settings.end());
   }
   return groups;
 }

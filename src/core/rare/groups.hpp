@@ -9,6 +9,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "rare/episodes.hpp"
 #include "rare/senders.hpp"
+#include "rare/timeout_order.hpp"
 
 namespace flatline::rare {
 
@@ -17,7 +18,13 @@ inline constexpr std::size_t kAllMistakes = std::size_t{1} << 30;
 
 struct Group {
   std::vector<std::size_t> settings;  ///< Indices into the list of all settings.
-  std::vector<Duration> patience;     ///< Of each of them.
+  struct Member {
+    Duration patience{};
+    /// Its slot lies so much earlier. All timeouts of a group then count the same silences.
+    Duration earlier{};
+    Duration to_longer{};  ///< From its timeout to the next longer one; 0 if there is none.
+  };
+  std::vector<Member> members;  ///< As `settings`.
   Episodes episodes;
   Duration wait{};  ///< Where monitors ask: the shortest time after which a check has failed.
 };
@@ -37,9 +44,32 @@ std::vector<Duration> patience_of(const scenario::Scenario& steady,
                                   const std::vector<SenderClass>& classes,
                                   const std::vector<scenario::JudgedSetting>& settings);
 
-/// `patience`: by setting. `negligible`: a rate of false alarms per month.
-std::vector<Group> groups_of(const scenario::Scenario& steady,
-                             const std::vector<scenario::JudgedSetting>& settings,
-                             const std::vector<Duration>& patience, double negligible);
+class Grouping {
+ public:
+  /// `patience`: by setting. `negligible`: a rate of false alarms per month. REQUIRES: `steady`
+  /// outlives this.
+  Grouping(const scenario::Scenario& steady, const std::vector<scenario::JudgedSetting>& settings,
+           const std::vector<Duration>& patience, double negligible);
+
+  /// The groups of some of the settings, with the shortest waits first.
+  [[nodiscard]] std::vector<Group> groups_of(std::vector<std::size_t> settings) const;
+  /// The setting needs many episodes, so they should not be longer than it needs them.
+  void mark_as_hard(std::size_t setting) { needs_[setting].is_hard = true; }
+  [[nodiscard]] const TimeoutOrder& order() const { return order_; }
+
+ private:
+  struct Needs {
+    double lead_s = 0, memory_s = 0;
+    Duration patience{};
+    Wait wait;
+    bool is_hard = false;
+  };
+  static bool may_join(const Needs& own, const Needs& longest);
+  [[nodiscard]] Group group_of(std::vector<std::size_t> settings) const;
+
+  const scenario::Scenario& steady_;
+  TimeoutOrder order_;
+  std::vector<Needs> needs_;  // by setting
+};
 
 }  // namespace flatline::rare

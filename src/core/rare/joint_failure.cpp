@@ -7,8 +7,9 @@ namespace {
 
 // By variant: the chance that a pair is struck, which suits a majority or all. Then the chance that
 // a run of failed attempts strikes it without a trouble.
-constexpr std::array<double, kJointVariants> kStruck{0.58, 0.58, 0.94, 0.94};
-constexpr std::array<double, kJointVariants> kRunAlone{0.05, 0.95, 0.05, 0.95};
+constexpr std::array<double, kLooseVariants> kStruck{0.58, 0.58, 0.94, 0.94};
+constexpr std::array<double, kLooseVariants> kRunAlone{0.05, 0.95, 0.05, 0.95};
+constexpr double kStruckExactly = 0.8;
 // A burst of loss may let heartbeats through, so a trouble often needs a run beside it.
 constexpr double kRunBeside = 0.35;
 // The last pair to fall silent does so at the joint failure, and the others earlier.
@@ -30,6 +31,8 @@ SimInstant start_for_joint_failure(SimInstant at, Duration length, const Episode
 JointFailureProposal::JointFailureProposal(const FaultSources& sources, const Episodes& episodes,
                                            std::span<const double> weights)
     : sources_(&sources), episodes_(&episodes), weights_(weights) {
+  for (std::size_t i = 0; i < kInstants; ++i)
+    instants_[i] = static_cast<double>((instant(i, 0) - episodes.window_begin(0)).ns);
   for (const FaultSources::Pair& source : sources.pairs) {
     Pair& pair = pairs_.emplace_back();
     for (const std::size_t trouble : source.troubles) pair.weight += weights[trouble];
@@ -58,13 +61,19 @@ double JointFailureProposal::chance_of_run_alone(const Pair& pair, std::size_t v
 JointFailurePlan JointFailureProposal::plan(std::size_t variant, std::size_t episode,
                                             SequentialDraws& draws) const {
   JointFailurePlan out{instant(draws.below(kInstants), episode), {}, {}};
-  out.runs.assign(pairs_.size(), SimInstant::never());
+  out.runs.from.assign(pairs_.size(), SimInstant::never());
+  if (variant >= kLooseVariants) {
+    out.runs.length = variant - kLooseVariants + 1;
+    for (SimInstant& from : out.runs.from) from = draws.hits(kStruckExactly) ? out.at : from;
+    return out;
+  }
   for (std::size_t p = 0; p < pairs_.size(); ++p) {
     const Pair& pair = pairs_[p];
     if (!draws.hits(kStruck[variant])) continue;
     const bool is_alone = draws.hits(chance_of_run_alone(pair, variant));
     if (is_alone || draws.hits(kRunBeside))
-      out.runs[p] = draws.hits(kBeginsAtJointFailure) ? out.at : out.at - draws.within(pair.spread);
+      out.runs.from[p] =
+          draws.hits(kBeginsAtJointFailure) ? out.at : out.at - draws.within(pair.spread);
     if (is_alone) continue;
     const std::vector<std::size_t>& troubles = sources_->pairs[p].troubles;
     std::vector<double> chances;
@@ -76,16 +85,18 @@ JointFailurePlan JointFailureProposal::plan(std::size_t variant, std::size_t epi
 }
 
 void JointFailureProposal::weigh(std::size_t episode, std::span<const PairFault> troubles) {
-  for (std::size_t i = 0; i < kInstants; ++i) instants_[i] = instant(i, episode);
+  window_begin_ = episodes_->window_begin(episode);
   for (Pair& pair : pairs_) {
     pair.of_troubles = pair.in_run = pair.ended = {};
     pair.not_begun.fill(1);
+    pair.passed = {};
+    pair.of_exact_run.fill(pair.not_begun);
   }
   const Duration near = nearness(*episodes_);
   for (const auto& [place, occurrence, placement, ratio] : troubles) {
     Pair& pair = pairs_[place];
     for (std::size_t i = 0; i < kInstants; ++i) {
-      const Duration before = instants_[i] - occurrence.start;
+      const Duration before = instant(i, episode) - occurrence.start;
       double density = 0;
       if (placement == Placement::window_begin) {
         density = density_at_begin(occurrence, episodes_->window_begin(episode));
@@ -100,19 +111,30 @@ void JointFailureProposal::weigh(std::size_t episode, std::span<const PairFault>
   }
 }
 
-void JointFailureProposal::add(SimInstant sent, const AttemptStep& step) {
-  Pair& pair = pairs_[step.pair];
-  const double per_ns = 1 / static_cast<double>(pair.spread.ns);
-  for (std::size_t i = 0; i < kInstants && step.begins; ++i) {
-    const auto left = static_cast<double>((instants_[i] - sent).ns);
-    const double later = left > 0 ? kBeginsAtJointFailure +
-                                        (1 - kBeginsAtJointFailure) * std::min(1.0, left * per_ns)
-                                  : 0;
-    pair.ended[i] += pair.in_run[i] * (1 - step.goes_on);
-    pair.in_run[i] = pair.in_run[i] * step.goes_on + std::max(0.0, pair.not_begun[i] - later);
+void JointFailureProposal::add(std::size_t of_pair, const AttemptStep& step) {
+  Pair& pair = pairs_[of_pair];
+  const double per_ns = (1 - kBeginsAtJointFailure) / static_cast<double>(pair.spread.ns);
+  const auto sent = static_cast<double>((step.sent - window_begin_).ns);
+  const double goes_on = step.goes_on, ratio = step.ratio;
+  for (std::size_t i = 0; i < kInstants; ++i) {
+    pair.ended[i] += pair.in_run[i] * (1 - goes_on);
+    pair.in_run[i] *= goes_on * ratio;
+  }
+  if (step.begins)
+    std::copy_backward(pair.passed.begin(), pair.passed.end() - 1, pair.passed.end());
+  // Only the runs of instants close ahead can begin now.
+  for (std::size_t i = pair.passed[0]; i < kInstants && step.begins; ++i) {
+    const double left = instants_[i] - sent;
+    const double later = left > 0 ? kBeginsAtJointFailure + left * per_ns : 0;
+    if (later >= 1) break;
+    if (left <= 0) pair.passed[0] = i + 1;
+    pair.in_run[i] += std::max(0.0, pair.not_begun[i] - later) * ratio;
     pair.not_begun[i] = std::min(pair.not_begun[i], later);
   }
-  for (double& ratio : pair.in_run) ratio *= step.ratio;
+  for (std::size_t exact = 0; exact < kExactVariants; ++exact) {
+    for (std::size_t i = pair.passed[exact + 1]; i < pair.passed[0]; ++i)
+      pair.of_exact_run[exact][i] *= ratio;
+  }
 }
 
 double JointFailureProposal::likelihood_ratio() const {
@@ -121,6 +143,12 @@ double JointFailureProposal::likelihood_ratio() const {
     ByInstant product;
     product.fill(sources_->proposals.joint_failures.chance_of(variant) / kInstants);
     for (const Pair& pair : pairs_) {
+      if (variant >= kLooseVariants) {
+        const ByInstant& run = pair.of_exact_run[variant - kLooseVariants];
+        for (std::size_t i = 0; i < kInstants; ++i)
+          product[i] *= 1 - kStruckExactly + kStruckExactly * run[i];
+        continue;
+      }
       const double alone = chance_of_run_alone(pair, variant);
       for (std::size_t i = 0; i < kInstants; ++i) {
         const double run = pair.not_begun[i] + pair.in_run[i] + pair.ended[i];

@@ -18,7 +18,7 @@ namespace flatline::rare {
 struct JointFailurePlan {
   SimInstant at{};
   std::vector<std::size_t> troubles;
-  std::vector<SimInstant> runs;  ///< By pair: when its run of failed attempts begins, or never.
+  JointRuns runs;
 };
 
 /// An occurrence of a fault of one pair.
@@ -45,8 +45,8 @@ class JointFailureProposal {
 
   /// Begins to weigh an episode.
   void weigh(std::size_t episode, std::span<const PairFault> troubles);
-  /// Takes in the next transmission of the episode.
-  void add(SimInstant sent, const AttemptStep& step);
+  /// Takes in the next transmission of a pair in the episode.
+  void add(std::size_t of_pair, const AttemptStep& step);
   /// The probability of the faults and the transmissions so far under all variants of a
   /// joint failure, each times its chance, divided by their unforced probability.
   [[nodiscard]] double likelihood_ratio() const;
@@ -59,8 +59,11 @@ class JointFailureProposal {
     double weight = 0;  // of its faults
     bool can_fail = false;
     Duration spread{};  // how long before the joint failure its run may begin
+    // How many instants lie before its last attempt, before the one before that, and so on.
+    std::array<std::size_t, kExactVariants + 1> passed{};
     // Likelihood ratios: of its faults, and of its attempts by the state of the forced run.
     ByInstant of_troubles{}, not_begun{}, in_run{}, ended{};
+    std::array<ByInstant, kExactVariants> of_exact_run{};
   };
   [[nodiscard]] SimInstant instant(std::size_t number, std::size_t episode) const;
   [[nodiscard]] static double chance_of_run_alone(const Pair& pair, std::size_t variant);
@@ -69,7 +72,8 @@ class JointFailureProposal {
   const Episodes* episodes_;
   std::span<const double> weights_;
   std::vector<Pair> pairs_;
-  std::array<SimInstant, kInstants> instants_{};  // of the episode that is weighed
+  SimInstant window_begin_{};  // of the episode that is weighed
+  ByInstant instants_{};       // in nanoseconds from there
 };
 
 }  // namespace flatline::rare

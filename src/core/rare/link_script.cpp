@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "base/time_units.hpp"
 
@@ -13,22 +14,31 @@ constexpr double kTailStep = 8;  // each tail of the delays is this much rarer t
 constexpr double kRunsForOneLink = 1.2,
                  kRunsForAllLinks = 1.5;  // The mean number of forced runs that begin in a window.
 constexpr double kMostStart = 0.35;
-constexpr double kStartAfterTrouble = 0.5, kFading = 1;
+constexpr double kStartAfterTrouble = 0.5, kStartAtHole = 0.7, kFading = 1;
 constexpr double kLateShare = 0.25;  // share of forced runs that delay, on a link with loss
 constexpr double kLateEnds = 0.25, kLateToLosing = 0.1;
 constexpr double kFewShare = 0.45, kFewEnd = 0.4;  // share of short runs, and their chance to end
 constexpr double kLikelyBurst = 0.05;
 constexpr double kSilence = 1.6;  // intervals without a transmission
 
+constexpr double kDecaySteps = 16, kNoneKept = 36;
+
+constexpr double decay_within_step(double y) {
+  return 1 - y + y * y * (1. / 2 - y * (1. / 6 - y * (1. / 24)));
+}
+
 // e^-x to five digits or more, from + and * alone. plain_exp() would take a tenth of the whole
 // time.
-double decay(double x) {
-  constexpr int kSquarings = 8;
-  if (x > 36) return 0;
-  const double y = x / (1 << kSquarings);
-  double out = 1 - y * (1 - y * (1. / 2 - y * (1. / 6 - y * (1. / 24 - y * (1. / 120)))));
-  for (int i = 0; i < kSquarings; ++i) out *= out;
-  return out;
+inline double decay(double x) {
+  static constexpr auto kAtSteps = [] {
+    std::array<double, static_cast<std::size_t>(kDecaySteps * kNoneKept)> out{1};
+    for (std::size_t i = 1; i < out.size(); ++i)
+      out[i] = out[i - 1] * decay_within_step(1 / kDecaySteps);
+    return out;
+  }();
+  if (x >= kNoneKept) return 0;
+  const int step = static_cast<int>(x * kDecaySteps);
+  return kAtSteps[static_cast<std::size_t>(step)] * decay_within_step(x - step / kDecaySteps);
 }
 
 }  // namespace
@@ -54,6 +64,10 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, const Episode
       chain = Chain{bad_s / (good_s + bad_s), 1 / good_s + 1 / bad_s};
     }
   }
+  // Short runs begin a burst, make a hole in a connection, or end just at a short timeout.
+  constexpr std::int64_t kShortLead = 16;
+  needs_short_runs =
+      chain || law.transport == world::Transport::tcp || episodes.lead < interval * kShortLead;
   const double monthly = units::kSecondsPerMonth / interval.seconds();
   for (double share = 1; delays.size() < LinkScript::kMostTails && share * monthly > rarest;) {
     Tails::Tail tail = delays.with_share(share / kTailStep);
@@ -61,7 +75,9 @@ ForcedLink::ForcedLink(const world::LinkLaw& law, std::size_t all, const Episode
     share = tail.share;
     // A message that is later than the whole window acts like a lost one.
     const bool is_last = law.correlation_time.ns == 0 && tail.above > episodes.window() + interval;
-    delays.add(std::move(tail));
+    // So short a delay matters only for the last message of a silence, and comes often unforced.
+    const bool is_usual = share * kTailStep * kTailStep > 2 && tail.above * 8 < interval;
+    if (!is_usual) delays.add(std::move(tail));
     if (is_last) break;
   }
 }
@@ -79,6 +95,7 @@ LinkScript::LinkScript(const ForcedLink& link, Run& run, const std::vector<world
 
 SimInstant LinkScript::next_window(SimInstant t) const {
   const Episodes& episodes = *run_->episodes;
+  if (t < end_ && t >= end_ - episodes.window()) return t;
   const std::size_t episode = episodes.at(std::max(t, SimInstant{}));
   return episode < episodes.count ? std::max(t, episodes.window_begin(episode))
                                   : SimInstant::never();
@@ -88,17 +105,21 @@ void LinkScript::begin(std::size_t episode) {
   episode_ = episode;
   last_ = run_->episodes->window_begin(episode);
   state_ = kUnforced;
+  end_ = run_->episodes->end(episode);
   one_link_ = all_links_ = {};
-  troubles_seen_ = 0;
-  was_lost_ = false;
+  troubles_seen_ = holes_seen_ = 0;
+  failures_ = 0;
   was_in_burst_ = is_in_burst(last_);
   chance_of_burst_ = was_in_burst_ ? 1 : 0;
   if (acknowledgements_ != nullptr) acknowledgements_->begin(episode);
 }
 
 bool LinkScript::is_in_burst(SimInstant t) const {
-  return changes_ &&
-         (std::upper_bound(changes_->begin(), changes_->end(), t) - changes_->begin()) % 2 == 1;
+  if (!changes_) return false;
+  const std::vector<SimInstant>& all = *changes_;
+  while (changes_passed_ < all.size() && all[changes_passed_] <= t) ++changes_passed_;
+  while (changes_passed_ > 0 && all[changes_passed_ - 1] > t) --changes_passed_;
+  return changes_passed_ % 2 == 1;
 }
 
 double LinkScript::chance_of_burst_at(SimInstant t) const {
@@ -134,8 +155,10 @@ std::optional<world::Transmission> LinkScript::announce(SimInstant sent, double 
   AttemptScript::Forcing forcing;
   if (run_->forcing[episode_] == LinkForcing::failed_checks)
     forcing.chance = link_->start_for_one_link;
-  if (const std::vector<SimInstant>& runs = run_->joint_runs[episode_]; !runs.empty())
-    forcing.from = runs[attempts_->pair()];
+  if (const JointRuns& runs = run_->joint_runs[episode_]; !runs.from.empty()) {
+    forcing.from = runs.from[attempts_->pair()];
+    forcing.length = runs.length;
+  }
   attempts_->begin(episode_, forcing);
   if (carries_replies_) return attempts_->close(loss);
   return attempts_->open(sent, loss,
@@ -150,7 +173,7 @@ bool LinkScript::is_burst_likely() const {
 // the last one.
 double LinkScript::loss_of_acknowledgement(SimInstant t) {
   t = std::max(t, last_);
-  const double loss = loss_at(t, is_in_burst(t));
+  const double loss = loss_at(t, !link_->chain && is_in_burst(t));
   last_ = t;
   return loss;
 }
@@ -172,17 +195,23 @@ LinkScript::Moment LinkScript::moment_at(SimInstant sent, bool in_burst) {
     moment.start_of_own =
         std::min(kStartAfterTrouble, 2 * interval_s * link_->chain->forgets_per_s);
   // Where troubles are frequent, a forced run must not always follow the first of them.
-  const double rarer = 1 / (1 + kFading * troubles_seen_);
-  if (!was_lost_ && moment.start_of_all + moment.start_of_own > 0) troubles_seen_ += 1;
-  moment.start_of_all *= rarer;
-  moment.start_of_own *= rarer;
+  if (moment.start_of_all + moment.start_of_own > 0) {
+    const double rarer = 1 / (1 + kFading * troubles_seen_);
+    if ((failures_ & 1) == 0) troubles_seen_ += 1;
+    moment.start_of_all *= rarer;
+    moment.start_of_own *= rarer;
+  }
+  // Over tcp, a message that gets past a hole ends no silence. The retry follows at once.
+  if (acknowledgements_ != nullptr && (failures_ & 3) == 2 && (sent - last_) * 3 < link_->interval)
+    moment.start_of_own =
+        std::max(moment.start_of_own, kStartAtHole / (1 + kFading * holes_seen_++));
   last_ = sent;
   was_in_burst_ = in_burst;
   return moment;
 }
 
 void LinkScript::learn(double loss, bool is_lost) {
-  was_lost_ = is_lost;
+  failures_ = failures_ << 1 | (is_lost ? 1U : 0U);
   if (!link_->chain) return;
   const double factor =
       is_lost ? link_->loss_in_burst / loss : (1 - link_->loss_in_burst) / (1 - loss);
@@ -197,12 +226,14 @@ LinkScript::Next LinkScript::next_from(std::size_t state, LinkForcing forcing,
   if (state == kUnforced) {
     const bool forces_all = forcing == LinkForcing::all_links;
     const double by_trouble =
-        std::max(moment.start_of_own, moment.start_of_all / (forces_all ? 1 : link_->links));
+        std::max(moment.start_of_own, forces_all || moment.start_of_all == 0
+                                          ? moment.start_of_all
+                                          : moment.start_of_all / link_->links);
     const double start =
         std::max(by_trouble, forces_all ? link_->start_for_all_links : link_->start_for_one_link);
     next.late = next.reach == 0 ? 0 : can_lose ? start * kLateShare : start;
     next.losing = can_lose ? start - next.late : 0;
-    if (link_->chain && by_trouble == 0) next.few = kFewShare * next.losing;
+    if (link_->needs_short_runs && by_trouble == 0) next.few = kFewShare * next.losing;
     next.losing -= next.few;
   } else if (state == kLosingFew) {
     next.few = can_lose ? 1 - kFewEnd : 0;
@@ -226,6 +257,12 @@ void LinkScript::change_state(const Next& next) {
   if (way <= kLate) state_ = way + (way == kLate ? draws_.below(next.reach) : 0);
 }
 
+double LinkScript::Belief::sum_up() {
+  const double before = std::exchange(sum, 0);
+  for (std::size_t i = 0; i < used; ++i) sum += of[i];
+  return sum / before;
+}
+
 // One step of the forward filter. Returns the likelihood ratio of the transmission: its probability
 // under this forcing, divided by its unforced probability.
 double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& moment,
@@ -235,31 +272,45 @@ double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& mom
   std::size_t tails = seen.delay ? 0 : delays.size();
   while (tails < delays.size() && seen.delay->time > delays[tails].above) ++tails;
   const std::size_t used = seen.is_lost || tails > 0 || moment.ack_loss > 0 ? kLate + tails : 1;
-  if (used == 1 && belief.used == 1) return next_from(kUnforced, forcing, moment).unforced;
-  Belief now{{}, used};
-  for (std::size_t from = 0; from < belief.used; ++from) {
-    const double chance = belief.of[from];
-    if (chance == 0) continue;
+  std::array<double, kLate + kMostTails>& of = belief.of;
+  Next flow{0};  // into the next states
+  const auto leave = [&](std::size_t from, double mass) {
     const Next next = next_from(from, forcing, moment);
-    now.of[kUnforced] += chance * next.unforced;
-    if (seen.is_lost) {
-      now.of[kLosing] += chance * next.losing / moment.failure;
-      now.of[kLosingFew] += chance * next.few / moment.failure;
-    } else if (moment.ack_loss > 0) {
-      now.of[kLosingFew] += chance * next.few * moment.ack_loss / moment.failure;
-      now.of[kLosing] += chance * next.losing * moment.ack_loss / moment.failure;
-    }
-    const double each =
-        chance * next.late / static_cast<double>(std::max<std::size_t>(1, next.reach));
-    for (std::size_t i = 0; i < std::min(tails, next.reach); ++i) now.of[kLate + i] += each;
-    if (from < used) now.of[from] += chance * next.same;
+    flow.unforced += mass * next.unforced;
+    flow.losing += mass * next.losing;
+    flow.few += mass * next.few;
+    if (from < kLate) flow.late += mass * next.late;
+    return next;
+  };
+  const double stays_unforced = leave(kUnforced, of[kUnforced]).unforced;
+  if (used == 1 && belief.used == 1) {
+    belief.sum = of[kUnforced] = flow.unforced;
+    return stays_unforced;
   }
-  for (std::size_t i = 0; i < tails && seen.delay; ++i) now.of[kLate + i] /= delays[i].share;
-  double sum = 0;
-  for (std::size_t i = 0; i < used; ++i) sum += now.of[i];
-  for (std::size_t i = 0; i < used; ++i) now.of[i] /= sum;
-  belief = now;
-  return sum;
+  if (belief.used > 1) {
+    leave(kLosing, of[kLosing]);
+    leave(kLosingFew, of[kLosingFew]);
+  }
+  if (tails > 0 || belief.used > kLate) {
+    // All tails have the same chances to go on. Each reaches itself and those before it.
+    const Next next = next_from(kLate, forcing, moment);
+    double into_each = flow.late / static_cast<double>(delays.size()), in_tails = 0;
+    for (std::size_t state = std::max(used, belief.used); state-- > kLate;) {
+      const double mass = state < belief.used ? of[state] : 0;
+      in_tails += mass;
+      into_each += mass * next.late / static_cast<double>(state - kLate + 1);
+      of[state] = into_each + mass * next.same;
+      if (seen.delay && state < used) of[state] /= delays[state - kLate].share;
+    }
+    leave(kLate, in_tails);
+  }
+  const double in_run =
+      moment.failure > 0 ? (seen.is_lost ? 1 : moment.ack_loss) / moment.failure : 0;
+  of[kUnforced] = flow.unforced;
+  of[kLosing] = flow.losing * in_run;
+  of[kLosingFew] = flow.few * in_run;
+  belief.used = used;
+  return belief.sum_up();
 }
 
 bool LinkScript::loses(const Moment& moment) {
@@ -268,56 +319,74 @@ bool LinkScript::loses(const Moment& moment) {
 }
 
 // The state does not change between a message and its acknowledgement.
-std::optional<world::Transmission> LinkScript::decide_acknowledgement(SimInstant at) {
-  if (at.ns < 0 || run_->episodes->at(at) != episode_) return std::nullopt;
+bool LinkScript::loses_acknowledgement(SimInstant at) {
   const double loss = acknowledgements_->loss_of_acknowledgement(at);
-  if (loss == 0) return world::Transmission{};
+  if (loss == 0) return false;
   const bool is_lost = state_ == kLosing || state_ == kLosingFew || draws_.uniform() < loss;
   acknowledgements_->learn(loss, is_lost);
   const auto update = [&](Belief& belief) {
     for (const std::size_t losing : {kLosing, kLosingFew})
       belief.of[losing] *= is_lost ? 1 / loss : 0;
-    double sum = 0;
-    for (std::size_t i = 0; i < belief.used; ++i) sum += belief.of[i];
-    for (std::size_t i = 0; i < belief.used; ++i) belief.of[i] /= sum;
-    return sum;
+    if (!is_lost && belief.used == kLate) belief.used = 1;
+    return belief.sum_up();
   };
-  run_->steps.push_back({last_, update(one_link_), update(all_links_)});
-  return world::Transmission{is_lost};
+  Step& step = run_->steps[last_step_];
+  step.one_link *= update(one_link_);
+  if (run_->may_force_all_links) step.all_links *= update(all_links_);
+  return is_lost;
 }
 
-// A link reports a retransmission like any other packet, so both instants are always the same.
-std::optional<world::Transmission> LinkScript::transmit(SimInstant sent, SimInstant /*at*/,
-                                                        bool in_burst) {
-  if (messages_ != nullptr) return messages_->decide_acknowledgement(sent);
-  const std::size_t episode = run_->episodes->at(std::max(sent, SimInstant{}));
-  if (sent < run_->episodes->window_begin(episode)) return std::nullopt;
-  if (episode != episode_) begin(episode);
+bool LinkScript::enters_window(SimInstant sent) {
+  const Episodes& episodes = *run_->episodes;
+  if (sent < end_ && sent >= end_ - episodes.window()) return true;
+  const std::size_t episode = episodes.at(std::max(sent, SimInstant{}));
+  if (episode >= episodes.count || sent < episodes.window_begin(episode)) return false;
+  begin(episode);
+  return true;
+}
+
+// A link reports a retransmission like any other packet, so both instants are always the same. The
+// result is written in place, because a copy of fields that were just written stalls the processor.
+[[gnu::flatten]] std::optional<world::Transmission> LinkScript::transmit(SimInstant sent,
+                                                                         SimInstant /*at*/,
+                                                                         bool in_burst) {
+  std::optional<world::Transmission> out;
+  if (messages_ == nullptr) {
+    if (enters_window(sent)) decide(sent, in_burst, out.emplace());
+  } else if (sent < messages_->end_ && sent >= messages_->end_ - run_->episodes->length()) {
+    out.emplace().is_lost = messages_->loses_acknowledgement(sent);
+  }
+  return out;
+}
+
+void LinkScript::decide(SimInstant sent, bool in_burst, world::Transmission& out) {
   const Moment moment = moment_at(sent, in_burst);
-  const LinkForcing forcing = run_->forcing[episode];
+  const LinkForcing forcing = run_->forcing[episode_];
   if (forcing == LinkForcing::one_link || forcing == LinkForcing::all_links)
     change_state(next_from(state_, forcing, moment));
   const std::optional<world::Transmission> of_attempt =
       attempts_ != nullptr ? announce(sent, moment.loss) : std::nullopt;
-  world::Transmission out = of_attempt ? *of_attempt : world::Transmission{loses(moment)};
+  if (of_attempt) {
+    out = *of_attempt;
+  } else {
+    out.is_lost = loses(moment);
+  }
   if (!out.is_lost && !out.delay) {
     const Tails& delays = link_->delays;
     out.delay = state_ >= kLate ? delays.draw(delays[state_ - kLate], draws_) : delays.draw(draws_);
   }
   learn(moment.loss, out.is_lost);
 
+  last_step_ = run_->steps.size();
   Step& step = run_->steps.emplace_back();
   step.sent = sent;
   step.one_link = filter(one_link_, LinkForcing::one_link, moment, out);
   if (run_->may_force_all_links)
     step.all_links = filter(all_links_, LinkForcing::all_links, moment, out);
-  if (attempts_ != nullptr) {
-    step.attempt = attempts_->weigh(out);
-    step.failed_checks = attempts_->filter(step.attempt, link_->start_for_one_link);
-  }
+  if (attempts_ != nullptr)
+    step.failed_checks = attempts_->weigh(sent, out, link_->start_for_one_link);
   // A very late message must not hold up those of the next episode.
-  if (out.delay) out.delay->time = std::min(out.delay->time, run_->episodes->end(episode) - sent);
-  return out;
+  if (out.delay) out.delay->time = std::min(out.delay->time, end_ - sent);
 }
 
 }  // namespace flatline::rare

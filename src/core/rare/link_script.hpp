@@ -29,7 +29,6 @@ namespace flatline::rare {
 struct Step {
   SimInstant sent{};
   double one_link = 1, all_links = 1, failed_checks = 1;
-  AttemptStep attempt = {};
 };
 
 /// The parameters for forcing one kind of link.
@@ -53,6 +52,7 @@ struct ForcedLink {
   double burst_s = 0;  ///< The mean length of a burst; 0 if there is none.
   double start_for_one_link = 0, start_for_all_links = 0;  ///< The chance that a forced run begins.
   bool shares_bursts = false;
+  bool needs_short_runs = false;
 };
 
 class LinkScript final : public world::LinkSteering {
@@ -61,9 +61,7 @@ class LinkScript final : public world::LinkSteering {
   struct Run {
     const Episodes* episodes = nullptr;
     std::vector<LinkForcing> forcing;  ///< By episode.
-    /// By episode and pair: when a joint failure begins a run of failed attempts. Empty: it does
-    /// not.
-    std::vector<std::vector<SimInstant>> joint_runs;
+    std::vector<JointRuns> joint_runs;  ///< By episode.
     bool may_force_all_links = false;
     std::vector<Step> steps;  ///< The transmissions of all links.
   };
@@ -96,10 +94,15 @@ class LinkScript final : public world::LinkSteering {
   // each tail of the delays. A short run makes a burst likely, and many silences begin within a
   // burst.
   static constexpr std::size_t kUnforced = 0, kLosing = 1, kLosingFew = 2, kLate = 3;
-  // The chance of each state, given the transmissions so far. It is 0 from state `used` on.
+  // The likelihood ratio of the window's transmissions so far, split by the state. Entries from
+  // `used` on stand for 0.
   struct Belief {
     std::array<double, kLate + kMostTails> of{1};
     std::size_t used = 1;
+    double sum = 1;
+
+    // Returns by which factor the sum has changed.
+    double sum_up();
   };
   // What decides how the state changes before a transmission.
   struct Moment {
@@ -124,7 +127,9 @@ class LinkScript final : public world::LinkSteering {
   [[nodiscard]] bool is_burst_likely() const;
   double loss_of_acknowledgement(SimInstant t);
   bool loses(const Moment& moment);
-  std::optional<world::Transmission> decide_acknowledgement(SimInstant at);
+  bool loses_acknowledgement(SimInstant at);
+  bool enters_window(SimInstant sent);
+  void decide(SimInstant sent, bool in_burst, world::Transmission& out);
   Moment moment_at(SimInstant sent, bool in_burst);
   void learn(double loss, bool is_lost);
   [[nodiscard]] Next next_from(std::size_t state, LinkForcing forcing, const Moment& moment) const;
@@ -141,9 +146,13 @@ class LinkScript final : public world::LinkSteering {
   SequentialDraws draws_;
   std::shared_ptr<const std::vector<SimInstant>> changes_;
   std::size_t episode_ = SIZE_MAX;
+  SimInstant end_ = SimInstant::before_all();  // of that episode
+  std::size_t last_step_ = 0;                  // its last one in Run::steps
   SimInstant last_{};
-  bool was_in_burst_ = false, was_lost_ = false;
-  double troubles_seen_ = 0;    // in this window
+  mutable std::size_t changes_passed_ = 0;  // when is_in_burst() was last asked
+  bool was_in_burst_ = false;
+  unsigned failures_ = 0;  // a bit for each lost message of the window; the last one is lowest
+  double troubles_seen_ = 0, holes_seen_ = 0;  // in this window
   double chance_of_burst_ = 0;  // with a chain: given the transmissions so far
   std::size_t state_ = kUnforced;
   Belief one_link_, all_links_;

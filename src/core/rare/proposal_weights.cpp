@@ -1,6 +1,7 @@
 #include "rare/proposal_weights.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <numeric>
 
@@ -11,6 +12,9 @@ namespace {
 // they find false alarms seldom and may be the only way to them.
 constexpr double kKept = 0.2, kKeptOfSeldom = 0.5;
 constexpr double kLent = 0.55;  // the least weight of a tail, relative to the next within it
+
+constexpr std::array kAllWeights{&Proposals::troubles, &Proposals::shapes, &Proposals::forcing,
+                                 &Proposals::joint_failures};
 
 double sum_of(const std::vector<double>& values) {
   return std::accumulate(values.begin(), values.end(), 0.0);
@@ -37,6 +41,10 @@ double ProposalWeights::chance_of(std::size_t proposal) const {
   return weights_[proposal] / sum_of(weights_);
 }
 
+void ProposalWeights::add_variances(const ProposalWeights& copy) {
+  for (std::size_t i = 0; i < variances_.size(); ++i) variances_[i] += copy.variances_[i];
+}
+
 // The total variance is least if each weight is proportional to the variance that its proposal
 // adds. The geometric mean of weight and variance moves halfway towards that.
 void ProposalWeights::learn() {
@@ -45,7 +53,7 @@ void ProposalWeights::learn() {
     wanted[proposal] = std::sqrt(weights_[proposal] * variances_[proposal]);
   for (auto tail = inner_tails_.rbegin(); tail != inner_tails_.rend(); ++tail)
     wanted[*tail - 1] = std::max(wanted[*tail - 1], kLent * wanted[*tail]);
-  std::fill(variances_.begin(), variances_.end(), 0);
+  clear_variances();
   const double sum = sum_of(wanted), all = sum_of(first_weights_);
   if (sum <= 0 || !std::isfinite(sum)) return;
   for (std::size_t proposal = 0; proposal < wanted.size(); ++proposal)
@@ -60,12 +68,23 @@ Proposals::Proposals(const Needs& needs)
   for (const double weight :
        {1., 1.5, needs.has_several_monitors ? 1. : 0, needs.has_checks ? 1. : 0})
     forcing.add(1, weight);
-  joint_failures.add(kJointVariants, needs.has_several_monitors ? 0.5 : 0);
+  joint_failures.add(kLooseVariants, needs.has_several_monitors ? 0.5 : 0);
+  joint_failures.add(kExactVariants, needs.has_several_monitors && needs.has_loss ? 0.2 : 0);
   joint_failures.add(1, 1);
 }
 
+Proposals Proposals::blank() const {
+  Proposals out = *this;
+  for (const auto weights : kAllWeights) (out.*weights).clear_variances();
+  return out;
+}
+
+void Proposals::add_variances(const Proposals& copy) {
+  for (const auto weights : kAllWeights) (this->*weights).add_variances(copy.*weights);
+}
+
 void Proposals::learn() {
-  for (ProposalWeights* weights : {&troubles, &shapes, &forcing, &joint_failures}) weights->learn();
+  for (const auto weights : kAllWeights) (this->*weights).learn();
 }
 
 }  // namespace flatline::rare

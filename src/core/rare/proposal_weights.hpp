@@ -32,6 +32,9 @@ class ProposalWeights {
 
   /// Records what an episode with this proposal added to the variance of the estimate.
   void add_variance(std::size_t proposal, double variance) { variances_[proposal] += variance; }
+  /// Adds what a copy of these weights has recorded.
+  void add_variances(const ProposalWeights& copy);
+  void clear_variances() { variances_.assign(variances_.size(), 0); }
   /// Shifts weight to the proposals that added most variance since the last call. Their false
   /// alarms then come more often and weigh less. No weight falls to 0.
   void learn();
@@ -61,7 +64,10 @@ enum class LinkForcing : std::uint8_t {
 inline constexpr std::size_t kLinkForcings = 4;
 
 /// The variants of a joint failure, in which several monitors lose the node at the same time.
-inline constexpr std::size_t kJointVariants = 4;
+/// In the last ones, they miss exactly the same one, two or three heartbeats. Short suspicions
+/// hardly overlap in any other way.
+inline constexpr std::size_t kLooseVariants = 4, kExactVariants = 3;
+inline constexpr std::size_t kJointVariants = kLooseVariants + kExactVariants;
 
 template <typename Enum>
 constexpr std::size_t index_of(Enum value) {
@@ -73,9 +79,12 @@ constexpr std::size_t index_of(Enum value) {
 struct Proposals {
   /// What the world has, so that no episode is spent on a proposal that changes nothing.
   struct Needs {
-    bool has_memory = false, has_checks = false, has_several_monitors = false;
+    bool has_memory = false, has_checks = false, has_several_monitors = false, has_loss = false;
   };
   explicit Proposals(const Needs& needs);
+  /// A copy without variances, in which one run can record its own.
+  [[nodiscard]] Proposals blank() const;
+  void add_variances(const Proposals& copy);
 
   void learn();
 

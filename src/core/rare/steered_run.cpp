@@ -11,12 +11,24 @@
 namespace flatline::rare {
 namespace {
 
+// The engine takes one pair after the other, so the steps come in a few sorted stretches.
+void sort_steps(std::vector<Step>& steps) {
+  const auto is_before = [](const Step& a, const Step& b) { return a.sent < b.sent; };
+  while (!std::is_sorted(steps.begin(), steps.end(), is_before)) {
+    for (auto first = steps.begin(); first != steps.end();) {
+      const auto middle = std::is_sorted_until(first, steps.end(), is_before);
+      const auto last = std::is_sorted_until(middle, steps.end(), is_before);
+      std::inplace_merge(std::exchange(first, last), middle, last, is_before);
+    }
+  }
+}
+
 // The weight of a false alarm is the unforced probability of its history, divided by the
 // probability under the mixture of all proposals (the balance heuristic of Veach and Guibas, 1995).
 // Outside joint failures, troubles and links are steered independently.
 class SteeredRun final : public world::Steering {
  public:
-  SteeredRun(FaultSources& sources, const Episodes& episodes, BeatGrid beats,
+  SteeredRun(const FaultSources& sources, const Episodes& episodes, BeatGrid beats,
              const random::StreamFactory& streams)
       : sources_(&sources),
         beats_(std::move(beats)),
@@ -28,6 +40,11 @@ class SteeredRun final : public world::Steering {
     for (std::size_t w = 0; w < kLinkForcings; ++w)
       forcing_chances_[w] = sources.proposals.forcing.chance_of(w);
     run_.may_force_all_links = forcing_chances_[index_of(LinkForcing::all_links)] > 0;
+    for (std::size_t variant = 0; variant < joint_chances_.size(); ++variant)
+      joint_chances_[variant] = sources.proposals.joint_failures.chance_of(variant);
+    episodes_.reserve(episodes.count);
+    run_.steps.reserve(episodes.count * sources.links.size() *
+                       static_cast<std::size_t>(episodes.window().ns / episodes.interval.ns + 2));
     SequentialDraws draws(streams.stream("steering"));
     for (std::size_t e = 0; e < episodes.count; ++e) add_episode(draws);
     add_links(streams);
@@ -47,49 +64,53 @@ class SteeredRun final : public world::Steering {
   // the run.
   void settle() {
     std::vector<Step>& steps = run_.steps;
-    if (links_.size() > 1) {
-      std::stable_sort(steps.begin(), steps.end(),
-                       [](const Step& a, const Step& b) { return a.sent < b.sent; });
+    sort_steps(steps);
+    auto step = steps.begin();
+    for (std::size_t e = 0; e < episodes_.size(); ++e) {
+      const auto first = step;
+      Step product;
+      for (const SimInstant end = run_.episodes->end(e); step != steps.end() && step->sent < end;
+           ++step)
+        *step = product = {step->sent, product.one_link * step->one_link,
+                           product.all_links * step->all_links,
+                           product.failed_checks * step->failed_checks};
+      episodes_[e].steps = {first, step};
     }
-    for (std::size_t i = 1; i < steps.size(); ++i) {
-      if (run_.episodes->at(steps[i].sent) != run_.episodes->at(steps[i - 1].sent)) continue;
-      steps[i].one_link *= steps[i - 1].one_link;
-      steps[i].all_links *= steps[i - 1].all_links;
-      steps[i].failed_checks *= steps[i - 1].failed_checks;
-    }
+    weighed_steps_.resize(attempts_.size());
   }
 
   // The weight of what has happened up to `t`, if joint failures do not count. Messages that were
   // sent later do not affect it.
   [[nodiscard]] double weight_at(SimInstant t) const {
     const Episode& episode = episodes_[run_.episodes->at(t)];
-    return episode.joint_variant == Proposals::kNoJointFailure
-               ? inverse(t, outside_joint_failures(t))
+    return episode.joint_variant == Proposals::kNoJointFailure && episode.troubles.likelihood_ratio
+               ? inverse(outside_joint_failures(episode, t))
                : 0;
   }
 
   // The same if they count. REQUIRES: `t` never goes back.
   double weight_with_joint_failures_at(SimInstant t) {
     const std::size_t episode = run_.episodes->at(t);
-    if (chance_of_no_joint_failure_ == 1 || !counts(t)) return weight_at(t);
+    if (chance_of_no_joint_failure_ == 1 || !episodes_[episode].troubles.likelihood_ratio)
+      return weight_at(t);
     bool is_new = std::exchange(weighed_episode_, episode) != episode;
-    if (is_new) {
-      joint_proposal_.weigh(episode, episodes_[episode].pair_faults);
-      weighed_steps_ = steps_before(run_.episodes->window_begin(episode));
-    }
-    for (; weighed_steps_ < run_.steps.size() && run_.steps[weighed_steps_].sent < t;
-         ++weighed_steps_) {
-      joint_proposal_.add(run_.steps[weighed_steps_].sent, run_.steps[weighed_steps_].attempt);
-      is_new = true;
+    if (is_new) joint_proposal_.weigh(episode, episodes_[episode].pair_faults);
+    const SimInstant begin = run_.episodes->window_begin(episode);
+    for (std::size_t a = 0; a < attempts_.size(); ++a) {
+      const std::vector<AttemptStep>& steps = attempts_[a].steps();
+      for (std::size_t& i = weighed_steps_[a]; i < steps.size() && steps[i].sent < t; ++i) {
+        if (steps[i].sent < begin) continue;
+        joint_proposal_.add(attempts_[a].pair(), steps[i]);
+        is_new = true;
+      }
     }
     if (is_new) ratio_of_joint_failures_ = joint_proposal_.likelihood_ratio();
-    return inverse(t, outside_joint_failures(t) + ratio_of_joint_failures_);
+    return inverse(outside_joint_failures(episodes_[episode], t) + ratio_of_joint_failures_);
   }
 
-  void add_variance(SimInstant t, double variance) {
+  void add_variance(SimInstant t, double variance, Proposals& proposals) const {
     const std::size_t number = run_.episodes->at(t);
     const Episode& episode = episodes_[number];
-    Proposals& proposals = sources_->proposals;
     proposals.joint_failures.add_variance(episode.joint_variant, variance);
     if (episode.joint_variant != Proposals::kNoJointFailure) return;
     proposals.troubles.add_variance(episode.troubles.proposal, variance);
@@ -103,15 +124,12 @@ class SteeredRun final : public world::Steering {
     std::size_t joint_variant = Proposals::kNoJointFailure;
     TroubleScript::Steered troubles;
     std::vector<PairFault> pair_faults;
+    std::span<const Step> steps;
   };
 
   void add_episode(SequentialDraws& draws) {
-    const ProposalWeights& joint_failures = sources_->proposals.joint_failures;
-    std::array<double, kJointVariants + 1> chances{};
-    for (std::size_t variant = 0; variant < chances.size(); ++variant)
-      chances[variant] = joint_failures.chance_of(variant);
     Episode& episode = episodes_.emplace_back();
-    episode.joint_variant = draws.pick(chances);
+    episode.joint_variant = draws.pick(joint_chances_);
     if (episode.joint_variant == Proposals::kNoJointFailure) {
       episode.troubles = troubles_.add_episode();
       run_.forcing.push_back(static_cast<LinkForcing>(draws.pick(forcing_chances_)));
@@ -139,7 +157,7 @@ class SteeredRun final : public world::Steering {
     for (std::size_t p = 0; p < sources_->pairs.size(); ++p) {
       const FaultSources::Pair& pair = sources_->pairs[p];
       if (!pair.opens) continue;
-      attempts_.emplace_back(p, pair.lateness, sources_->is_connected,
+      attempts_.emplace_back(p, sources_->pairs.size(), pair.lateness, sources_->is_connected,
                              streams.stream("steering/attempts/" + std::to_string(p)));
       links_[*pair.opens].take_part(attempts_.back(),
                                     pair.closes ? &links_[*pair.closes] : nullptr);
@@ -153,50 +171,35 @@ class SteeredRun final : public world::Steering {
     return nullptr;
   }
 
-  [[nodiscard]] std::size_t steps_before(SimInstant t) const {
-    const auto later = std::partition_point(run_.steps.begin(), run_.steps.end(),
-                                            [t](const Step& step) { return step.sent < t; });
-    return static_cast<std::size_t>(later - run_.steps.begin());
-  }
-
-  [[nodiscard]] bool counts(SimInstant t) const {
-    const std::size_t episode = run_.episodes->at(t);
-    return t >= run_.episodes->slot_begin(episode) &&
-           episodes_[episode].troubles.likelihood_ratio.has_value();
-  }
-
   // A ratio that overflows belongs to a history that is too rare to matter.
-  [[nodiscard]] double inverse(SimInstant t, double ratio) const {
-    return counts(t) && std::isfinite(ratio) ? 1 / ratio : 0;
-  }
+  static double inverse(double ratio) { return std::isfinite(ratio) ? 1 / ratio : 0; }
 
   // The likelihood ratio of all proposals but the joint failures, each times its chance.
-  [[nodiscard]] double outside_joint_failures(SimInstant t) const {
-    if (!counts(t)) return 0;
-    const std::size_t episode = run_.episodes->at(t), steps = steps_before(t);
-    const bool has_steps =
-        steps > 0 && run_.steps[steps - 1].sent >= run_.episodes->window_begin(episode);
-    const Step so_far = has_steps ? run_.steps[steps - 1] : Step{};
+  [[nodiscard]] double outside_joint_failures(const Episode& episode, SimInstant t) const {
+    const auto later = std::ranges::lower_bound(episode.steps, t, {}, &Step::sent);
+    const Step so_far = later != episode.steps.begin() ? later[-1] : Step{};
     const std::array<double, kLinkForcings> ratios{1, so_far.one_link, so_far.all_links,
                                                    so_far.failed_checks};
     double links = 0;
     for (std::size_t w = 0; w < kLinkForcings; ++w)
       links += forcing_chances_[w] > 0 ? forcing_chances_[w] * ratios[w] : 0;
-    return chance_of_no_joint_failure_ * *episodes_[episode].troubles.likelihood_ratio * links;
+    return chance_of_no_joint_failure_ * *episode.troubles.likelihood_ratio * links;
   }
 
-  FaultSources* sources_;
+  const FaultSources* sources_;
   BeatGrid beats_;
   TroubleScript troubles_;
   JointFailureProposal joint_proposal_;
   double chance_of_no_joint_failure_;
   std::array<double, kLinkForcings> forcing_chances_{};
+  std::array<double, kJointVariants + 1> joint_chances_{};
   std::vector<Episode> episodes_;
   LinkScript::Run run_;
   std::deque<LinkScript> links_;
   std::deque<AttemptScript> attempts_;
   // How far the joint failure has been weighed.
-  std::size_t weighed_episode_ = SIZE_MAX, weighed_steps_ = 0;
+  std::size_t weighed_episode_ = SIZE_MAX;
+  std::vector<std::size_t> weighed_steps_;  // as attempts_
   double ratio_of_joint_failures_ = 0;
 };
 
@@ -204,8 +207,9 @@ class SteeredRun final : public world::Steering {
 void add_suspicion(const SteeredRun& run, const Episodes& episodes, const qos::Mistake& alarm,
                    Suspicion& of_pair) {
   const double slots_s = episodes.slot.seconds() * static_cast<double>(episodes.count);
-  of_pair.monthly += run.weight_at(alarm.start) * units::kSecondsPerMonth / slots_s;
   const std::size_t episode = episodes.at(alarm.start);
+  if (alarm.start >= episodes.slot_begin(episode))
+    of_pair.monthly += run.weight_at(alarm.start) * units::kSecondsPerMonth / slots_s;
   const SimInstant from = std::max(alarm.start, episodes.slot_begin(episode));
   const SimInstant to = std::min(alarm.end, episodes.end(episode) - nanoseconds(1));
   if (from < to) of_pair.share_of_time += run.weight_at(to) * (to - from).seconds() / slots_s;
@@ -224,12 +228,37 @@ std::vector<Suspicion> suspicions_of(const SteeredRun& run, const Episodes& epis
   return out;
 }
 
+// A false alarm in a slot is weighed when it begins. If the next longer timeout would have spared
+// it, it is weighed again when it ends, because only then is that known.
+struct Weighing {
+  SimInstant at{};
+  std::size_t row = 0;
+  qos::Cause cause{};
+  bool is_spared = false;
+
+  auto operator<=>(const Weighing&) const = default;
+};
+
+void add_weighings(const std::vector<qos::Mistake>& alarms, std::size_t row,
+                   const Episodes& episodes, const Group::Member& member,
+                   std::vector<Weighing>& out) {
+  for (const qos::Mistake& alarm : alarms) {
+    const SimInstant end = episodes.end(episodes.at(alarm.start));
+    const Duration left = end - member.earlier - alarm.start;
+    if (left.ns <= 0 || left > episodes.slot) continue;
+    out.push_back({alarm.start, row, alarm.cause, false});
+    if (alarm.end < end && member.to_longer.ns > 0 && alarm.end - alarm.start <= member.to_longer)
+      out.push_back({alarm.end, row, alarm.cause, true});
+  }
+}
+
 }  // namespace
 
 WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                             const std::vector<scenario::JudgedSetting>& settings,
-                            FaultSources& sources, const Episodes& episodes,
+                            const FaultSources& sources, const Group& group,
                             std::uint32_t replication, const std::vector<double>& urgency) {
+  const Episodes& episodes = group.episodes;
   SteeredRun run(sources, episodes, sources.beats_in(replication),
                  {world.scenario().seed, replication});
   const qos::Tally tally =
@@ -239,19 +268,21 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
       episodes.slot.seconds() * static_cast<double>(episodes.count) / units::kSecondsPerMonth;
   WeightedAlarms out;
   out.monthly.resize(tally.rows.size());
+  out.spared.resize(tally.rows.size());
+  Proposals& charged = out.charged.emplace(sources.proposals.blank());
   out.heard.resize(tally.rows.size());
   out.suspicions.resize(tally.pair_rows);
   out.pair_rows = tally.pair_rows;
   const auto pairs_of = [&](std::size_t row) {
     return row < tally.pair_rows ? static_cast<double>(sources.pairs.size()) : 1;
   };
-  const auto add = [&](std::size_t row, const qos::Mistake& alarm, double weight) {
-    const double monthly = weight / (months * pairs_of(row));
-    out.monthly[row][static_cast<std::size_t>(alarm.cause)] += monthly;
-    if (monthly > 0 && row < urgency.size())
-      run.add_variance(alarm.start, monthly * monthly * urgency[row]);
+  const auto add = [&](const Weighing& one, double weight) {
+    const double monthly = weight / (months * pairs_of(one.row));
+    (one.is_spared ? out.spared : out.monthly)[one.row][index_of(one.cause)] += monthly;
+    if (monthly > 0 && !one.is_spared && one.row < urgency.size())
+      run.add_variance(one.at, monthly * monthly * urgency[one.row], charged);
   };
-  std::vector<std::pair<qos::Mistake, std::size_t>> of_joint_failures;  // with their rows
+  std::vector<Weighing> plain, joint;
   const bool several = sim::has_several_monitors(world.scenario().push);
   for (const auto& [setting, state, row] : sim::rows_of(settings, several)) {
     // In whole runs of a pair. Rounding drops the moments before a first heartbeat.
@@ -262,16 +293,13 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
     out.alarms += alarms.size();
     if (row < tally.pair_rows && sources.pairs.size() > 1)
       out.suspicions[row] = suspicions_of(run, episodes, sources, alarms);
-    for (const qos::Mistake& alarm : alarms) {
-      if (state == State::majority || state == State::all)
-        of_joint_failures.emplace_back(alarm, row);
-      else
-        add(row, alarm, run.weight_at(alarm.start));
-    }
+    add_weighings(alarms, row, episodes, group.members[setting],
+                  state == State::majority || state == State::all ? joint : plain);
+    for (const Weighing& one : plain) add(one, run.weight_at(one.at));
+    plain.clear();
   }
-  std::sort(of_joint_failures.begin(), of_joint_failures.end());
-  for (const auto& [alarm, row] : of_joint_failures)
-    add(row, alarm, run.weight_with_joint_failures_at(alarm.start));
+  std::sort(joint.begin(), joint.end());
+  for (const Weighing& one : joint) add(one, run.weight_with_joint_failures_at(one.at));
   return out;
 }
 

@@ -16,6 +16,9 @@ namespace flatline::rare {
 struct WeightedAlarms {
   /// By row and cause: an unbiased estimate of the false alarms per month of one pair or node.
   std::vector<std::array<double, qos::kCauses>> monthly;
+  /// The part of those that the next longer timeout would have spared.
+  std::vector<std::array<double, qos::kCauses>> spared;
+  std::optional<Proposals> charged;  ///< The variance that each proposal has added.
   /// By row: the share of its pairs, or of its node, that the monitors have heard from at all.
   std::vector<double> heard;
   /// By row of pairs, and pair. Empty with a single monitor.
@@ -29,7 +32,7 @@ struct WeightedAlarms {
 /// and lists all its mistakes.
 WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                             const std::vector<scenario::JudgedSetting>& settings,
-                            FaultSources& sources, const Episodes& episodes,
+                            const FaultSources& sources, const Group& group,
                             std::uint32_t replication, const std::vector<double>& urgency);
 
 }  // namespace flatline::rare

@@ -74,11 +74,6 @@ world::Transmission::Delay Tails::draw(const Tail& outer, const Tail& inner,
           bits};
 }
 
-world::Transmission::Delay Tails::draw(SequentialDraws& draws) const {
-  const std::uint64_t bits = draws.bits();
-  return {{law_(bits)}, bits};
-}
-
 double Tails::likelihood_ratio(Duration length, std::span<const double> weights) const {
   double sum = 0;
   for (std::size_t i = 0; i < tails_.size() && length > tails_[i].above; ++i)

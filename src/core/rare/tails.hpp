@@ -41,7 +41,10 @@ class Tails {
   [[nodiscard]] world::Transmission::Delay draw(const Tail& outer, const Tail& inner,
                                                 SequentialDraws& draws) const;
   /// A sample of the whole distribution.
-  [[nodiscard]] world::Transmission::Delay draw(SequentialDraws& draws) const;
+  [[nodiscard]] world::Transmission::Delay draw(SequentialDraws& draws) const {
+    const std::uint64_t bits = draws.bits();
+    return {{law_(bits)}, bits};
+  }
   /// The likelihood ratio of `length` if a tail is picked by these weights, multiplied by the sum
   /// of the weights.
   [[nodiscard]] double likelihood_ratio(Duration length, std::span<const double> weights) const;

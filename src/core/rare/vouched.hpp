@@ -15,9 +15,31 @@ struct VouchedRate {
   std::string doubt;
 };
 
+/// What the caller has to know of a row. By default: an interval as tight as promised.
+struct RowGoal {
+  bool is_wanted = true;  ///< Otherwise the row gets what the episodes of the others show.
+  double limit = 0;       ///< If above 0, only the side of this monthly rate matters.
+  bool is_rough = false;  ///< One digit is enough.
+};
+
+/// Calls job(0) to job(count - 1), in any order and on any threads.
+using ForEach = std::function<void(std::size_t count, const std::function<void(std::size_t)>& job)>;
+
+struct Task {
+  double down_to = 0;
+  GoOn go_on;             ///< Called once for each run of episodes.
+  ForEach for_each = {};  ///< Empty: one thread does all. The result does not depend on it.
+  std::vector<RowGoal> goals = {};  ///< By row of a tally, or empty.
+};
+
 /// The same as estimate(), which leaves a rate with a doubt empty.
 std::optional<std::vector<VouchedRate>> estimate_with_doubts(
     const scenario::Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
-    double down_to, const GoOn& go_on);
+    const Task& task);
+
+/// About how many nanoseconds one core of 2 GHz takes for that. Unlike expected_ns(), this
+/// simulates a little to learn how long the settings wait.
+double planned_ns(const scenario::Scenario& scenario,
+                  const std::vector<scenario::JudgedSetting>& settings, double down_to);
 
 }  // namespace flatline::rare

@@ -2,11 +2,15 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace flatline::results {
+
+/// The first edition with these columns, whose manifest also has what the plan needs.
+inline constexpr std::uint64_t kFirstWithOneOffs = 6;
 
 inline constexpr const char* kOneOffMistakes = "one_off_mistakes";
 /// These measures, "mistakes" and its causes stand a second time, from a run without such faults.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <set>
+#include <valarray>
 
 #include "flatline/base/text.hpp"
 #include "scenario/shapes_scenario.hpp"
@@ -200,7 +201,7 @@ bool is_name(std::string_view name) {
 
 std::optional<std::vector<NodeId>> Nodes::at(Context& context, const Spot& spot) const {
   std::vector<NodeId> found;
-  std::vector<bool> seen(cluster.size());
+  std::valarray<bool> seen(cluster.size());  // vector<bool> is slow for a fleet
   const auto take = [&](const Spot& name, const std::string& text) {
     const auto members = cluster.find(text);
     for (const NodeId node : members) {

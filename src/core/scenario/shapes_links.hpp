@@ -91,7 +91,8 @@ inline constexpr auto kShape<world::Tcp> = shape<world::Tcp>(
     field("longest_timeout", &world::Tcp::longest_timeout,
           "The wait doubles each time, up to this.", key::above(0), key::setting),
     field("retries", &world::Tcp::retries,
-          "The number of retries, not counting the first probe, after which the connection is "
+          "Linux's `tcp_retries2`. After the time that so many retries take from a first timeout "
+          "of 200 ms, the connection is "
           "reset: waiting messages are lost.",
           key::from(0, 63), key::setting),
     Rule<world::Tcp>{[](const world::Tcp& tcp) -> std::optional<Flaw> {

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
+#include <valarray>
 #include <variant>
 #include <vector>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "study/small_cluster.hpp"
 
 namespace flatline::study {
 namespace {
@@ -39,7 +41,7 @@ std::optional<std::vector<Nodes*>> lists_of(world::Model& model) {
 bool kept_in(world::Model& model, const Nodes& all, std::size_t most) {
   const auto lists = lists_of(model);
   if (!lists) return false;
-  std::vector<bool> is_marked(model.cluster.size());
+  std::valarray<bool> is_marked(model.cluster.size());
   const auto marked = [&](NodeId node) -> bool { return is_marked[node.value]; };
   for (const NodeId node : all) is_marked[node.value] = true;
   for (const Nodes* list : *lists) {
@@ -74,15 +76,49 @@ void keep_sample(scenario::Scenario& scenario) {
 
 }  // namespace
 
-void keep_few(scenario::Scenario& scenario, std::size_t most) {
+void drop_unused_nodes(scenario::Scenario& scenario) {
+  const auto of_world = lists_of(scenario.world);
+  if (!of_world || scenario.team || scenario.push.gossips || !scenario.push.hearers.empty() ||
+      scenario.node_sample || !scenario.world.cluster.places().empty())
+    return;
+  std::vector<Nodes*> lists = *of_world;
+  lists.insert(lists.end(), {&scenario.push.from, &scenario.push.to});
+  if (auto* pull = std::get_if<protocol::PullSettings>(&scenario.watch)) {
+    pull->to = scenario.push.from;
+    lists.insert(lists.end(), {&pull->from, &pull->to});
+  }
+  std::vector<world::NodeGroup> groups = scenario.world.cluster.groups();
+  std::uint32_t first = 0;
+  for (world::NodeGroup& group : groups) {
+    const std::uint32_t end = first + group.count;
+    group.count = 1;
+    for (const Nodes* list : lists) {
+      for (const NodeId node : *list) {
+        if (node.value >= first && node.value < end)
+          group.count = std::max(group.count, node.value - first + 1);
+      }
+    }
+    first += group.count;
+    for (Nodes* list : lists) {
+      for (NodeId& node : *list) node.value -= node.value >= end ? end - first : 0;
+    }
+  }
+  scenario.world.cluster = world::Cluster(std::move(groups));
+}
+
+void keep_few_senders(scenario::Scenario& scenario, std::size_t most) {
   protocol::PushSettings& push = scenario.push;
-  if (scenario.team) return keep_sample(scenario);
-  const bool are_coupled = (push.asks && !push.asks->connected) || push.gossips;
-  if (are_coupled || !push.hearers.empty() || push.from.size() <= most) return;
+  if (scenario.team || push.gossips || !push.hearers.empty() || push.from.size() <= most) return;
   const Nodes all = push.from;
   if (std::any_of(all.begin(), all.end(), [&](NodeId node) { return holds(push.to, node); }))
     return;
   if (kept_in(scenario.world, all, most)) push.from.resize(most);
+}
+
+void keep_few(scenario::Scenario& scenario, std::size_t most) {
+  const protocol::PushSettings& push = scenario.push;
+  if (scenario.team) return keep_sample(scenario);
+  if (!push.asks || push.asks->connected) keep_few_senders(scenario, most);
 }
 
 void keep_few_of_team(scenario::Scenario& scenario) {

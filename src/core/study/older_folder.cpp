@@ -11,6 +11,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "results/one_off_columns.hpp"
 #include "scenario/places.hpp"
 #include "study/add_ons.hpp"
 
@@ -101,8 +102,14 @@ void write_tables(const std::string& path, const sweep::Plan& plan, const KnownP
   results::Manifest manifest = manifest_for(plan, {begun->engine, begun->command, missing});
   manifest.version = begun->version;
   manifest.edition = known.edition;
-  manifest.swept.reset();
-  (void)folder.preview(sweep::earlier_files(plan, folder, missing), manifest);
+  results::FinishedFiles files = sweep::earlier_files(plan, folder, missing);
+  static_assert(results::kEdition == 7, "do editions 6 and 7 still have today's columns?");
+  if (known.edition < results::kFirstWithOneOffs) {
+    manifest.swept.reset();
+  } else {
+    files.tables = sweep::stored_files(plan, folder, missing).tables;
+  }
+  (void)folder.preview(files, manifest);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "report/input/facts.hpp"
+#include "results/one_off_columns.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {
@@ -87,7 +88,7 @@ report::GridInput input_of(const sweep::Plan& plan, const results::Manifest& man
 report::GridInput input_of(const std::string& folder, const sweep::Plan* plan) {
   const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
   const bool is_planned = plan != nullptr && manifest.engine != kReplay;
-  if (is_planned && manifest.edition == results::kEdition)
+  if (is_planned && manifest.edition >= results::kFirstWithOneOffs)
     return input_of(*plan, manifest, report::file_lots(folder + "/cells.csv"));
   report::GridInput out = value_or_fail(report::grid_input(folder), kInputOutput);
   if (is_planned) add_sample(*plan, out);

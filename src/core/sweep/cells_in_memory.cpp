@@ -25,7 +25,7 @@ class CellLines {
 
   // Gets the lines of these worlds from other processes, or else simulates them. Returns false if
   // the work is stopped.
-  bool fill(std::vector<Portion> worlds) {
+  bool fill(std::vector<Portion> worlds, const std::vector<WantedRate>& wanted) {
     std::erase_if(worlds, [&](const Portion& portion) { return take_shared(portion.world); });
     if (worlds.empty()) return true;
     Store store{[&](const Portion& portion, const World& world, const Sum& sum) {
@@ -39,6 +39,7 @@ class CellLines {
       return keep(portion.world, cell_lines(plan_, world, sum, std::move(estimated)));
     };
     store.wants_recurring = true;
+    store.wanted_rates = wanted;
     // Nothing is written, so nothing can go wrong.
     return run_portions(std::span(&plan_, 1), std::move(worlds), std::move(store), options_, true)
                .value()
@@ -83,7 +84,8 @@ class CellLines {
 
 }  // namespace
 
-std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& options) {
+std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& options,
+                                              const std::vector<WantedRate>& wanted) {
   plan.with_detection = false;
   const results::Shard shard =
       options.together == nullptr ? results::Shard{} : options.together->shard;
@@ -91,7 +93,8 @@ std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& o
   for (const Portion& world : all_portions(plan))
     (world.world % shard.of + 1 == shard.number ? own : others).push_back(world);
   CellLines lines(plan, options);
-  if (!lines.fill(std::move(own)) || !lines.fill(std::move(others))) return std::nullopt;
+  if (!lines.fill(std::move(own), wanted) || !lines.fill(std::move(others), wanted))
+    return std::nullopt;
   return lines.table();
 }
 

@@ -5,11 +5,14 @@
 
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/execute.hpp"
+#include "sweep/estimated.hpp"
 
 namespace flatline::sweep {
 
 /// The table that execute() would write, to the last digit, estimates included. Processes that work
 /// together share it world by world. Nothing if the work is stopped. REQUIRES: no refusal_of(plan).
-std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& options);
+/// With `wanted`, the estimates stop sooner, so their figures differ.
+std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& options,
+                                              const std::vector<WantedRate>& wanted = {});
 
 }  // namespace flatline::sweep

@@ -5,11 +5,13 @@
 
 #include "base/time_units.hpp"
 #include "detect/program.hpp"
+#include "flatline/base/evenly.hpp"
 #include "flatline/base/plain_math.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/qos/scaled.hpp"
 #include "flatline/rare/one_offs.hpp"
+#include "flatline/results/judged_state.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "results/counted_mark.hpp"
@@ -62,7 +64,44 @@ const qos::Estimate& monthly_of(const std::vector<qos::Estimate>& measures) {
   return measures[qos::measure_index("false_alarms_per_node_month")];
 }
 
+std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows,
+                                    const std::vector<WantedRate>& wanted) {
+  std::vector<rare::RowGoal> goals(rows.size(), {wanted.empty()});
+  for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {
+    std::vector<std::string> states;
+    for (; end < rows.size() && rows[end].setting == rows[first].setting; ++end)
+      states.emplace_back(name_of(rows[end].state));
+    for (const auto& [state, limit, is_rough] : wanted) {
+      rare::RowGoal& goal =
+          goals[rows[first + results::judged_state(states, state).value_or(0)].tallied];
+      goal.is_wanted = true;
+      goal.is_rough = is_rough;
+      if (limit > 0) goal.limit = goal.limit > 0 ? std::min(goal.limit, limit) : limit;
+    }
+  }
+  return goals;
+}
+
 }  // namespace
+
+double planned_estimate_ns(const World& world) {
+  constexpr std::size_t kMostSettings = 32;
+  std::vector<sim::JudgedSetting> settings;
+  for (const std::size_t c : evenly(world.cells.size(), kMostSettings)) {
+    if (!detect::is_program(*world.cells[c].judged.info)) settings.push_back(world.cells[c].judged);
+  }
+  return rare::planned_ns(
+      world.scenario, settings,
+      scenario::parse_down_to(world.scenario.down_to.value_or("1/year")).value());
+}
+
+double planned_estimate_ns(const Plan& plan) {
+  constexpr std::size_t kMostWorlds = 3;
+  const std::vector<std::size_t> some = evenly(plan.worlds.size(), kMostWorlds);
+  double sum = 0;
+  for (const std::size_t w : some) sum += planned_estimate_ns(plan.world(w));
+  return sum * static_cast<double>(plan.worlds.size()) / static_cast<double>(some.size());
+}
 
 std::vector<std::string> estimate_columns() {
   std::vector<std::string> columns{"estimated"};
@@ -72,7 +111,8 @@ std::vector<std::string> estimate_columns() {
   return columns;
 }
 
-std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_on) {
+std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_on, Cores* cores,
+                                       const std::vector<WantedRate>& wanted) {
   const auto is_program = [](const Cell& cell) { return detect::is_program(*cell.judged.info); };
   std::vector<sim::JudgedSetting> settings;
   for (const Cell& cell : world.cells) {
@@ -85,10 +125,13 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
   out.rates_.assign(rows.size(), {{}, "the estimate cannot serve a program"});
   out.tripped_by_.resize(rows.size());
   if (settings.empty()) return out;
-  auto rates = rare::estimate_with_doubts(world.scenario, settings, out.down_to_, go_on);
+  const auto estimated = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
+  rare::Task task{out.down_to_, go_on, {}, goals_of(estimated, wanted)};
+  if (cores != nullptr)
+    task.for_each = [cores](std::size_t count, const auto& job) { cores->for_each(count, job); };
+  auto rates = rare::estimate_with_doubts(world.scenario, settings, task);
   if (!rates) return std::nullopt;
   auto tripped = rare::tripped_by(world.scenario, settings, world.warm_up);
-  const auto estimated = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
   auto own = estimated.begin();
   for (const sim::JudgedRow& row : rows) {
     if (is_program(world.cells[row.setting])) continue;

@@ -9,17 +9,33 @@
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "rare/vouched.hpp"
+#include "sweep/cores.hpp"
 
 namespace flatline::sweep {
 
 /// The columns that follow "evidence".
 std::vector<std::string> estimate_columns();
 
+/// A state whose false alarms a caller needs.
+struct WantedRate {
+  std::string state;      ///< Empty: the state that a cluster acts on.
+  double limit = 0;       ///< Per node and month. If above 0, only the side of this limit matters.
+  bool is_rough = false;  ///< One digit is enough.
+};
+
+/// About how many nanoseconds a core of 2 GHz takes for the estimate of a world, and for those of
+/// a plan. Without "down_to" they go down to once a year. REQUIRES: no obstacle to an estimate.
+double planned_estimate_ns(const World& world);
+double planned_estimate_ns(const Plan& plan);
+
 /// The estimate of one world.
 class Estimated {
  public:
+  /// Without `wanted`, all rows get intervals as tight as promised.
   /// Empty if `go_on` stops the work. REQUIRES: the world's scenario has "down_to".
-  static std::optional<Estimated> of(const World& world, const rare::GoOn& go_on);
+  static std::optional<Estimated> of(const World& world, const rare::GoOn& go_on,
+                                     Cores* cores = nullptr,
+                                     const std::vector<WantedRate>& wanted = {});
 
   /// Puts the estimate of a row in place of the rates that were counted in `tally`. The counted
   /// rates stay if the estimate cannot vouch for the row, or if the two disagree.

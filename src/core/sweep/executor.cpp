@@ -10,6 +10,7 @@
 #include <thread>
 #include <utility>
 
+#include "flatline/random/kept_laws.hpp"
 #include "flatline/sweep/timeline.hpp"
 #include "sweep/one_off_split.hpp"
 #include "sweep/strata.hpp"
@@ -117,6 +118,7 @@ class Executor {
     try {
       Job job;
       while (next_job(job)) run_job(job);
+      cores_.release();
     } catch (...) {
       const std::lock_guard lock(mutex_);
       if (!error_) error_ = std::current_exception();
@@ -240,7 +242,8 @@ class Executor {
       report_progress();
       return !stopped();
     };
-    std::optional<Estimated> estimated = Estimated::of(running.world, go_on);
+    std::optional<Estimated> estimated =
+        Estimated::of(running.world, go_on, &cores_, store_.wanted_rates);
     if (estimated) {
       go_on(1);
     } else {
@@ -283,6 +286,7 @@ class Executor {
   bool lists_mistakes_;
   std::optional<std::string> timeline_;  // written by one job, read when all have ended
 
+  Cores cores_{0};  // threads without a job help with the estimates of the others
   std::mutex mutex_;
   std::condition_variable changed_;                // a world is ready, or an error has come
   std::deque<std::shared_ptr<Running>> ready_;     // have blocks to hand out
@@ -299,6 +303,8 @@ class Executor {
 
 Result<Executed> run_portions(std::span<const Plan> plans, std::vector<Portion> portions,
                               Store store, const ExecuteOptions& options, bool lists_mistakes) {
+  std::optional<random::KeptLaws> kept;
+  if (!plans.empty() && plans.front().base.down_to) kept.emplace();
   return Executor(plans, std::move(portions), std::move(store), options, lists_mistakes).run();
 }
 

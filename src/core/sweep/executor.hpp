@@ -33,6 +33,7 @@ struct Store {
       keep_estimated = {};
   /// Whether Sum::recurring is of use.
   bool wants_recurring = false;
+  std::vector<WantedRate> wanted_rates = {};  ///< As Estimated::of() takes them.
 };
 
 /// Runs these portions. `lists_mistakes`: whether what is kept names them one by one.

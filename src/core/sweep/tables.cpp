@@ -300,7 +300,6 @@ results::FinishedFiles files_of_parts(const Plan& plan, const results::ResultsFo
 results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFolder& folder,
                                      const std::vector<std::size_t>& missing) {
   // Up to edition 5, one-off faults had no columns.
-  static_assert(results::kEdition == 6);
   return files_of_parts(plan, folder, missing, columns_of_cells(plan, false));
 }
 

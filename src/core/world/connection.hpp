@@ -30,7 +30,7 @@ class Connection {
   /// Whether a message that is written now leaves at once.
   [[nodiscard]] bool may_send(std::size_t end) const {
     const Sending& it = ends_[end].sending;
-    return !is_recovering_ || (it.retransmissions < 2 && it.sent - it.acknowledged < 2);
+    return !is_recovering_ || (it.timeouts == 0 && it.newest <= it.acknowledged);
   }
 
   /// When the next packet arrives or the next timer fires; never() if the connection is idle.
@@ -53,14 +53,16 @@ class Connection {
   }
 
   // Most messages meet an idle connection, and no packet of theirs is lost. These two do at once
-  // what write() and step() would do then. They return false, and change nothing, if a packet would
+  // what write() and step() would do then. They stop before a message of which a packet would
   // be lost or is not drawn yet. REQUIRES: is_idle().
 
   [[nodiscard]] bool is_idle() const {
     return !is_recovering_ && !is_silent_ && next() == SimInstant::never();
   }
-  /// End 0 sends message `number`, and end 1 acknowledges it.
-  bool send_calmly(SimInstant now, std::uint64_t number, SimInstant& arrival);
+  /// End 0 sends messages from `number` on, and end 1 acknowledges each. Returns how many it did.
+  /// REQUIRES: the next one is then written.
+  std::size_t send_calmly(std::span<const SimInstant> sent, std::uint64_t number,
+                          SimInstant* arrivals);
   struct Exchange {
     SimInstant answered{}, answer_arrived{};
   };
@@ -79,21 +81,43 @@ class Connection {
   /// The packet fate that delayed a message since the last call. `delivered`: nothing.
   [[nodiscard]] Fate take_setback() { return std::exchange(setback_, Fate::delivered); }
 
+  /// Messages that lie beyond a hole.
+  struct Island {
+    std::int64_t first = 0, end = 0;
+
+    /// Takes in a segment, and returns where the messages without a hole end now.
+    std::int64_t add(std::int64_t whole, std::int64_t from, std::int64_t to) {
+      if (from <= whole) return std::max({whole, to, to >= first ? end : 0});
+      if (end <= whole) {
+        *this = {from, to};
+      } else if (from <= end && to >= first) {
+        *this = {std::min(first, from), std::max(end, to)};
+      }
+      return whole;
+    }
+  };
+
   /// What an end knows of its own messages, and what only the simulation knows.
   struct Sending {
     std::int64_t written = 0, sent = 0, acknowledged = 0;
     std::int64_t through = 0;                      ///< Messages that have arrived or are sure to.
     SimInstant through_left{}, through_arrival{};  ///< Of the packet that brings the last of them.
     SimInstant formed{};                           ///< When `sent` last grew.
-    std::int64_t retransmissions = 0;              ///< Since the last acknowledgement.
+    Island beyond;  ///< Further messages that are sure to arrive.
+    std::int64_t newest = 0;  ///< The first message of the newest segment.
+    std::int64_t hole_end = 0;  ///< As the other end has reported it.
+    std::int64_t timeouts = 0;              ///< Since the last acknowledgement.
+    std::int64_t repairs_until = 0;  ///< The end has found a loss, and plans no probe below this.
+    SimInstant oldest_left{};  ///< When the oldest open segment last left.
+    SimInstant gives_up = SimInstant::never();
     std::int64_t recovered_at = 0;                 ///< The acknowledgement that ends a recovery.
     SimInstant armed{};                            ///< When the timer was last set.
     /// When the oldest open segment left; never() if it was sent again.
     SimInstant timed = SimInstant::never();
-    bool has_filled_hole = false;
+    bool plans_probe = false, has_probed = false;
   };
   [[nodiscard]] const Sending& sending(std::size_t end) const { return ends_[end].sending; }
-  /// When either link is next cut, held up or steered. REQUIRES: next() > t.
+  /// As Link::next_interruption(), for either link. REQUIRES: next() > t.
   [[nodiscard]] SimInstant next_interruption(SimInstant t) {
     return std::min(ends_[0].wire.next_interruption(t), ends_[1].wire.next_interruption(t));
   }
@@ -107,12 +131,13 @@ class Connection {
     std::int64_t first = 0, end = 0;  // its messages
     std::int64_t acknowledged = 0;
     SimInstant echo{};  // the time stamp that it returns
-    bool tells_of_hole = false;
+    std::int64_t hole_end = 0;  // a selective acknowledgement, if it lies above `acknowledged`
   };
   struct Receiving {
     std::int64_t read = 0;
     SimInstant echo{};
-    bool has_hole = false, owes_acknowledgement = false;
+    Island beyond;
+    bool owes_acknowledgement = false;
   };
   struct End {
     End(LinkParts parts, const random::StreamFactory& streams, SimInstant begin);
@@ -131,8 +156,13 @@ class Connection {
 
   void send(std::size_t end, SimInstant now, std::int64_t first, std::int64_t last,
             std::optional<std::uint64_t> number = std::nullopt);
+  void renew_timers();
+  void forget_steered_past(SimInstant now);
   void lose(SimInstant now, Fate fate);
-  void arm(End& end, SimInstant now) const;
+  void send_new(std::size_t end, SimInstant now, std::optional<std::uint64_t> number);
+  void repeat_oldest(std::size_t end, SimInstant now);
+  void arm(End& end, SimInstant now, bool for_probe) const;
+  [[nodiscard]] static SimInstant due(const End& end);
   Step arrive(std::size_t from);
   void take_acknowledgement(std::size_t end, const Packet& packet);
   Step time_out(std::size_t end);
@@ -143,32 +173,21 @@ class Connection {
   bool is_silent_ = false, skips_queue_ = false;
   // End 0 gives write() a number for each message. Its other packets are then out of sequence.
   bool numbers_messages_ = false;
+  SimInstant next_window_ = SimInstant::before_all();  // of the steering
+  SimInstant forgot_at_ = SimInstant::before_all();
   Fate setback_ = Fate::delivered;
   SimInstant first_cut_ = SimInstant::never();
 };
 
-// Message numbers only count relative to each other, so these leave them as they are.
-
-inline bool Connection::send_calmly(SimInstant now, std::uint64_t number, SimInstant& arrival) {
-  auto& [sender, receiver] = ends_;
-  arrival = sender.wire.peek(now, number);
-  const SimInstant acknowledged = receiver.wire.peek(arrival, receiver.packets);
-  if (acknowledged == SimInstant::never()) return false;
-  sender.wire.commit(now, arrival);
-  receiver.wire.commit(arrival, acknowledged);
-  ++receiver.packets;
-  sender.timeout.learn(acknowledged - now);
-  return true;
-}
-
+// Message numbers only count relative to each other, so this leaves them as they are.
 inline bool Connection::exchange_calmly(SimInstant now, SimInstant limit, Exchange& out) {
   auto& [asker, answerer] = ends_;
-  const SimInstant answered = asker.wire.peek(now, asker.packets);
-  const SimInstant arrived = answerer.wire.peek(answered, answerer.packets);
-  const SimInstant acknowledged = asker.wire.peek(arrived, asker.packets + 1);
+  const SimInstant answered = asker.wire.drawn().peek(now, asker.packets);
+  const SimInstant arrived = answerer.wire.drawn().peek(answered, answerer.packets);
+  const SimInstant acknowledged = asker.wire.drawn().peek(arrived, asker.packets + 1);
   if (acknowledged >= limit) return false;
-  asker.wire.commit(arrived, acknowledged);
-  answerer.wire.commit(answered, arrived);
+  asker.wire.drawn().commit(arrived, acknowledged);
+  answerer.wire.drawn().commit(answered, arrived);
   asker.packets += 2;
   ++answerer.packets;
   asker.timeout.learn(arrived - now);

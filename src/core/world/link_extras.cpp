@@ -34,18 +34,16 @@ std::optional<Transmission> Link::steered(SimInstant t) {
 
 Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t bytes) {
   Extras& extras = *extras_;
-  if (extras.connection) return extras.connection->transmit(t, index, bytes);
+  // One object on all ways out, as in transmit().
+  Passage passage = extras.connection ? extras.connection->transmit(t, index, bytes) : Passage{};
+  if (extras.connection) return passage;
   // Moves on with every message that is offered, lost or not.
   std::uint64_t bits = delay_draws_.bits(index);
   Duration extra = shift_ + extras.extra_delay(t);
   const std::optional<Transmission> decided = steered(t);
-  Duration steered_by{};
-  if (decided && decided->delay) {
-    bits = decided->delay->bits;
-    // The draw of a part of a mixture does not give that delay in the whole mixture.
-    if (!extras.correlated) steered_by = decided->delay->time - Duration{delay_(bits)};
-    extra += steered_by;
-  }
+  // The draw of a part of a mixture does not give the steered delay in the whole mixture.
+  const bool has_delay = decided && decided->delay && !extras.correlated;
+  if (decided && decided->delay) bits = decided->delay->bits;
   if (extras.correlated) bits = extras.correlated->next(t, bits);
   if (extras.recorded) {
     const std::size_t place = extras.recorded->place_at(t);
@@ -53,7 +51,6 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
     if (!record.draws.empty()) bits = record.draws[place];
     extra += record.stalled(place);
   }
-  Passage passage;
   Fate fate = decided ? fate_of(*decided) : met(t, index);
   extras.hold_ups.forget_before(t);
   // What is lost on the link does not wait for it.
@@ -68,9 +65,10 @@ Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t
     extra += leaves - t;
     passage.held_up_by = Fate::held;
   }
-  passage.arrival = arrival_after(t, bits, extra);
+  passage.arrival = t + on_way(has_delay ? decided->delay->time : Duration{delay_(bits)}, extra);
+  if (fifo_) passage.arrival = last_arrival_ = std::max(passage.arrival, last_arrival_);
   if (copies_ && copies_->chance.hits(copies_->draws.bits(index))) {
-    passage.duplicate = arrival_after(t, copies_->delay_draws.bits(index), extra - steered_by);
+    passage.duplicate = arrival_after(t, copies_->delay_draws.bits(index), extra);
   }
   return passage;
 }

@@ -11,22 +11,6 @@
 #include "world/part.hpp"
 
 namespace flatline::world {
-namespace {
-
-// On a connection, what becomes of a message depends on those before it.
-void send_one_by_one(OneWayConnection& connection, std::span<const SimInstant> sent,
-                     std::uint64_t first, std::int64_t bytes, std::span<SimInstant> arrival,
-                     Incidents& incidents) {
-  for (std::size_t i = 0; i < sent.size(); ++i) {
-    const Passage passage = connection.transmit(sent[i], first + i, bytes);
-    arrival[i] = passage.fate == Fate::delivered ? passage.arrival : SimInstant::never();
-    if (passage.held_up_by == Fate::delivered) continue;
-    incidents.late.push_back(i);
-    incidents.waited.push_back(passage.waited);
-  }
-}
-
-}  // namespace
 
 class Link::Part {
  public:
@@ -56,7 +40,8 @@ class Link::Part {
   void draw_delays();
   void read_record(RecordReader& reader);
   void add_detours();
-  void lose();
+  void lose(LinkSteering* steering);
+  void steer(LinkSteering& steering, std::size_t from, std::size_t end, bool in_burst);
   void pass_queue(Bottleneck& queue, std::int64_t bytes);
   template <typename Extra>
   void arrive_with(Extra extra, SimInstant* arrival) const;
@@ -88,7 +73,8 @@ void Link::Part::draw_plain_delays() {
 
 void Link::Part::draw_delays() {
   Extras* const extras = link_.extras_.get();
-  is_plain_ = extras == nullptr && !link_.copies_;
+  is_plain_ = !link_.copies_ &&
+              (extras == nullptr || !(extras->detours || extras->recorded || extras->queue));
   if (!is_plain_) std::fill_n(extra_ns_.begin(), sent_.size(), link_.shift_.ns);
   if (extras == nullptr) return draw_plain_delays();
   if (extras->detours) add_detours();
@@ -125,8 +111,22 @@ void Link::Part::add_detours() {
   }
 }
 
-void Link::Part::lose() {
-  if (!link_.may_lose_) return;
+void Link::Part::steer(LinkSteering& steering, std::size_t from, std::size_t end, bool in_burst) {
+  for (std::size_t i = from; i < end;) {
+    const std::optional<Transmission> decided = steering.transmit(sent_[i], sent_[i], in_burst);
+    if (!decided) {
+      i = first_from(steering.next_window(sent_[i]), i);
+      continue;
+    }
+    delay_ns_[i] = decided->is_lost ? kLost
+                   : decided->delay ? decided->delay->time.ns
+                                    : link_.delay_(link_.delay_draws_.bits(first_ + i));
+    ++i;
+  }
+}
+
+void Link::Part::lose(LinkSteering* steering) {
+  if (!link_.may_lose_ && steering == nullptr) return;
   Bursts* const bursts = link_.bursts_.get();
   for (std::size_t i = 0; i < sent_.size();) {
     const Chance& now =
@@ -138,6 +138,7 @@ void Link::Part::lose() {
     } else if (now.threshold > 0) {
       link_.loss_draws_.mark_below(first_ + i, now.threshold, kLost, alike);
     }
+    if (steering != nullptr) steer(*steering, i, end, &now != &link_.loss_good_);
     i = end;
   }
 }
@@ -214,7 +215,7 @@ void Link::Part::copy_and_keep_order(SimInstant* arrival, Incidents& incidents) 
 
 void Link::Part::preview(SimInstant* arrival) {
   draw_plain_delays();
-  lose();
+  lose(nullptr);
   arrive(arrival);
 }
 
@@ -222,7 +223,7 @@ void Link::Part::transmit(std::int64_t bytes, SimInstant* arrival, Incidents& in
   Bottleneck* const queue = link_.extras_ ? link_.extras_->queue.get() : nullptr;
   if (queue != nullptr) queue->draw_ahead();
   draw_delays();
-  lose();
+  lose(link_.extras_ ? link_.extras_->steering : nullptr);
   if (queue != nullptr) pass_queue(*queue, bytes);
   arrive(arrival);
   if (link_.copies_) return copy_and_keep_order(arrival, incidents);
@@ -239,7 +240,10 @@ SimInstant Link::next_interruption(SimInstant t) {
   const SimInstant cut = partitions_.next_start(t);
   if (!extras_) return cut;
   const SimInstant held = std::min(cut, extras_->hold_ups.next_start(t));
-  return extras_->steering != nullptr ? std::min(held, extras_->steering->next_window(t)) : held;
+  // A steered draw moves the later ones of these delays.
+  const bool steers_alone =
+      extras_->steering != nullptr && (extras_->correlated || extras_->recorded);
+  return steers_alone ? std::min(held, extras_->steering->next_window(t)) : held;
 }
 
 void Link::transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
@@ -254,7 +258,7 @@ void Link::transmit_run(std::span<const SimInstant> sent, std::uint64_t first, s
   incidents.late.clear();
   incidents.waited.clear();
   if (extras_ && extras_->connection)
-    return send_one_by_one(*extras_->connection, sent, first, bytes, arrival, incidents);
+    return extras_->connection->transmit_run(sent, first, bytes, arrival, incidents);
   for (std::size_t begin = 0; begin < sent.size(); begin += kPart)
     Part(*this, sent, first, begin).transmit(bytes, &arrival[begin], incidents);
 }

@@ -32,7 +32,33 @@ void OneWayConnection::catch_up(SimInstant t) {
   next_crash_ = crashes_.next_start(t);
 }
 
+std::size_t OneWayConnection::send_calmly(std::span<const SimInstant> sent, std::uint64_t first,
+                                          SimInstant* arrival) {
+  if (sent.front() <= ahead_ || !connection_.is_idle()) return 0;
+  if (sent.back() >= next_crash_)
+    sent = sent.first(
+        static_cast<std::size_t>(std::ranges::lower_bound(sent, next_crash_) - sent.begin()));
+  const std::size_t count = connection_.send_calmly(sent, first, arrival);
+  messages_ += static_cast<std::int64_t>(count);
+  return count;
+}
+
+void OneWayConnection::transmit_run(std::span<const SimInstant> sent, std::uint64_t first,
+                                    std::int64_t bytes, std::span<SimInstant> arrival,
+                                    Incidents& incidents) {
+  for (std::size_t i = 0; i < sent.size(); ++i) {
+    i += send_calmly(sent.subspan(i), first + i, &arrival[i]);
+    if (i == sent.size()) return;
+    const Passage passage = transmit_by_steps(sent[i], first + i, bytes);
+    arrival[i] = passage.fate == Fate::delivered ? passage.arrival : SimInstant::never();
+    if (passage.held_up_by == Fate::delivered) continue;
+    incidents.late.push_back(i);
+    incidents.waited.push_back(passage.waited);
+  }
+}
+
 Passage OneWayConnection::transmit_by_steps(SimInstant t, std::uint64_t index, std::int64_t bytes) {
+  if (messages_++ == 0) first_message_ = t;
   const Connection::Sending& it = connection_.sending(0);
   const bool is_behind = t < ahead_ || (t == ahead_ && !has_failed_);
   // A message that waits when a segment is formed goes in that segment.

@@ -15,18 +15,21 @@ class OneWayConnection {
 
   /// As Link::transmit().
   Passage transmit(SimInstant t, std::uint64_t index, std::int64_t bytes) {
-    if (messages_++ == 0) first_message_ = t;
     Passage passage;
-    if (t <= ahead_ || t >= next_crash_ || !connection_.is_idle() ||
-        !connection_.send_calmly(t, index, passage.arrival)) [[unlikely]]
+    if (send_calmly({&t, 1}, index, &passage.arrival) == 0) [[unlikely]]
       passage = transmit_by_steps(t, index, bytes);
     return passage;
   }
+  /// As Link::transmit_run().
+  void transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
+                    std::span<SimInstant> arrival, Incidents& incidents);
   /// As Link::next_interruption().
   [[nodiscard]] SimInstant next_interruption(SimInstant t);
 
  private:
   Passage transmit_by_steps(SimInstant t, std::uint64_t index, std::int64_t bytes);
+  std::size_t send_calmly(std::span<const SimInstant> sent, std::uint64_t first,
+                          SimInstant* arrival);
   void catch_up(SimInstant t);
   bool take_step();
   bool run_ahead(SimInstant t, std::int64_t bytes);

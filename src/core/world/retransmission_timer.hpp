@@ -29,21 +29,46 @@ class RetransmissionTimer {
     margin_ = std::max(wanted, margin_ - ((margin_ - wanted) >> 2));
   }
 
-  /// When the timer fires that is set at `now`, after so many retransmissions. The first of them is
-  /// the tail loss probe, which does not double the timeout, and ignores a large deviation.
-  [[nodiscard]] SimInstant expiry(SimInstant now, std::int64_t retransmissions) const {
-    std::int64_t timeout = std::min(smoothed_ + margin_, longest_);
-    if (retransmissions == 0) timeout = std::min(timeout, 2 * smoothed_ + least_margin_);
-    for (; retransmissions > 1 && timeout < longest_; --retransmissions)
-      timeout = std::min(2 * timeout, longest_);
-    // The wheel rounds up to a step that grows with the timeout: by an eighth at most.
-    std::int64_t step = kTick.ns;
-    while (timeout / step >= kStepsOfLevel) step *= 8;
-    const std::int64_t due = now.ns + timeout;
-    return {due - (due % step + step) % step + step};
+  /// When the timer fires that is set at `now`, after so many timeouts in a row.
+  [[nodiscard]] SimInstant expiry(SimInstant now, std::int64_t timeouts) const {
+    std::int64_t timeout = first();
+    for (; timeouts > 0 && timeout < longest_; --timeouts) timeout = std::min(2 * timeout, longest_);
+    return on_wheel(now, timeout);
+  }
+
+  /// When the tail loss probe leaves that is planned at `now`. It ignores a large deviation, but
+  /// does not come after the timeout of the oldest open segment, which left at `oldest`.
+  [[nodiscard]] SimInstant probe(SimInstant now, SimInstant oldest, bool is_alone) const {
+    const std::int64_t wait = 2 * smoothed_ + (is_alone ? least_margin_ : kLeastProbeMargin.ns);
+    const std::int64_t left = first() - (now - oldest).ns;
+    return on_wheel(now, left > 0 ? std::min(wait, left) : wait);
+  }
+
+  /// For how long Linux goes on after its first retry. It turns `retries` into a time, as if the
+  /// first timeout were 200 ms (net/ipv4/tcp_timer.c).
+  [[nodiscard]] Duration time_for(std::int64_t retries) const {
+    Duration sum{};
+    for (std::int64_t timeout = Tcp{}.first_timeout.ns; retries >= 0 && sum < kLongestTime; --retries) {
+      timeout = std::min(timeout, longest_);
+      sum += Duration{timeout};
+      timeout *= 2;
+    }
+    return sum;
   }
 
  private:
+  [[nodiscard]] std::int64_t first() const { return std::min(smoothed_ + margin_, longest_); }
+
+  // The wheel rounds up to a step that grows with the timeout: by an eighth at most.
+  static SimInstant on_wheel(SimInstant now, std::int64_t timeout) {
+    int level_bits = 0;
+    while ((timeout / kTick.ns) >> level_bits >= kStepsOfLevel) level_bits += 3;
+    const std::int64_t due = now.ns + timeout;
+    const std::int64_t ticks = due / kTick.ns - (due % kTick.ns < 0 ? 1 : 0);
+    return {((ticks >> level_bits) + 1) * (kTick.ns << level_bits)};
+  }
+
+  static constexpr Duration kLeastProbeMargin = milliseconds(2);
   static constexpr Duration kTick = milliseconds(4);  // 250 Hz, as in Debian's kernels
   static constexpr std::int64_t kStepsOfLevel = 63;
   static constexpr Duration kLongestTrip = hours(24);  // keeps the sums in range

@@ -87,10 +87,13 @@ double alarms_of_one_stop(const std::vector<Tolerance::Point>& points,
 // Adds `amount` to the entry of each node of the role that is among `nodes`.
 void add_to_each(std::vector<double>& sums, const Role& role, const std::vector<NodeId>& nodes,
                  double amount) {
+  std::size_t at = 0;
   for (const NodeId node : nodes) {
-    const auto at = std::lower_bound(role.nodes.begin(), role.nodes.end(), node);
-    if (at != role.nodes.end() && *at == node)
-      sums[static_cast<std::size_t>(at - role.nodes.begin())] += amount;
+    // A fleet comes in order, and needs no search.
+    if (at >= sums.size() || role.nodes[at].value != node.value)
+      at =
+          static_cast<std::size_t>(std::ranges::lower_bound(role.nodes, node) - role.nodes.begin());
+    if (at < sums.size() && role.nodes[at].value == node.value) sums[at++] += amount;
   }
 }
 

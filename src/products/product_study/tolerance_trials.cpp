@@ -10,6 +10,7 @@
 #include "flatline/sim/outset.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/few_nodes.hpp"
+#include "study/small_cluster.hpp"
 
 namespace flatline::study {
 namespace {
@@ -69,7 +70,10 @@ scenario::Scenario quiet_copy(scenario::Scenario scenario) {
   scenario.world.faults = {};
   quieten(scenario.world.default_link);
   for (world::LinkRule& link : scenario.world.links) quieten(link);
+  scenario.node_sample = nullptr;
   keep_few_of_team(scenario);
+  keep_few_senders(scenario, kMostVictims);
+  drop_unused_nodes(scenario);
   // Stretch the interval slightly, so that a heartbeat that ties with a deadline comes too late.
   Duration& interval = scenario.push.interval;
   interval += std::max(nanoseconds(1), interval / kApart);

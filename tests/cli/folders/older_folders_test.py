@@ -5,12 +5,12 @@ import io
 import json
 import tarfile
 
-from program import DATA, ProgramTest, digest, main
+from program import DATA, ProgramTest, digest, flowing, main
 
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 6  # of today's numbers
+EDITION = 7  # of today's numbers
 
 
 class Older(ProgramTest):
@@ -171,7 +171,9 @@ class Fifth(ProgramTest):
         before, now = (self.succeed("report", folder, "--at-most", "1/day", "--summary")
                        for folder in ("finished", "new"))
         self.assertIn(EARLIER, before.err)
-        self.assertEqual(before.out.split("\n\n")[0], now.out.split("\n\n")[0])
+        # An older folder has no trials of the fault, so its answer claims less.
+        self.assertEqual(flowing(before.out.split("\n\n")[0]),
+                         flowing(now.out.split("\n\n")[0]).replace("that does is", "that did in this run is"))
         self.assertIn("does not outlast the stall at 10 min", before.out)
         choice = json.loads((self.folder / "finished/conclusion.json").read_text())["choice"]
         self.assertIn("fixed_timeout.timeout=3s", choice["set"])
@@ -187,6 +189,25 @@ class Fifth(ProgramTest):
 
     def test_a_product_is_still_known(self):
         self.assertIn("survives a pause", " ".join(self.succeed("report", "product", "--summary").out.split()))
+
+
+class Sixth(ProgramTest):
+    """Folders of edition 6, with other retries of TCP and other episodes."""
+
+    def test_they_open_and_keep_their_rows(self):
+        with tarfile.open(DATA / "folders-edition-6.tar.gz") as left:
+            left.extractall(self.folder)
+        shown = self.succeed("report", "finished", "--at-most", "1/day", "--summary")
+        self.assertIn(EARLIER, shown.err)
+        self.assertIn("does not outlast the stall at 10 min", shown.out)
+        for folder in ("new", "half-done"):
+            self.succeed("sweep", "lossy.json", "--out", folder)
+        self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
+        before, kept, now = ((self.folder / folder / "cells.csv").read_text().splitlines()
+                             for folder in ("finished", "half-done/earlier-6", "new"))
+        self.assertEqual((kept, now[0]), (before[:3], before[0]))
+        self.assertNotEqual(now[1], before[1])
+        self.succeed("report", "half-done/earlier-6")
 
 
 if __name__ == "__main__":

@@ -89,6 +89,29 @@ class DownTo(ProgramTest):
     def test_estimates_agree_with_very_long_runs(self):
         self.check_estimates_agree_with_long_runs(is_full=True)
 
+    def test_a_longer_timeout_never_has_more_false_alarms(self):
+        """Long pauses give all timeouts a rate of 1 a month, through several groups. The tolerance is 30 %."""
+        pauses = {"stall": {"nodes": "worker", "mean_time_between": "30d", "length": "2m"}}
+        for seed in (1, 2, 3):
+            scenario = small(seed=seed, link={"delay": "5ms..50ms", "loss": 0.01}, faults=[pauses], down_to="1/year")
+            rates = [row[RATE] for row in self.rows(scenario, "--axis", "timeout=log:1500ms:100s:40")]
+            self.assertEqual(rates, sorted(rates, reverse=True))
+            self.assertTrue(all(0.7 < rate < 1.3 for rate in rates[15:]), rates)
+
+    def test_timeouts_beyond_a_very_quiet_one_share_its_bound(self):
+        """Episodes for eight hours would pass the limit of work, and leave the row only counted."""
+        scenario = small(link={"loss": 0.01}, faults=[], down_to="1/year", sweep={"timeout": ["9s", "8h"]})
+        for row in self.rows(scenario):
+            self.assertIsNone(row[RATE])
+            self.assert_tight(row)
+
+    def test_a_timeout_of_tcp_that_an_episode_has_raised_does_not_reach_the_next(self):
+        """A silence of 12 s needs eight failed attempts in a row. Holes add some, so the tolerance is 60 %."""
+        scenario = small(link={"delay": "20ms..50ms", "loss": 0.05, "transport": "tcp"}, faults=[], down_to="1/year")
+        (row,) = self.rows(scenario, "--axis", "interval=500ms", "--axis", "timeout=12s")
+        self.assert_tight(row)
+        self.assertAlmostEqual(row[RATE] / ((1 - 0.95 ** 2) ** 8 * 2 * 86400 * 30), 1, delta=0.6)
+
     def test_all_else_is_that_of_an_ordinary_run(self):
         counted = self.rows(GRID, "--out", "counted")
         estimated = self.rows(GRID, "--out", "estimated", "--down-to", "once a year")

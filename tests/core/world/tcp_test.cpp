@@ -160,7 +160,7 @@ TEST_CASE("a host that crashes sends nothing again") {
 
 TEST_CASE("a connection that is reset loses what was sent before, and nothing sent after") {
   LinkRule rule = tcp(milliseconds(10));
-  rule.tcp = Tcp{milliseconds(200), seconds(120), 1};
+  rule.tcp = Tcp{milliseconds(200), seconds(120), 0};
   // Transmissions at 1000, 1224, 1448; reset at 1920, when the last has timed out.
   Link link = kit::link_of(rule, kTcpStreams, cut(1000, 1500));
   CHECK(link.transmit(at_ms(0), 0, 1).fate == Fate::delivered);
@@ -172,11 +172,11 @@ TEST_CASE("a connection that is reset loses what was sent before, and nothing se
   CHECK(anew.arrival == at_ms(1960));
 }
 
-// With a probe and r retries a message is lost for good with probability p^(r + 2): here .125,
+// A probe and one retry are always made, so a message is lost for good with probability p^3: .125,
 // every 1000 s, so that connections are apart. 5 standard errors of 20000.
 TEST_CASE("a message is given up as often as all its transmissions are lost") {
   LinkRule rule = tcp(milliseconds(10), .5);
-  rule.tcp = Tcp{milliseconds(200), seconds(120), 1};
+  rule.tcp = Tcp{milliseconds(200), seconds(120), 0};
   Link link = kit::link_of(rule, kTcpStreams);
   double lost = 0;
   for (std::int64_t i = 0; i < 20'000; ++i) {
@@ -184,6 +184,31 @@ TEST_CASE("a message is given up as often as all its transmissions are lost") {
     lost += passage.fate == Fate::lost ? 1 : 0;
   }
   CHECK(std::abs(lost / 20'000 - .125) < 5 * std::sqrt(.125 * .875 / 20'000));
+}
+
+// Five retries stand for 12.6 s from the first, which leaves after 1 s. Then come 2, 4, 8 and 16 s.
+TEST_CASE("retries are a time, so a long path gets fewer") {
+  LinkRule rule = tcp(milliseconds(150));
+  rule.tcp = Tcp{milliseconds(200), seconds(120), 5};
+  CHECK(is_on_timer(kit::link_of(rule, kTcpStreams, cut(0, 7000)).transmit({0}, 0, 1).waited, 8));
+  CHECK(kit::link_of(rule, kTcpStreams, cut(0, 10'000)).transmit({0}, 0, 1).fate == Fate::cut);
+}
+
+// The acknowledgements of a filled hole are cut off for 10 s. Later, a second cut of 1 s shows the
+// timeout: it is seconds long only if there was a hole.
+TEST_CASE("copies of a filled hole make the timeout grow") {
+  const auto wait_at_second_cut = [](std::int64_t first_cut_ms) {
+    const LinkRule rule = tcp(milliseconds(10));
+    Conditions out;
+    out.partitions = kit::fixed(
+        {{at_ms(first_cut_ms), at_ms(first_cut_ms + 1)}, {at_ms(30'000), at_ms(31'000)}});
+    Link link =
+        kit::link_of(rule, kTcpStreams, with_way_back(rule, cut(1125, 11'000), {}, std::move(out)));
+    for (std::int64_t i = 0; i < 13; ++i) link.transmit(at_ms(100 * i), std::uint64_t(i), 1);
+    return link.transmit(at_ms(30'000), 13, 1).waited;
+  };
+  CHECK(wait_at_second_cut(1050) < seconds(2));
+  CHECK(wait_at_second_cut(1000) > seconds(2));
 }
 
 TEST_CASE("retransmissions meet the burst state of their own time") {

@@ -132,6 +132,16 @@ TEST_CASE("the curve ignores seed, losses and faults, and can be interrupted") {
                   study::Failure);
 }
 
+TEST_CASE("an independent node survives the same pause in a fleet of any size") {
+  const auto among = [](int nodes) {
+    return survived(scenario_of(
+        R"({"push": {"from": "a", "to": "b/1", "interval": "60s"}})",
+        R"(, "detectors": [{"fixed_timeout": {"timeout": "90s"}, "check_every": "1s"}])", nodes));
+  };
+  CHECK(among(10) == Approx(31.1).epsilon(0.02));
+  CHECK(among(80'000) == among(10));
+}
+
 TEST_CASE("a leader that nobody can replace survives any cut") {
   const Scenario alone = scenario_of(
       R"({"lease": {"holders": "a", "grantors": "b/0", "ttl": "3s", "renew_every": "1s"}})", "", 1);

@@ -75,17 +75,17 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusi
           "protocol/timer_jitter.hpp", "rare/scripted.hpp", "rare/vouched.hpp", "recordings/alarm_setting.hpp",
           "recordings/left_out.hpp", "report/adapter/one_offs.hpp", "report/choice/grid_gap.hpp",
           "report/input/facts.hpp", "report/input/recurring.hpp", "report/text/conclusion_words.hpp",
-          "report/text/one_off_words.hpp", "report/text/traffic_words.hpp", "results/counted_mark.hpp",
-          "results/one_off_columns.hpp", "results/outside_kind.hpp", "scenario/connected.hpp",
-          "scenario/node_sample.hpp", "scenario/pair_traits.hpp", "scenario/places.hpp", "scenario/target_period.hpp",
-          "scenario/time_range.hpp", "sim/external/dialogue.hpp", "sim/external/programs.hpp",
-          "sim/uncertainty/duration_statistics.hpp", "sim/uncertainty/ping_phases.hpp",
+          "report/text/next_step.hpp", "report/text/one_off_words.hpp", "report/text/summary_lead.hpp",
+          "report/text/traffic_words.hpp", "results/counted_mark.hpp", "results/one_off_columns.hpp",
+          "results/outside_kind.hpp", "scenario/connected.hpp", "scenario/node_sample.hpp", "scenario/pair_traits.hpp",
+          "scenario/places.hpp", "scenario/target_period.hpp", "scenario/time_range.hpp", "sim/external/dialogue.hpp",
+          "sim/external/programs.hpp", "sim/uncertainty/duration_statistics.hpp", "sim/uncertainty/ping_phases.hpp",
           "sim/uncertainty/team_crashes.hpp", "study/add_ons.hpp", "study/loading.hpp", "study/older_folder.hpp",
-          "study/plan_facts.hpp", "study/program_records.hpp", "sweep/axes.hpp", "sweep/cells_in_memory.hpp",
-          "sweep/estimated.hpp", "sweep/estimated_plan.hpp", "sweep/world_measurer.hpp",
-          "systems/beyond_simulation.hpp", "tune/output/advice_json.hpp", "tune/output/spare_sentences.hpp",
-          "tune/request/set_values.hpp", "world/connection.hpp", "world/link_rules.hpp", "world/own_cuts.hpp",
-          "world/process.hpp", "world/wire.hpp"}
+          "study/plan_facts.hpp", "study/program_records.hpp", "study/small_cluster.hpp", "sweep/axes.hpp",
+          "sweep/cells_in_memory.hpp", "sweep/cores.hpp", "sweep/estimated.hpp", "sweep/estimated_plan.hpp",
+          "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/output/advice_json.hpp",
+          "tune/output/spare_sentences.hpp", "tune/request/set_values.hpp", "world/connection.hpp",
+          "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

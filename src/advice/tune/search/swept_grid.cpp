@@ -56,6 +56,7 @@ void use_estimate(const TuneRequest& request, TrialOptions& options) {
 }
 
 void use_count(const TuneRequest& request, const sweep::Plan& given, TrialOptions& options) {
+  if (options.grid && !given.base.down_to) options.grid->allow_rough_figures();
   const bool is_scenario =
       !request.system && !request.seen && request.plans.size() == 1 && request.origin.files.empty();
   // The estimate shortens a run whose count would take minutes.
@@ -80,14 +81,15 @@ bool SweptGrid::has(const Site& site, const Line& line, std::size_t i) const {
   return cells_.contains(setting_key(site.chosen, line.detector, line.setting(i)));
 }
 
-void SweptGrid::measure() {
+void SweptGrid::measure(const std::vector<sweep::WantedRate>& wanted) {
   if (!figures_.empty()) return;
-  table_ = cells_of(plan_, options_);
+  table_ = cells_of(plan_, options_, wanted);
   figures_ = figures_in(table_, options_);
 }
 
-Figures SweptGrid::figures(const Site& site, const Line& line, std::size_t i) {
-  measure();
+Figures SweptGrid::figures(const Site& site, const Line& line, std::size_t i,
+                           const std::vector<sweep::WantedRate>& wanted) {
+  may_be_rough_ ? measure(wanted) : measure();
   const auto& cells = cells_.at(setting_key(site.chosen, line.detector, line.setting(i)));
   Figures out = figures_[cells.front()];
   for (std::size_t c = 1; c < cells.size(); ++c) take_worst(out, figures_[cells[c]]);

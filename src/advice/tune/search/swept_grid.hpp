@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "flatline/results/table.hpp"
+#include "sweep/estimated.hpp"
 #include "tune/request/question.hpp"
 #include "tune/search/search.hpp"
 
@@ -34,7 +35,11 @@ class SweptGrid {
   /// Whether setting `i` of the line is on the grid.
   [[nodiscard]] bool has(const Site& site, const Line& line, std::size_t i) const;
   /// Under the worst of the conditions. REQUIRES: has(). Throws Failure.
-  Figures figures(const Site& site, const Line& line, std::size_t i);
+  /// If the grid is not measured yet and may be rough, only the `wanted` rates get work.
+  Figures figures(const Site& site, const Line& line, std::size_t i,
+                  const std::vector<sweep::WantedRate>& wanted = {});
+  /// The scenario has no "down_to", so no sweep of it has these figures.
+  void allow_rough_figures() { may_be_rough_ = true; }
 
   struct Decision {
     std::optional<Place> place;               ///< Empty if the sweep finds no setting usable.
@@ -48,11 +53,12 @@ class SweptGrid {
                                  const Space& space);
 
  private:
-  void measure();
+  void measure(const std::vector<sweep::WantedRate>& wanted = {});
 
   const sweep::Plan& plan_;
   TrialOptions options_;
   std::map<std::string, std::vector<std::size_t>> cells_;  // of each setting, one per condition
+  bool may_be_rough_ = false;
   results::Table table_;
   std::vector<Figures> figures_;  // by cell; empty until it is measured
 };

@@ -15,9 +15,11 @@
 #include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/few_nodes.hpp"
+#include "flatline/study/months.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "report/input/recurring.hpp"
 #include "scenario/node_sample.hpp"
+#include "study/small_cluster.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/search/swept_grid.hpp"
@@ -92,6 +94,7 @@ void set_ordinary_run(scenario::Scenario& scenario, bool keeps_length) {
   constexpr double kFewestBeats = 2e5, kMostBeats = 4e6, kFewestOfPair = 200;
   keep_few(scenario, kNodes);
   scenario.node_sample = nullptr;
+  drop_unused_nodes(scenario);
   const auto nodes = static_cast<double>(watched_at_once(scenario));
   const double pairs = nodes * static_cast<double>(scenario.push.most_monitors());
   // A pair may keep one phase for a whole run, so a few pairs need several runs.
@@ -126,6 +129,22 @@ void pool_rate(qos::Estimate& known, const qos::Estimate& next, double count) {
            mean + pooled_error(*known.hi - *known.mean, *next.hi - *next.mean)};
 }
 
+// The search for the fastest setting asks only which settings keep the limits.
+std::vector<sweep::WantedRate> wanted_rates(const TrialOptions& options) {
+  const bool needs_only_side = options.wants_fastest && options.troubles.times == 0;
+  // Without a limit, the table of a product shows one digit.
+  std::vector<sweep::WantedRate> out{
+      {options.state_of_rates(), 0, options.is_of_product && options.monthly == 0}};
+  for (const scenario::Target& target : *options.targets) {
+    if (target.is_rate())
+      out.push_back({options.state_of(target),
+                     needs_only_side ? target.most * monthly_per(target, static_cast<std::size_t>(
+                                                                             options.nodes))
+                                     : 0});
+  }
+  return out;
+}
+
 class EstimatedTrial {
  public:
   EstimatedTrial(const std::vector<Site>& sites, const std::vector<Line>& lines,
@@ -135,7 +154,8 @@ class EstimatedTrial {
       found_.emplace_back(lines[l].size());
       for (std::size_t i = 0; i < lines[l].size(); ++i) {
         if (options.grid && options.grid->has(sites[lines[l].site], lines[l], i)) {
-          found_[l][i] = options.grid->figures(sites[lines[l].site], lines[l], i);
+          found_[l][i] =
+              options.grid->figures(sites[lines[l].site], lines[l], i, wanted_rates(options));
         } else {
           open_[l].push_back(i);
         }
@@ -305,7 +325,8 @@ class EstimatedTrial {
     sweep::Plan plan = sweep::plan_of(std::move(worlds));
     plan.base.times_all = false;  // as in a scenario, this keeps the length of the runs
     if (rates != Rates::counted) plan = *sweep::with_estimate(std::move(plan), options_.down_to);
-    std::vector<Figures> all = figures_in(cells_of(std::move(plan), options_), options_);
+    std::vector<Figures> all =
+        figures_in(cells_of(std::move(plan), options_, wanted_rates(options_)), options_);
     for (std::size_t c = 0; c < all.size(); ++c) take(origins[c], std::move(all[c]), out);
   }
 
@@ -361,8 +382,9 @@ bool can_estimate(const Site& site) {
       site.worlds, [](const Met& met) { return rare::obstacle_in(met.world.scenario).empty(); });
 }
 
-results::Table cells_of(sweep::Plan plan, const TrialOptions& options) {
-  auto cells = sweep::cells_in_memory(std::move(plan), options.execute);
+results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
+                        const std::vector<sweep::WantedRate>& wanted) {
+  auto cells = sweep::cells_in_memory(std::move(plan), options.execute, wanted);
   if (!cells) fail_as_interrupted(options);
   return *std::move(cells);
 }

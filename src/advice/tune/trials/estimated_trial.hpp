@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "flatline/results/table.hpp"
+#include "sweep/estimated.hpp"
 #include "tune/trials/trial.hpp"
 
 namespace flatline::study {
@@ -17,7 +18,8 @@ std::string depth_for(double monthly);
 bool can_estimate(const Site& site);
 
 /// cells.csv of a plan. Throws Failure(kInterrupted).
-results::Table cells_of(sweep::Plan plan, const TrialOptions& options);
+results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
+                        const std::vector<sweep::WantedRate>& wanted);
 
 /// The figures of each cell of such a table. Throws Failure(kInvalid) if no cell has the state that
 /// a target names.

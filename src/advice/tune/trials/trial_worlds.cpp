@@ -7,6 +7,7 @@
 #include "flatline/sim/run.hpp"
 #include "flatline/study/few_nodes.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "study/small_cluster.hpp"
 #include "tune/trials/analytic_bound.hpp"
 #include "tune/trials/occurrences.hpp"
 #include "tune/trials/one_offs.hpp"
@@ -271,6 +272,7 @@ std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
     };
     Scenario whole = world.scenario;
     keep_few(world.scenario, kAlike);
+    drop_unused_nodes(world.scenario);
     SplitScenario parts = taken_apart(world.scenario);
     // News takes longer among all members than in a sample of them.
     if (options.is_final && whole.team) parts.calm = taken_apart(std::move(whole)).calm;

@@ -43,6 +43,8 @@ struct Facts {
   std::optional<std::int64_t> sample_nodes;
   double fewest_nodes = kAbsent;  ///< Of any world. Source::nodes has the most.
   double down_to = kAbsent;       ///< Per second.
+  /// About how long one core takes for the grid with an estimate, if the answer proposes that.
+  double proposal_s = 0;
 
   /// Whether a false alarm closes the connection. A custom detector's suspicion also does.
   [[nodiscard]] bool disconnects() const {

@@ -56,7 +56,8 @@ class ConclusionWriter {
       parts = {headline(best) + ".", is_single() ? "" : "The nearest is " + name(best) + ".",
                format_miss(best.apart), outlasting_sentences(c_), next_step(c_)};
     }
-    if (c_.input.source.earlier && !c_.input.source.one_offs.empty() && !grid_.is_estimated)
+    if (c_.input.source.earlier && !c_.input.facts && !c_.input.source.one_offs.empty() &&
+        !grid_.is_estimated)
       parts.emplace_back("The rows of this older folder still count one-off faults.");
     parts.push_back(exit_code_sentence(c_));
     std::string out;

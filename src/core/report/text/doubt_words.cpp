@@ -7,6 +7,7 @@
 #include "flatline/base/words.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/grid/grid_roles.hpp"
+#include "report/text/next_step.hpp"
 
 namespace flatline::report {
 namespace {
@@ -93,8 +94,9 @@ std::vector<Remark> format_doubts(const Conclusion& c) {
         {Priority::useful, "The interval lies at the edge of the grid: no shorter one was tried."});
   if (const std::optional<GridGap> gap = gap_beside_choice(c)) {
     const std::string& command = c.doubts.tune_command;
-    out.push_back(
-        {Priority::important, format_gap(c.grid, *gap) + (command.empty() ? "." : ":"), command});
+    out.push_back({Priority::important,
+                   format_gap(c.grid, *gap) + (command.empty() ? "." : format_cost(c) + ":"),
+                   command});
   }
   return out;
 }

@@ -7,6 +7,7 @@
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
+#include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
 #include "results/outside_kind.hpp"
 
@@ -49,7 +50,7 @@ std::string to_decide(const Conclusion& c, const GridPoint& best) {
     if (kSame * kOnceAYear / kMostYears >= c.grid.down_to)
       return open + "No estimate reaches so low a rate.";
     return open + (best.is_estimated ? "Use" : "Add") + " --down-to " + format_depth(most) +
-           " to measure rare " + alarm_word(c.grid) + "s.";
+           " to measure rare " + alarm_word(c.grid) + "s" + format_cost(c) + ".";
   }
   if (!c.asked.to_decide) return open + "A longer run can tell.";
   return open + capitalised(c.asked.to_decide(best.apart.limit, best.apart.measured)) + ".";
@@ -73,6 +74,14 @@ std::string both_ends(const Conclusion& c) {
 
 }  // namespace
 
+std::string format_cost(const Conclusion& c) {
+  constexpr double kLongSeconds = 10;
+  const double seconds = facts_about(c.grid).proposal_s;
+  if (seconds < kLongSeconds) return "";
+  return " (about " + round_time(kLongSeconds * std::round(seconds / kLongSeconds)) +
+         " on one core)";
+}
+
 bool is_quietest_unknown(const Conclusion& c) {
   return c.choice.ground == Ground::met && c.choice.meeting > 1 &&
          !c.choice.best->rate.has_mean() && std::isnan(rate_limit(c.grid, c.asked));
@@ -90,9 +99,10 @@ std::string next_step(const Conclusion& c) {
            (times > 0 ? " Record " + plain_number(std::max(2.0, times)) + " times as long." : "");
   }
   if (is_quietest_unknown(c) && can_estimate(c))
-    return "A slower setting may be quieter. Add --down-to 1/year to tell.";
+    return "A slower setting may be quieter. Add --down-to 1/year to tell" + format_cost(c) + ".";
   if (ground == Ground::seems_quiet && can_estimate(c))
-    return "Add --down-to 1/year to measure rare " + alarm_word(c.grid) + "s.";
+    return "Add --down-to 1/year to measure rare " + alarm_word(c.grid) + "s" + format_cost(c) +
+           ".";
   return "";
 }
 

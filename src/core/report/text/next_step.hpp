@@ -10,6 +10,9 @@ namespace flatline::report {
 /// Whether the quietest setting is wanted, but several may tie because none had a false alarm.
 bool is_quietest_unknown(const Conclusion& conclusion);
 
+/// " (about 40 s on one core)" if a proposed estimate or search takes long; else empty.
+std::string format_cost(const Conclusion& conclusion);
+
 /// Sentences that name a longer run, an estimate, or settings that meet one target. May be empty.
 /// REQUIRES: the conclusion has a choice.
 std::string next_step(const Conclusion& conclusion);

@@ -5,6 +5,7 @@
 #include "flatline/base/layout.hpp"
 #include "flatline/base/words.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/summary_lead.hpp"
 #include "report/text/table_fitting.hpp"
 
 namespace flatline::report {
@@ -62,6 +63,16 @@ bool drop_remark(ConclusionWords& words, Priority priority) {
 }
 
 }  // namespace
+
+std::string summary_lead(const Conclusion& conclusion, std::size_t width) {
+  const ConclusionWords words = words_of(conclusion);
+  std::string out = summary_lines(words.headline + ".", width);
+  for (const Remark& remark : words.answer) {
+    if (remark.priority != Priority::essential) break;
+    out += summary_lines(remark.text, width);
+  }
+  return out;
+}
 
 std::string summary_text(const Conclusion& conclusion, std::size_t width) {
   ConclusionWords words = words_of(conclusion);

@@ -40,7 +40,7 @@ void NodeView::merge(SimInstant until, SimInstant deaths) {
   const auto later = std::partition(changes_.begin(), changes_.end(),
                                     [&](const Change& c) { return c.at < until; });
   // In which order pairs report what happens at one instant must not matter.
-  std::sort(changes_.begin(), later, [](const Change& a, const Change& b) {
+  std::stable_sort(changes_.begin(), later, [](const Change& a, const Change& b) {
     return std::tie(a.shared, a.at, a.delta, a.turns, a.cause, a.monitor) <
            std::tie(b.shared, b.at, b.delta, b.turns, b.cause, b.monitor);
   });

@@ -1,0 +1,18 @@
+#pragma once
+// Makes the trials of a fleet as cheap as those of a few nodes.
+
+#include <cstddef>
+
+#include "flatline/scenario/scenario.hpp"
+
+namespace flatline::study {
+
+/// keep_few() for trials that take each pair alone, so that checks couple no nodes. Leaves a team
+/// as it is.
+void keep_few_senders(scenario::Scenario& scenario, std::size_t most);
+
+/// Each run sets something up for every node of the cluster. This removes the nodes that keep_few()
+/// has left out. The others get new numbers, but keep their names, and so their draws.
+void drop_unused_nodes(scenario::Scenario& scenario);
+
+}  // namespace flatline::study
