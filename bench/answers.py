@@ -69,4 +69,4 @@ def main(flatline: str, other: str = "") -> None:
 if __name__ == "__main__":
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    main(*map(os.path.abspath, sys.argv[1:]))
+    main(*(os.path.abspath(path) for path in sys.argv[1:]))

@@ -397,6 +397,7 @@ GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
     if (can_troubles_meet_ && share_tried() < kExploring) return Need::exploring;
     return most * kSafety < lowest ? Need::nothing : Need::precision;
   }
+  if (task_.goals[row].limit > 0 && work_ < kWorkForSmooth) return Need::precision;
   const bool is_precise =
       work_ < kWorkForSmooth
           ? alarms >= kSmooth
