@@ -277,8 +277,10 @@ int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
     return plan;
   };
   if (const auto code = decided_before(request, plan_of, first)) return *code;
-  const SimulatedPlan done =
-      simulate_until_decided(plan_of, first, request.simulation, request.view.quiet);
+  View view = request.view;
+  ProgressMeter meter(view.quiet);
+  view.meter = &meter;
+  const SimulatedPlan done = simulate_until_decided(plan_of, first, request.simulation, meter);
   const auto [folder, taken] =
       study::claim_folder(request.out, done.plan, digest_of(done.plan, request.simulation.plugins));
   if (taken == results::ResultsFolder::Taken::complete)
@@ -288,7 +290,7 @@ int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
   for (std::size_t w = 0; w < done.worlds.size(); ++w)
     value_or_fail(sweep::keep_world(done.plan, folder, w, done.worlds[w]), kInputOutput);
   return finish_folder(folder, done.plan, sweep::stored_files(done.plan, folder),
-                       made_by(request, done.plan), request.view);
+                       made_by(request, done.plan), view);
 }
 
 void lengthen_runs(LoadedScenario& loaded) {

@@ -67,10 +67,10 @@ std::optional<std::uint32_t> next_replications(const sweep::Plan& plan,
   return static_cast<std::uint32_t>(next);
 }
 
-SimulatedPlan simulated(sweep::Plan plan, const Simulation& simulation, bool quiet) {
+SimulatedPlan simulated(sweep::Plan plan, const Simulation& simulation, ProgressMeter& meter) {
   SimulatedPlan out{std::move(plan), {}};
   out.worlds.resize(out.plan.worlds.size());
-  ProgressMeter meter(quiet);
+  meter.begin("");
   sweep::ExecuteOptions options =
       execute_options(simulation, engine_of(simulation, out.plan), meter);
   options.lists_mistakes = true;
@@ -107,11 +107,11 @@ std::optional<Duration> longer_runs(const sweep::Plan& plan) {
 }
 
 SimulatedPlan simulate_until_decided(const PlanOf& plan_of, const sweep::Plan& first,
-                                     const Simulation& simulation, bool quiet) {
-  SimulatedPlan done = simulated(first, simulation, quiet);
+                                     const Simulation& simulation, ProgressMeter& meter) {
+  SimulatedPlan done = simulated(first, simulation, meter);
   double worked_ns = work_ns(first, rows_of(done));
   while (const auto next = next_replications(done.plan, rows_of(done), worked_ns)) {
-    done = simulated(plan_of(*next), simulation, quiet);
+    done = simulated(plan_of(*next), simulation, meter);
     worked_ns += work_ns(done.plan, rows_of(done));
   }
   return done;

@@ -28,7 +28,7 @@ std::optional<Duration> longer_runs(const sweep::Plan& plan);
 /// that of about a minute on one core. The work follows from the number of heartbeats, so that no
 /// clock decides a result.
 SimulatedPlan simulate_until_decided(const PlanOf& plan_of, const sweep::Plan& first,
-                                     const Simulation& simulation, bool quiet);
+                                     const Simulation& simulation, ProgressMeter& meter);
 
 /// Whether simulate_until_decided would have ended with the rows of a finished folder. `first`: the
 /// plan that it begins with; `plan`: that of the folder.

@@ -46,9 +46,9 @@ void add_margins_option(po::options_description& options) {
 
 void add_doubts(report::Conclusion& conclusion, const study::ScenarioOrigin& origin,
                 const sweep::Plan& plan, const study::Judging& judging, View& view) {
-  view.has_shown_choice = !view.prints_rows() && is_terminal(Stream::out);
-  if (view.has_shown_choice) {
-    print_as("table", report::summary_lead(conclusion, terminal_width(Stream::out)));
+  if (!view.prints_rows() && is_terminal(Stream::out)) {
+    view.width_of_choice = terminal_width(Stream::out);
+    print_as("table", report::summary_lead(conclusion, *view.width_of_choice));
     std::cout.flush();
   }
   ProgressMeter own(view.quiet);
@@ -63,9 +63,9 @@ void add_doubts(report::Conclusion& conclusion, const study::ScenarioOrigin& ori
 void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,
                       const View& view) {
   if (!view.prints_rows()) {
-    const std::size_t width = terminal_width(Stream::out);
+    const std::size_t width = view.width_of_choice.value_or(terminal_width(Stream::out));
     const std::size_t shown =
-        view.has_shown_choice ? report::summary_lead(conclusion, width).size() : 0;
+        view.width_of_choice ? report::summary_lead(conclusion, width).size() : 0;
     print_as("table", report::summary_text(conclusion, width).substr(shown));
     if (!last_lines.empty()) print_text(last_lines);
   } else if (!view.quiet) {

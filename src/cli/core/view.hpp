@@ -20,7 +20,7 @@ struct View {
       {};  ///< For proposed commands. Empty: the results folder.
   bool has_margins = true;
   ProgressMeter* meter = nullptr;  ///< Of the simulation that came before, if any.
-  bool has_shown_choice = false;
+  std::optional<std::size_t> width_of_choice = {};  ///< Set once the choice has been printed.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }
