@@ -370,6 +370,7 @@ class Adviser {
     for (const auto& [id, rank] : rows_) ids.push_back(id);
     if (base_) ids.push_back(*base_);
     evaluator_.simulate(ids);
+    if (evaluator_.basis() == Basis::assumed) evaluator_.find_tolerances(ids);
     if (base_ && std::ranges::count(ids, *base_) == 1) {
       const auto is_slower = [&](const Row& row) {
         return detection_s(row.first) > detection_s(*base_);

@@ -167,6 +167,7 @@ Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const
     if (out.steps.back() == own) out.start = out.steps.size() - 1;
   }
   if (out.steps.empty()) out.steps = {own};
+  evaluator.set_order(out.steps);
   out.between = [=](const Step& below, const Step& above) {
     const systems::System& system = *above.candidate.system;
     const auto& parameters = system.dial().judge->parameters;

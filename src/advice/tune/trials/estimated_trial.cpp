@@ -130,17 +130,18 @@ void pool_rate(qos::Estimate& known, const qos::Estimate& next, double count) {
 }
 
 // The search for the fastest setting asks only which settings keep the limits.
+bool needs_only_side(const TrialOptions& options) {
+  return options.wants_fastest && options.troubles.times == 0;
+}
+
 std::vector<sweep::WantedRate> wanted_rates(const TrialOptions& options) {
-  const bool needs_only_side = options.wants_fastest && options.troubles.times == 0;
   // Without a limit, the table of a product shows one digit.
   std::vector<sweep::WantedRate> out{
       {options.state_of_rates(), 0, options.is_of_product && options.monthly == 0}};
   for (const scenario::Target& target : *options.targets) {
-    if (target.is_rate())
-      out.push_back({options.state_of(target),
-                     needs_only_side ? target.most * monthly_per(target, static_cast<std::size_t>(
-                                                                             options.nodes))
-                                     : 0});
+    if (!target.is_rate()) continue;
+    const double limit = target.most * monthly_per(target, static_cast<std::size_t>(options.nodes));
+    out.push_back({options.state_of(target), needs_only_side(options) ? limit : 0});
   }
   return out;
 }
@@ -166,10 +167,14 @@ class EstimatedTrial {
   // An estimate takes longer the longer a setting waits. So a line is estimated in stages, and only
   // until its false alarms are too rare to have a figure.
   std::vector<std::vector<Figures>> figures() {
-    if (std::ranges::any_of(open_, [](const auto& values) { return values.size() > 1; }))
+    if (std::ranges::any_of(open_, [](const auto& values) { return values.size() > 1; })) {
       measure(open_, Rates::counted, found_);
+      for (std::size_t l = 0; l < lines_.size(); ++l)
+        std::erase_if(open_[l], [&](std::size_t i) { return is_count_enough(found_[l][i]); });
+    }
     while (!is_empty(open_)) {
       const ByLine stage = next_stage();
+      if (is_empty(stage)) break;
       measure(stage, Rates::estimated, found_);
       if (options_.is_final) look_again(stage);
       scale_to_count(stage);
@@ -191,11 +196,58 @@ class EstimatedTrial {
     return std::ranges::all_of(values, [](const auto& own) { return own.empty(); });
   }
 
+  // Whether a rate is surely more than `times` its limit.
+  [[nodiscard]] bool is_too_noisy(const Figures& one, double times) const {
+    for (std::size_t t = 0; t < one.asked.size(); ++t) {
+      const scenario::Target& target = (*options_.targets)[t];
+      if (target.is_rate() && one.asked[t].lo > times * target.most) return true;
+    }
+    return false;
+  }
+
+  [[nodiscard]] bool is_count_enough(const Figures& counted) const {
+    return needs_only_side(options_) && is_too_noisy(counted, 2) &&
+           rare::is_tight(counted.monthly, 0) && !has_set_times();
+  }
+
+  // The count of such faults depends on the length of the run.
+  [[nodiscard]] bool has_set_times() const {
+    return rare::last_set_time(sites_.front().scenario()).ns > 0;
+  }
+
+  [[nodiscard]] bool keeps_limits(const Figures& one, bool only_of_rates) const {
+    for (std::size_t t = 0; t < one.asked.size(); ++t) {
+      const scenario::Target& target = (*options_.targets)[t];
+      if ((target.is_rate() || !only_of_rates) && one.asked[t].hi.value_or(1e300) > target.most)
+        return false;
+    }
+    return true;
+  }
+
+  // Whether a setting of the grid on another line meets all targets, and is faster.
+  [[nodiscard]] bool is_beaten(std::size_t l, std::size_t i) const {
+    const auto beats = [&](const Figures& one) {
+      return one.is_swept && !one.always_suspects && one.detection_p99.mean &&
+             keeps_limits(one, false) && one.detection_p99.mean < found_[l][i].detection_p99.mean &&
+             one.detection_mean.mean < found_[l][i].detection_mean.mean;
+    };
+    for (std::size_t other = 0; other < lines_.size() && needs_only_side(options_); ++other) {
+      if (other != l && lines_[other].site == lines_[l].site &&
+          std::ranges::any_of(found_[other], beats))
+        return true;
+    }
+    return false;
+  }
+
   ByLine next_stage() {
     constexpr double kFirstIntervals = 24, kLonger = 3;
     ByLine stage(lines_.size());
     for (std::size_t l = 0; l < lines_.size(); ++l) {
       std::vector<std::size_t>& open = open_[l];
+      // A line that is still too noisy where it falls behind cannot win. Its counts will do.
+      if (const std::size_t i = open.empty() ? 0 : open.front();
+          i > 0 && is_beaten(l, i - 1) && is_too_noisy(found_[l][i - 1], 1))
+        open.clear();
       if (open.empty()) continue;
       const auto detection_s = [&](std::size_t i) {
         return found_[l][i].detection_mean.mean.value_or(1e300);
@@ -235,12 +287,8 @@ class EstimatedTrial {
   [[nodiscard]] bool is_far_too_slow(std::size_t l, std::size_t last) const {
     constexpr double kFarFaster = 8;
     const auto suffices = [&](const Figures& one) {
-      for (std::size_t t = 0; t < one.asked.size(); ++t) {
-        const scenario::Target& target = (*options_.targets)[t];
-        if (target.is_rate() && one.asked[t].hi.value_or(1e300) > target.most) return false;
-      }
-      return kFarFaster * one.detection_p99.mean.value_or(1e300) <
-             found_[l][last].detection_p99.mean;
+      return keeps_limits(one, true) && kFarFaster * one.detection_p99.mean.value_or(1e300) <
+                                            found_[l][last].detection_p99.mean;
     };
     return options_.wants_fastest &&
            std::ranges::any_of(std::span(found_[l]).first(last), suffices);
@@ -249,11 +297,7 @@ class EstimatedTrial {
   // A setting that waits longer makes no more false alarms, so the bound of `last` holds for it.
   void bound_slower_ones(std::size_t l, std::size_t last) {
     const Figures& known = found_[l][last];
-    bool is_too_rare = known.counted_because.empty();
-    for_each_rate(known, known, *options_.targets, [&](const qos::Estimate& rate, const auto&) {
-      is_too_rare = is_too_rare && !rate.mean && rate.hi;
-    });
-    if (!is_too_rare && !is_far_too_slow(l, last)) return;
+    if (!is_too_rare(known, options_) && !is_far_too_slow(l, last)) return;
     for (const std::size_t i : std::exchange(open_[l], {})) {
       for_each_rate(found_[l][i], known, *options_.targets,
                     [](qos::Estimate& rate, const qos::Estimate& bound) {
@@ -354,6 +398,14 @@ std::string depth_for(double monthly) {
   constexpr double kMonthsOfYear = 365.0 / 30, kRarestYearly = 0.001;
   constexpr int kDigits = 3;
   return format_number(std::clamp(monthly * kMonthsOfYear, kRarestYearly, 1.0), kDigits) + "/year";
+}
+
+bool is_too_rare(const Figures& figures, const TrialOptions& options) {
+  bool out = figures.counted_because.empty();
+  for_each_rate(figures, figures, *options.targets, [&](const qos::Estimate& rate, const auto&) {
+    out = out && !rate.mean && rate.hi;
+  });
+  return out;
 }
 
 bool is_worth_pooling(const Figures& figures) {

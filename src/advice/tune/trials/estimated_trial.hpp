@@ -25,6 +25,9 @@ results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
 /// a target names.
 std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options);
 
+/// Whether the estimate gives only an upper bound for each rate.
+bool is_too_rare(const Figures& figures, const TrialOptions& options);
+
 /// Whether another estimate of this setting is cheap, and narrows its interval.
 bool is_worth_pooling(const Figures& figures);
 

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 #include "flatline/qos/scaled.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "scenario/node_sample.hpp"
+#include "sweep/cores.hpp"
 #include "tune/trials/estimated_trial.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
@@ -118,12 +120,27 @@ bool SettingEvaluator::estimates_network(Id id) const {
   return has_stops_apart_ && !options_.down_to.empty() && can_estimate(*step(id).site);
 }
 
+// Whether the quicker setting has too few false alarms for a figure, and waits for no more
+// heartbeats. Then its bound holds for both.
+bool SettingEvaluator::bounds_network(Id quicker, Id id) {
+  constexpr double kNoise = 0.98;
+  const auto heartbeats = [&](Id one) {
+    return figures(one).detection_mean.mean.value_or(0) / figures(one).interval.seconds();
+  };
+  const std::optional<Figures>& known = entries_[quicker].network;
+  return known && is_too_rare(*known, options_) && kNoise * heartbeats(quicker) <= heartbeats(id);
+}
+
 // The false alarms of everything but stops. An estimate takes far longer than the detection times,
 // so it is made only when its rate is read.
 const Figures& SettingEvaluator::network(Id id) {
   if (!estimates_network(id)) return figures(id);
   std::optional<Figures>& known = entries_[id].network;
   if (known) return *known;
+  const auto own = std::ranges::find(order_, id);
+  for (auto quicker = order_.begin(); own != order_.end() && quicker != own; ++quicker) {
+    if (bounds_network(*quicker, id)) return known.emplace(*entries_[*quicker].network);
+  }
   auto [site, line] = step(id).placed();
   for (Met& met : site.worlds) remove_stops(met.world.scenario);
   return known.emplace(try_out({site}, {line}, seconds_to_tell(question_), 0, options_)[0][0]);
@@ -143,6 +160,15 @@ const Tolerance& SettingEvaluator::tolerance(Id id, Interruption interruption,
   if (found != known.end()) return found->second;
   return known[{interruption, row}] =
              tolerance_of(scenario(id), row, interruption, options_.execute);
+}
+
+void SettingEvaluator::find_tolerances(const std::vector<Id>& ids) {
+  const std::set<Id> distinct(ids.begin(), ids.end());
+  const std::vector<Id> all(distinct.begin(), distinct.end());
+  for (const Id id : all) scenario(id);
+  sweep::Cores(std::max(1U, options_.execute.jobs) - 1).for_each(all.size(), [&](std::size_t i) {
+    tolerance(all[i]);
+  });
 }
 
 const Tried& SettingEvaluator::tried(Id id) {
@@ -183,6 +209,11 @@ qos::Estimate SettingEvaluator::assumed(Id id, const std::string& state,
           stopped * (1 + kCurveError) + rest.hi.value_or(0)};
 }
 
+const qos::Estimate& SettingEvaluator::assumed(Id id) {
+  std::optional<qos::Estimate>& known = entries_[id].assumed;
+  return known ? *known : known.emplace(assumed(id, "", scenario(id)));
+}
+
 const SettingEvaluator::ByMachines& SettingEvaluator::assumed_on_machines(
     Id id, const systems::System& system) {
   std::optional<ByMachines>& known = entries_[id].assumed_on_machines;
@@ -204,7 +235,7 @@ std::optional<SettingEvaluator::ByMachines> SettingEvaluator::on_machines(Id id)
   const ByMachines& out = assumed_on_machines(id, *system);
   // Stops that the user has changed in the scenario are those of none of the three kinds.
   const double own = out.at(static_cast<std::size_t>(*system->machines()));
-  if (own != assumed(id, "", scenario(id)).mean) return std::nullopt;
+  if (own != assumed(id).mean) return std::nullopt;
   return out;
 }
 
@@ -249,8 +280,7 @@ double SettingEvaluator::share_of_today(Id id) {
   if (!has_stops_apart_)
     return ratio(figures(id).monthly.mean.value_or(0), count(today_).expected / *node_months_);
   const auto here = on_machines(id), today = on_machines(today_);
-  if (!here || !today)
-    return ratio(*assumed(id, "", scenario(id)).mean, *assumed(today_, "", scenario(today_)).mean);
+  if (!here || !today) return ratio(*assumed(id).mean, *assumed(today_).mean);
   double out = ratio(here->back(), today->back());
   for (std::size_t kind = 0; kind < here->size() && out < 1; ++kind) {
     if (today->at(kind) > 0) out = std::max(out, here->at(kind) / today->at(kind));
@@ -293,8 +323,7 @@ Count SettingEvaluator::scaled(Id id) {
   // Faults that the user has not seen yet still come at their assumed rate.
   const double share =
       has_lengths && has_stops_apart_
-          ? std::max(by_lengths,
-                     std::min(1.0, *assumed(id, "", scenario(id)).mean * *node_months_ / out.most))
+          ? std::max(by_lengths, std::min(1.0, *assumed(id).mean * *node_months_ / out.most))
           : std::max(by_lengths, share_of_today(id));
   if (has_lengths && by_lengths == 0) {
     Count none = plain_count(0);
@@ -319,7 +348,7 @@ Count SettingEvaluator::count(Id id) {
 qos::Estimate SettingEvaluator::monthly(Id id) {
   if (basis_ == Basis::scenario) return figures(id).monthly;
   if (basis_ == Basis::assumed) {
-    qos::Estimate worst = assumed(id, "", scenario(id));
+    qos::Estimate worst = assumed(id);
     // That was the first world. The other conditions of the scenario may have other stops.
     const std::vector<Met>& worlds = step(id).site->worlds;
     for (std::size_t w = 1; w < worlds.size(); ++w) {

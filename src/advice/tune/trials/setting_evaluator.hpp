@@ -28,6 +28,9 @@ class SettingEvaluator {
   /// such a rate is read.
   void set_today(Id id) { today_ = id; }
 
+  /// Says that these differ only in how long they wait, and that each waits longer than the last.
+  void set_order(std::vector<Id> ids) { order_ = std::move(ids); }
+
   [[nodiscard]] Basis basis() const { return basis_; }
   /// Whether the rates rest on the false alarms that today's setting made.
   [[nodiscard]] bool is_counted_today() const {
@@ -59,6 +62,8 @@ class SettingEvaluator {
 
   /// Simulates these together, which is quicker than one by one.
   void simulate(const std::vector<Id>& ids);
+  /// Finds the pauses that these survive, on all cores.
+  void find_tolerances(const std::vector<Id>& ids);
   const Figures& figures(Id id);
   const Tolerance& tolerance(Id id, Interruption interruption = Interruption::stop,
                              const std::string& state = "");
@@ -81,6 +86,7 @@ class SettingEvaluator {
     std::map<std::pair<Interruption, std::string>, Tolerance> tolerances = {};
     std::optional<Count> count = {};
     std::optional<Tried> tried = {};
+    std::optional<qos::Estimate> assumed = {};
     std::optional<ByMachines> assumed_on_machines = {};
   };
 
@@ -88,8 +94,10 @@ class SettingEvaluator {
   const Tried& tried(Id id);
   bool needs_network(Id id);
   [[nodiscard]] bool estimates_network(Id id) const;
+  bool bounds_network(Id quicker, Id id);
   const Figures& network(Id id);
   qos::Estimate assumed(Id id, const std::string& state, const scenario::Scenario& stops);
+  const qos::Estimate& assumed(Id id);
   const ByMachines& assumed_on_machines(Id id, const systems::System& system);
   std::optional<ByMachines> on_machines(Id id);
   bool is_more_fragile(Id id);
@@ -113,6 +121,7 @@ class SettingEvaluator {
   bool has_stops_apart_ = false;  // tolerances count the stops, and trials simulate the rest
   std::optional<double> node_months_;
   Id today_ = 0;
+  std::vector<Id> order_;
   std::deque<Entry> entries_;
 };
 
