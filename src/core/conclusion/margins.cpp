@@ -130,7 +130,8 @@ class MarginFinder {
     const bool is_minor = !one.silence && shares_cause(one, [](const Worsening& other) {
       return other.silence.has_value();
     });
-    const double share = is_minor ? 0 : share_of(one.causes);
+    double share = is_minor ? 0 : share_of(one.causes);
+    if (follows_from_share(one)) share += share_of({qos::Cause::combination});
     Growth growth{load * (1 - share), load * share, nothing};
     // Where several monitors have to agree, occurrences have to meet.
     const auto meeting = [this](double factor) { return needs_one_monitor() ? 1 : factor; };
@@ -149,13 +150,15 @@ class MarginFinder {
   }
 
   // False alarms grow in proportion to a rate if each has one occurrence as its cause: no other
-  // trouble has that cause, and no two occurrences have to meet.
+  // trouble has that cause, and no two occurrences have to meet. To be safe, all combinations of
+  // causes count as its own.
   [[nodiscard]] bool follows_from_share(const Worsening& one) const {
-    constexpr double kFewMeet = 0.05, kExplained = 0.3;
+    constexpr double kFewMeet = 0.05, kFewMeetRareOne = 0.3, kRare = 1e-3, kExplained = 0.3;
+    const bool is_rare = one.monthly * report::kOnceAMonth * silence_s_ < kRare;
     const double share = share_of(one.causes);
     return one.aspect == Margin::Aspect::rate && one.silence && prober_.is_plain() &&
            needs_one_monitor() && grid_.conditions.size() == 1 && share >= kSureShare &&
-           share_of({qos::Cause::combination}) <= kFewMeet * share &&
+           share_of({qos::Cause::combination}) <= (is_rare ? kFewMeetRareOne : kFewMeet) * share &&
            !shares_cause(one, [](const Worsening&) { return true; }) &&
            of_long_ones(one, 1) >= kExplained * share * load_;
   }

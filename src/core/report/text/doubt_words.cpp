@@ -6,6 +6,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "report/choice/grid_gap.hpp"
+#include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/next_step.hpp"
 
@@ -94,9 +95,10 @@ std::vector<Remark> format_doubts(const Conclusion& c) {
         {Priority::useful, "The interval lies at the edge of the grid: no shorter one was tried."});
   if (const std::optional<GridGap> gap = gap_beside_choice(c)) {
     const std::string& command = c.doubts.tune_command;
+    // A search between the values takes 3 to 5 times as long as the grid. Pings get a new grid.
+    const std::string cost = format_cost(c, facts_about(c.grid).pull ? 1 : 4);
     out.push_back({Priority::important,
-                   format_gap(c.grid, *gap) + (command.empty() ? "." : format_cost(c) + ":"),
-                   command});
+                   format_gap(c.grid, *gap) + (command.empty() ? "." : cost + ":"), command});
   }
   return out;
 }

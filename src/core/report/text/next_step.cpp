@@ -74,9 +74,9 @@ std::string both_ends(const Conclusion& c) {
 
 }  // namespace
 
-std::string format_cost(const Conclusion& c) {
+std::string format_cost(const Conclusion& c, double times) {
   constexpr double kLongSeconds = 10;
-  const double seconds = facts_about(c.grid).proposal_s;
+  const double seconds = times * facts_about(c.grid).proposal_s;
   if (seconds < kLongSeconds) return "";
   return " (about " + round_time(kLongSeconds * std::round(seconds / kLongSeconds)) +
          " on one core)";

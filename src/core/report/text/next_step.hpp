@@ -11,7 +11,8 @@ namespace flatline::report {
 bool is_quietest_unknown(const Conclusion& conclusion);
 
 /// " (about 40 s on one core)" if a proposed estimate or search takes long; else empty.
-std::string format_cost(const Conclusion& conclusion);
+/// `times`: its work over that of the grid with an estimate.
+std::string format_cost(const Conclusion& conclusion, double times = 1);
 
 /// Sentences that name a longer run, an estimate, or settings that meet one target. May be empty.
 /// REQUIRES: the conclusion has a choice.
