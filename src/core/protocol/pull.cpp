@@ -120,7 +120,11 @@ class AskingNode final : public NodeProgram {
     check.waits = true;
     const Heartbeat question{kQuestion + check.number, 0, ++check.asked};
     context.send(check.node, std::as_bytes(std::span(&question, 1)), bytes_);
-    wake(i, now + asking_.timeout);
+    // If the next check follows at once, its answer would tie with the verdict on this one.
+    const bool is_followed_at_once =
+        !asking_.after_reply &&
+        asking_.timeout * (asking_.retries + 1) >= interval_ - interval_ / 1000;
+    wake(i, now + asking_.timeout + (is_followed_at_once ? asking_.timeout / 100 : Duration{}));
   }
 
   // Of what came due while the node was stalled one check is made up for.

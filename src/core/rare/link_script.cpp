@@ -18,6 +18,7 @@ constexpr double kStartAfterTrouble = 0.5, kStartAtHole = 0.7, kFading = 1;
 constexpr double kLateShare = 0.25;  // share of forced runs that delay, on a link with loss
 constexpr double kLateEnds = 0.25, kLateToLosing = 0.1;
 constexpr double kFewShare = 0.45, kFewEnd = 0.4;  // share of short runs, and their chance to end
+constexpr double kRetriesShare = 0.6;              // of the runs that begin at a hole
 constexpr double kLikelyBurst = 0.05;
 constexpr double kSilence = 1.6;  // intervals without a transmission
 
@@ -202,7 +203,9 @@ LinkScript::Moment LinkScript::moment_at(SimInstant sent, bool in_burst) {
     moment.start_of_own *= rarer;
   }
   // Over tcp, a message that gets past a hole ends no silence. The retry follows at once.
-  if (acknowledgements_ != nullptr && (failures_ & 3) == 2 && (sent - last_) * 3 < link_->interval)
+  moment.is_at_hole =
+      acknowledgements_ != nullptr && (failures_ & 3) == 2 && (sent - last_) * 3 < link_->interval;
+  if (moment.is_at_hole)
     moment.start_of_own =
         std::max(moment.start_of_own, kStartAtHole / (1 + kFading * holes_seen_++));
   last_ = sent;
@@ -234,7 +237,10 @@ LinkScript::Next LinkScript::next_from(std::size_t state, LinkForcing forcing,
     next.late = next.reach == 0 ? 0 : can_lose ? start * kLateShare : start;
     next.losing = can_lose ? start - next.late : 0;
     if (link_->needs_short_runs && by_trouble == 0) next.few = kFewShare * next.losing;
-    next.losing -= next.few;
+    if (moment.is_at_hole && moment.loss > 0) next.retries = kRetriesShare * next.losing;
+    next.losing -= next.few + next.retries;
+  } else if (state == kLosingRetries) {
+    next.retries = moment.loss > 0 ? chance_to_go_on(moment.loss) : 0;
   } else if (state == kLosingFew) {
     next.few = can_lose ? 1 - kFewEnd : 0;
   } else if (state == kLosing) {
@@ -246,14 +252,14 @@ LinkScript::Next LinkScript::next_from(std::size_t state, LinkForcing forcing,
     next.late = next.same = (1 - kLateEnds - next.losing) / 2;
     next.reach = state - kLate + 1;
   }
-  next.unforced = 1 - next.losing - next.few - next.late - next.same;
+  next.unforced = 1 - next.losing - next.few - next.retries - next.late - next.same;
   return next;
 }
 
 void LinkScript::change_state(const Next& next) {
   // The chances are in the order of the states. The last is the chance to stay in the same tail.
-  const std::size_t way =
-      draws_.pick(std::array{next.unforced, next.losing, next.few, next.late, next.same});
+  const std::size_t way = draws_.pick(
+      std::array{next.unforced, next.losing, next.few, next.retries, next.late, next.same});
   if (way <= kLate) state_ = way + (way == kLate ? draws_.below(next.reach) : 0);
 }
 
@@ -279,6 +285,7 @@ double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& mom
     flow.unforced += mass * next.unforced;
     flow.losing += mass * next.losing;
     flow.few += mass * next.few;
+    flow.retries += mass * next.retries;
     if (from < kLate) flow.late += mass * next.late;
     return next;
   };
@@ -290,6 +297,7 @@ double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& mom
   if (belief.used > 1) {
     leave(kLosing, of[kLosing]);
     leave(kLosingFew, of[kLosingFew]);
+    if (of[kLosingRetries] > 0) leave(kLosingRetries, of[kLosingRetries]);
   }
   if (tails > 0 || belief.used > kLate) {
     // All tails have the same chances to go on. Each reaches itself and those before it.
@@ -309,11 +317,13 @@ double LinkScript::filter(Belief& belief, LinkForcing forcing, const Moment& mom
   of[kUnforced] = flow.unforced;
   of[kLosing] = flow.losing * in_run;
   of[kLosingFew] = flow.few * in_run;
+  of[kLosingRetries] = flow.retries > 0 && seen.is_lost ? flow.retries / moment.loss : 0;
   belief.used = used;
   return belief.sum_up();
 }
 
 bool LinkScript::loses(const Moment& moment) {
+  if (state_ == kLosingRetries) return true;
   if (state_ != kLosing && state_ != kLosingFew) return draws_.uniform() < moment.loss;
   return moment.ack_loss == 0 || draws_.uniform() * moment.failure < moment.loss;
 }
@@ -327,7 +337,7 @@ bool LinkScript::loses_acknowledgement(SimInstant at) {
   const auto update = [&](Belief& belief) {
     for (const std::size_t losing : {kLosing, kLosingFew})
       belief.of[losing] *= is_lost ? 1 / loss : 0;
-    if (!is_lost && belief.used == kLate) belief.used = 1;
+    if (!is_lost && belief.used == kLate && belief.of[kLosingRetries] == 0) belief.used = 1;
     return belief.sum_up();
   };
   Step& step = run_->steps[last_step_];

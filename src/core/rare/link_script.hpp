@@ -92,8 +92,10 @@ class LinkScript final : public world::LinkSteering {
  private:
   // The hidden states: unforced, a long run of losses, a short run of losses, and one state for
   // each tail of the delays. A short run makes a burst likely, and many silences begin within a
-  // burst.
-  static constexpr std::size_t kUnforced = 0, kLosing = 1, kLosingFew = 2, kLate = 3;
+  // burst. Over tcp, a third kind of run leaves the acknowledgements alone: a hole stays open only
+  // while the retries themselves are lost.
+  static constexpr std::size_t kUnforced = 0, kLosing = 1, kLosingFew = 2, kLosingRetries = 3,
+                               kLate = 4;
   // The likelihood ratio of the window's transmissions so far, split by the state. Entries from
   // `used` on stand for 0.
   struct Belief {
@@ -111,10 +113,11 @@ class LinkScript final : public world::LinkSteering {
     // Lower bounds on the chance that a forced run begins: after a trouble that strikes all links,
     // and after one that strikes only this link.
     double start_of_all = 0, start_of_own = 0;
+    bool is_at_hole = false;
   };
   // The transition probabilities. `late` is split evenly among the first `reach` tails.
   struct Next {
-    double unforced = 1, losing = 0, few = 0, late = 0, same = 0;
+    double unforced = 1, losing = 0, few = 0, retries = 0, late = 0, same = 0;
     std::size_t reach = 0;
   };
 

@@ -166,18 +166,19 @@ namespace {
 DetectorEntry counter_of(const protocol::PullSettings& pull) {
   const Duration in_vain = pull.in_vain();
   const bool waits = pull.asks.after_reply;
+  Duration between = pull.interval + (waits ? in_vain : Duration{});
+  Duration further = waits ? Duration{} : in_vain;
+  // Without a connection, a check waits for the end of the last one.
+  if (!pull.asks.connected && further > between) std::swap(between, further);
   DetectorEntry entry;
   entry.info = pull.asks.connected ? &detect::ping_counter(pull.fall, pull.rise)
                                    : detect::find_detector("health_check");
-  entry.setting =
-      detect::read_setting(
-          *entry.info,
-          {{"product", "haproxy"},
-           {"interval", format_duration(pull.interval + (waits ? in_vain : Duration{}))},
-           {"timeout", format_duration(waits ? Duration{} : in_vain)},
-           {"fall", std::to_string(pull.fall)},
-           {"rise", std::to_string(pull.rise)}})
-          .value();
+  entry.setting = detect::read_setting(*entry.info, {{"product", "haproxy"},
+                                                     {"interval", format_duration(between)},
+                                                     {"timeout", format_duration(further)},
+                                                     {"fall", std::to_string(pull.fall)},
+                                                     {"rise", std::to_string(pull.rise)}})
+                      .value();
   entry.label = "pull";
   return entry;
 }

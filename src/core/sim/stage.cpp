@@ -49,6 +49,9 @@ qos::Notice notice_of(const PreparedWorld& world, const JudgedSetting& judged) {
       in_vain = value_in<Duration>(judged, "interval").value_or(Duration{}) +
                 value_in<Duration>(judged, "timeout").value_or(Duration{}) - push.interval;
     }
+    if (!push.asks->connected && !push.asks->after_reply && in_vain > push.interval &&
+        value_in<Duration>(judged, "interval") == in_vain)
+      in_vain += (in_vain - push.interval) * (failures - 1);
     // Ping and wait ends with its connection.
     if (!is_counter || failures > 1)
       return {(push.asks->after_reply ? in_vain * failures : in_vain).ns, -1};

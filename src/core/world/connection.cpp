@@ -117,7 +117,8 @@ void Connection::repeat_oldest(std::size_t end, SimInstant now) {
   Sending& it = self.sending;
   const bool has_hole = it.hole_end > it.acknowledged;
   if (!has_hole) it.newest = it.acknowledged;
-  if (it.gives_up == SimInstant::never()) it.gives_up = now + self.timeout.time_for(self.law.retries);
+  if (it.gives_up == SimInstant::never())
+    it.gives_up = now + self.timeout.time_for(self.law.retries);
   it.repairs_until = it.sent;
   it.timed = SimInstant::never();
   it.oldest_left = now;
@@ -171,8 +172,7 @@ void Connection::lose(SimInstant now, Fate fate) {
     Sending& it = end.sending;
     it.recovered_at = it.sent;
     if (it.through < it.written) setback_ = fate;
-    if (begins && it.acknowledged < it.sent)
-      end.timer = std::max(now, due(end));
+    if (begins && it.acknowledged < it.sent) end.timer = std::max(now, due(end));
   }
 }
 
@@ -193,8 +193,8 @@ Connection::Step Connection::arrive(std::size_t from) {
   Receiving& heard = ends_[step.end].receiving;
   if (packet.end > packet.first) {
     heard.owes_acknowledgement = !is_silent_;
-    // A copy that ends before the acknowledged point is answered with the old time stamp. Its sender
-    // then takes the whole wait for a round trip.
+    // A copy that ends before the acknowledged point is answered with the old time stamp. Its
+    // sender then takes the whole wait for a round trip.
     if (packet.first <= heard.read && packet.end >= heard.read) heard.echo = packet.left;
     step.messages = heard.beyond.add(heard.read, packet.first, packet.end) - heard.read;
     heard.read += step.messages;

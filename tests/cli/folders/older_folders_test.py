@@ -10,7 +10,7 @@ from program import DATA, ProgramTest, digest, flowing, main
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 7  # of today's numbers
+EDITION = 8  # of today's numbers
 
 
 class Older(ProgramTest):
@@ -193,9 +193,10 @@ class Fifth(ProgramTest):
 
 class Sixth(ProgramTest):
     """Folders of edition 6, with other retries of TCP and other episodes."""
+    edition = 6
 
     def test_they_open_and_keep_their_rows(self):
-        with tarfile.open(DATA / "folders-edition-6.tar.gz") as left:
+        with tarfile.open(DATA / f"folders-edition-{self.edition}.tar.gz") as left:
             left.extractall(self.folder)
         shown = self.succeed("report", "finished", "--at-most", "1/day", "--summary")
         self.assertIn(EARLIER, shown.err)
@@ -204,10 +205,15 @@ class Sixth(ProgramTest):
             self.succeed("sweep", "lossy.json", "--out", folder)
         self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
         before, kept, now = ((self.folder / folder / "cells.csv").read_text().splitlines()
-                             for folder in ("finished", "half-done/earlier-6", "new"))
+                             for folder in ("finished", f"half-done/earlier-{self.edition}", "new"))
         self.assertEqual((kept, now[0]), (before[:3], before[0]))
         self.assertNotEqual(now[1], before[1])
-        self.succeed("report", "half-done/earlier-6")
+        self.succeed("report", f"half-done/earlier-{self.edition}")
+
+
+class Seventh(Sixth):
+    """Folders of edition 7, with other episodes over TCP."""
+    edition = 7
 
 
 if __name__ == "__main__":

@@ -37,6 +37,14 @@ class Connections(ProgramTest):
             self.assertAlmostEqual(row["detection_time_max_s"], cycle + 4 - 0.01, delta=0.001)
             self.assertAlmostEqual(row["detection_time_mean_s"], cycle / 2 + 4 - 0.01, delta=0.001)
 
+    def test_without_a_connection_long_waits_fail_one_after_the_other(self):
+        # The checks at 100 s and 130 s fail, and the one at 160 s succeeds.
+        cut = {"partition": {"a": "worker", "b": "monitor", "at": "95s", "length": "50s"}}
+        self.assertEqual(self.mistakes(pings(wait="30s", link={"delay": "10ms"}, fall=3, faults=[cut])), [0])
+        self.assertEqual(self.mistakes(pings(wait="30s", link={"delay": "10ms"}, fall=2, faults=[cut])), [1])
+        row, = self.rows(pings(wait="30s", link={"delay": "10ms"}, fall=3))
+        self.assertAlmostEqual(row["detection_time_max_s"], 10 + 3 * 30, delta=0.02)  # one round trip
+
     def test_the_wait_runs_from_the_ping_and_not_from_the_last_answer(self):
         # The answer to the ping at 100 s takes 3.5 s, and the next one 4.5 s. They come only 11 s apart.
         slow = [stall("worker", "99s", "4500ms"), stall("worker", "109s", "5500ms")]
