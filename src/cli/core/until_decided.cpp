@@ -70,7 +70,6 @@ std::optional<std::uint32_t> next_replications(const sweep::Plan& plan,
 SimulatedPlan simulated(sweep::Plan plan, const Simulation& simulation, ProgressMeter& meter) {
   SimulatedPlan out{std::move(plan), {}};
   out.worlds.resize(out.plan.worlds.size());
-  meter.begin("");
   sweep::ExecuteOptions options =
       execute_options(simulation, engine_of(simulation, out.plan), meter);
   options.lists_mistakes = true;
@@ -108,9 +107,13 @@ std::optional<Duration> longer_runs(const sweep::Plan& plan) {
 
 SimulatedPlan simulate_until_decided(const PlanOf& plan_of, const sweep::Plan& first,
                                      const Simulation& simulation, ProgressMeter& meter) {
+  // Shares of the rest of the bar. Nobody knows whether a further round will follow.
+  constexpr double kOfFirstRound = 0.5, kOfLaterRound = 0.8;
+  meter.enter(kOfFirstRound, "");
   SimulatedPlan done = simulated(first, simulation, meter);
   double worked_ns = work_ns(first, rows_of(done));
   while (const auto next = next_replications(done.plan, rows_of(done), worked_ns)) {
+    meter.enter(kOfLaterRound, "");
     done = simulated(plan_of(*next), simulation, meter);
     worked_ns += work_ns(done.plan, rows_of(done));
   }
