@@ -3,7 +3,7 @@
     python3 tools/validation [--flatline build/release/flatline] [--quick] [--only PART]
 
 Takes some minutes; --quick takes an eighth of the longest experiments. --only writes the section of one part anew, and
-leaves the rest of the page as it is.
+leaves the other sections as they are. The table at the top is always renewed; --only overview simulates nothing.
 """
 
 import argparse
@@ -16,6 +16,7 @@ import connections
 import lifeguard
 import lossy_link
 import outages
+import overview
 import papers
 import pauses
 import promises
@@ -41,6 +42,10 @@ def table(head, lines):
 
 def seconds(values):
     return ", ".join(f"{value:.2f}" for value in values) + " s"
+
+
+def stored_sections():
+    return re.split(r"\n\n(?=## )", (DOCS / "VALIDATION.md").read_text(encoding="utf-8").rstrip("\n"))[1:]
 
 
 class Page:
@@ -74,29 +79,35 @@ class Page:
         return textwrap.fill(text, 140, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
 
     def write(self):
-        times = table(["system", "case", "real: mean, median, 90 %", "simulated"], self.times)
-        parts = ["# Validation", self.wrapped(HEAD), "## Detection times", times, "\n".join(self.notes), *self.sections]
+        times = table(["product", "case", "real: mean, median, 90 %", "simulated"], self.times)
+        self.save(["## Detection times", times, "\n".join(self.notes), *self.sections])
+
+    def save(self, sections):
+        body = "\n\n".join(sections)
+        parts = ["# Validation", self.wrapped(HEAD), table(overview.HEAD, overview.lines(body)), body]
         (DOCS / "VALIDATION.md").write_text("\n\n".join(parts) + "\n", encoding="utf-8")
 
     def write_section(self):
         """Replaces the section that has the same heading."""
-        path = DOCS / "VALIDATION.md"
-        parts = re.split(r"\n\n(?=## )", path.read_text(encoding="utf-8").rstrip("\n"))
+        parts = stored_sections()
         headings = [part.partition("\n")[0] for part in parts]
         if self.sections[0] not in headings:
-            sys.exit(f"{path} has no line '{self.sections[0]}': write the whole page, without --only")
+            sys.exit(f"VALIDATION.md has no line '{self.sections[0]}': write the whole page, without --only")
         parts[headings.index(self.sections[0])] = "\n\n".join(self.sections)
-        path.write_text("\n\n".join(parts) + "\n", encoding="utf-8")
+        self.save(parts)
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--flatline", default="build/release/flatline")
     parser.add_argument("--quick", action="store_true")
-    parser.add_argument("--only", choices=PARTS)
+    parser.add_argument("--only", choices=[*PARTS, "overview"])
     given = parser.parse_args()
     flatline = str(pathlib.Path(given.flatline).resolve())
     page, lab = Page(), Lab(flatline)
+    if given.only == "overview":
+        page.save(stored_sections())
+        return
     if given.only:
         PARTS[given.only](page, lab)
         page.write_section()

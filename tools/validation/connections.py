@@ -27,10 +27,10 @@ def crashes(page: Any, flatline: str) -> None:
 
 
 def interruptions(page: Any, flatline: str) -> None:
-    page.text("The share of 300 connections that one pause (SIGSTOP) or one cut ends. The real figure counts the "
+    page.text("The share of 300 connections that one pause (SIGSTOP) or one partition ends. The real figure counts the "
               "verdicts of both ends, and flatline simulates the rule of one.")
-    page.table(["case", "trouble", "real", "simulated", "rule of the"],
-               [[label(case), f"{case['trouble']} of {case['amount']} s",
+    page.table(["case", "fault", "real", "simulated", "rule of the"],
+               [[label(case), f"{case['trouble'].replace('cut', 'partition')} of {case['amount']} s",
                  f"{100 * case['disconnects'] / case['connections']:.0f} %",
                  f"{100 * real.share_lost(flatline, case):.0f} %", real.judge(case)]
                 for case in (*real.cases("pause"), *real.cases("cut"))])
@@ -49,7 +49,7 @@ def losses(page: Any, flatline: str) -> None:
                [[label(case), f"{100 * case['amount']:g} %",
                  f"{case['disconnects'] / case['hours']:.3g} ({case['disconnects']})",
                  f"{real.disconnects_an_hour(flatline, case):.3g}"] for case in real.cases("loss")])
-    page.text("**At 25 % loss, flatline has too many disconnects for ping and wait:** six times as many at Socket.IO's "
+    page.text("**At 25 % loss, flatline has too many disconnects for ping and wait:** most of all at Socket.IO's "
               "defaults. A real verdict closes the connection, and a new one starts with a short retransmission "
               "timeout. flatline keeps the old connection, whose timeout has grown, so one false alarm leads to the "
               "next.")

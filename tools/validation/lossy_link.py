@@ -45,7 +45,7 @@ class Rate:
 
 @dataclasses.dataclass(frozen=True)
 class Silence:
-    """The median and the 90 % quantile of the silence around a cut."""
+    """The median and the 90 % quantile of the silence around a partition."""
 
     row: Any
     simulated: list[float]
@@ -138,18 +138,19 @@ def compare(page: Any, lab: Any) -> None:
     page.heading("TCP")
     page.text("3,250 real senders ran between two network namespaces of Linux 7.3, over UDP, TCP and the WebSocket "
               "library `ws`. A forwarder delayed each packet, and dropped it with the same chance in each direction. "
-              "TCP had BBR and `TCP_NODELAY`, unless a row says otherwise.")
+              "TCP had BBR and `TCP_NODELAY`, except for some senders with Reno or Nagle.")
     page.text("A rate of false alarms agrees unless it differs by more than a factor of 2, and by more than chance. "
-              "The silence around a cut agrees if its median and its 90 % point are within 20 %.")
-    page.table(["round trip", "length", "2 % loss", "10 % loss", "25 % loss", "cuts", "all"], map(agreement, links))
+              "The silence around a partition agrees if its median and its 90 % point are within 20 %.")
+    page.table(["round trip", "length", "2 % loss", "10 % loss", "25 % loss", "partitions", "all"],
+               map(agreement, links))
     page.text("Another trial of 12 min had a round trip of 40 ms and loss in bursts: every 60 to 90 s, 30 to 100 % of "
               f"the packets were lost for 1 to 5 s on average. {sum(rate.agrees() for rate in bursts.rates)} of its "
               f"{len(bursts.rates)} rates agree.")
     head = ["round trip", "sender", "loss", "timeout", "real (count)", "simulated"]
     page.text("Some of the rates, in false alarms per connection and hour:")
     page.table(head, [line for link in links for line in rate_lines(link, is_example)])
-    page.text("The silence around a cut, with a heartbeat every second over TCP:")
-    page.table(["round trip", "sender", "cut", "real: median, 90 %", "simulated"],
+    page.text("The silence around a partition, with a heartbeat every second over TCP:")
+    page.table(["round trip", "sender", "partition", "real: median, 90 %", "simulated"],
                [[*sender(link, one.row), f"{one.row['cut_s']} s",
                  *("{:.1f}, {:.1f} s".format(*times) for times in (one.real(), one.simulated))]
                 for link in links for one in link.silences

@@ -21,6 +21,6 @@ def survived(page: Any, lab: Any) -> None:
         tried = ["none tried"] + [f"{length:g} s ({alarms} of {count})" for length, count, alarms in real["freezes"]]
         name = " ".join([real["system"], *(f"`{setting}`" for setting in real["set"][:1])])
         lines.append([name, *tried[first:first + 2], f"{json.loads(done.stdout)['survives_s']:.2f} s"])
-    page.table(["system", "real: last without an alarm", "real: first with alarms", "`survives_s`"], lines)
+    page.table(["product", "real: last without an alarm", "real: first with alarms", "`survives_s`"], lines)
     page.text("The rates that follow from the same curves agree with full simulations of every product within 15 %. "
               "`build/release/tests/test_product_study \"[exhaustive]\"` checks that.")

@@ -49,10 +49,11 @@ def timeouts(page: Any, lab: Any) -> None:
 
 
 def layers(page: Any, lab: Any) -> None:
-    page.heading("Stacks")
+    page.heading("Calibration of stacks")
     page.text("HAProxy 2.6.12 stood before Patroni 3.0.2 on etcd 3.4.23, or before Redis 7.0.15 with three sentinels. "
               "The primary was frozen at a random moment, and a client wrote all the time. The fixed parts of "
-              "flatline's steps, such as 2.2 s for a promotion, come from these trials.")
+              "flatline's steps, such as 2.2 s for a promotion, come from these trials. So this table is no "
+              "independent test.")
     sets, times, demotions = real("stacks")["sets"], [], []
     for name, one in sorted(sets.items(), key=lambda item: (item[0][0], item[1]["settings"].get("election_timeout"))):
         settings, trials = one["settings"], one["trials"]

@@ -55,7 +55,7 @@ def memberlist(page, lab):
         results = run(32, 0, stalls)
         count = 32 * (20 * 3600 / 3200.618)
         stalled.append(f"{length} s {dead} of {len(found)} (simulated: {results.value('first', 'mistakes') / count * 100:.0f} %)")
-    page.text(f"Living members that were declared dead because they stalled: for {', for '.join(stalled)}.")
+    page.text(f"Living members that were declared dead because they paused: for {', for '.join(stalled)}.")
 
 
 def haproxy(page, lab):
