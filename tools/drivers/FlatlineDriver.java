@@ -26,7 +26,7 @@ public final class FlatlineDriver {
   public static long number;
 
   // Trust after a day of silence counts as `never`. Times are in nanoseconds.
-  private static final long HORIZON = 86_400_000 * MILLISECONDS;
+  private static final long SECOND = 1000 * MILLISECONDS, HORIZON = 86_400 * SECOND;
   private static final double SUSPECTS = Double.POSITIVE_INFINITY;
   private static boolean hasWarned;
 
@@ -87,10 +87,37 @@ public final class FlatlineDriver {
     return wait;
   }
 
+  // Whether silence raises suspicion. The later time is asked first, so that a real clock shows no rise.
+  private static <D> boolean followsTime(Level<D> level, D detector, double setting, long now, long unit) {
+    for (long[] gap : new long[][] {{2 * SECOND, 0}, {HORIZON, 0}, {365 * HORIZON, -SECOND}}) {
+      try {
+        double late = level.at(detector, (now + gap[0]) / unit), early = level.at(detector, (now + gap[1]) / unit);
+        if (Double.isNaN(late) ? Double.isFinite(early) : late > Math.min(0, setting) && !(late <= early)) return true;
+      } catch (Exception error) { // It answered at other times.
+        return true;
+      }
+    }
+    return false;
+  }
+
+  // Refuses a detector that ignores the driver's time. One that is still learning gets more heartbeats.
+  private static <D> void checkClock(List<D> detectors, double[] settings, Heartbeat<D> heartbeat, Level<D> level,
+                                     long now, long unit) throws Exception {
+    for (int beat = 0; beat < 20_000; beat++) {
+      for (int i = 0; beat % 100 == 0 && i < settings.length; i++)
+        if (followsTime(level, detectors.get(i % detectors.size()), settings[i], now, unit)) return;
+      now += SECOND + beat % 7 * MILLISECONDS;
+      number++;
+      for (D detector : detectors) heartbeat.at(detector, now / unit);
+    }
+    throw new IllegalStateException(
+        "no silence changes the detector's answer: it must use `now`, not a real clock or a timer");
+  }
+
   private static <D> void serve(long unit, boolean isLevel, DoubleFunction<D> make, Heartbeat<D> heartbeat,
                                 Level<D> level) throws Exception {
     System.setOut(System.err); // What the detector prints goes to stderr.
-    long step = Math.max(unit, MICROSECONDS), last = HORIZON / step;
+    long step = Math.max(unit, MICROSECONDS), last = HORIZON / step, now = 0;
     List<D> detectors = new ArrayList<>();
     double[] settings = {};
     long[] waits = {};
@@ -103,11 +130,13 @@ public final class FlatlineDriver {
             throw new IllegalArgumentException("a level needs a threshold: give NAME.setting with --axis or --set");
           settings = Arrays.stream(words).skip(1).mapToDouble(Double::parseDouble).toArray();
           waits = new long[settings.length];
+          now = 0;
           detectors.clear();
           for (int i = 0; i < (isLevel ? 1 : settings.length); i++) detectors.add(make.apply(settings[i]));
           continue;
         }
-        long now = Long.parseLong(words[1].replace(".", "")), start = now - now % unit;
+        now = Long.parseLong(words[1].replace(".", ""));
+        long start = now - now % unit;
         long middle = start + step / 2; // In the middle of a step no rounding decides the answer.
         number = Long.parseLong(words[2]);
         for (D detector : detectors) heartbeat.at(detector, now / unit);
@@ -121,6 +150,7 @@ public final class FlatlineDriver {
         }
         answers.write(answer.toString());
       }
+      if (now > 0) checkClock(detectors, settings, heartbeat, level, now, unit);
     } catch (Exception | Error error) {
       error.printStackTrace();
       System.err.println(error); // flatline shows the last lines.

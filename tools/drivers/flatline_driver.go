@@ -6,7 +6,7 @@
 //		FlatlineYesOrNo(1, NewMine, (*Mine).Heartbeat, (*Mine).IsAvailable)
 //	}
 //
-//	go build -o mine .
+//	go build -o mine *.go
 //	flatline sweep s.json --program mine=./mine --axis mine.setting=1,2,4
 //
 // FlatlineYesOrNo makes a detector for each setting. With FlatlineLevel(1, NewMine, (*Mine).Heartbeat, (*Mine).Phi) one
@@ -104,6 +104,35 @@ func flatlineWait(excess func(float64) float64, lastWait *float64, last float64)
 	return wait
 }
 
+// Whether silence raises suspicion. The later time is asked first, so that a real clock shows no rise.
+func flatlineFollowsTime[D any](level func(D, time.Time) float64, one D, setting float64, now time.Time) (ok bool) {
+	defer func() { ok = recover() != nil || ok }() // It answered at other times.
+	for _, gap := range [][2]time.Duration{{2 * time.Second, 0}, {flatlineHorizon, 0}, {365 * flatlineHorizon, -1e9}} {
+		late, early := level(one, now.Add(gap[0])), level(one, now.Add(gap[1]))
+		if math.IsNaN(late) && math.Abs(early) < math.Inf(1) || late > math.Min(0, setting) && !(late <= early) {
+			return true
+		}
+	}
+	return false
+}
+
+// Refuses a detector that ignores the driver's time. One that is still learning gets more heartbeats.
+func flatlineCheckClock[D any](detectors []D, settings []float64, heartbeat func(D, time.Time),
+	level func(D, time.Time) float64, now time.Time) {
+	for beat := 0; beat < 20000; beat++ {
+		for i, setting := range settings {
+			if beat%100 == 0 && flatlineFollowsTime(level, detectors[i%len(detectors)], setting, now) {
+				return
+			}
+		}
+		now, FlatlineNumber = now.Add(time.Duration(1000+beat%7)*time.Millisecond), FlatlineNumber+1
+		for _, detector := range detectors {
+			heartbeat(detector, now)
+		}
+	}
+	panic("no silence changes the detector's answer: it must use `now`, not a real clock or a timer")
+}
+
 func flatlineServe[D any](tick time.Duration, isLevel bool, create func(float64) D, heartbeat func(D, time.Time),
 	level func(D, time.Time) float64) {
 	lines, answers := bufio.NewScanner(os.Stdin), bufio.NewWriter(os.Stdout)
@@ -120,12 +149,13 @@ func flatlineServe[D any](tick time.Duration, isLevel bool, create func(float64)
 	last := float64(int64(flatlineHorizon) / step)
 	var detectors []D
 	var settings, waits []float64
+	var start int64
 	for lines.Scan() {
 		words := strings.Fields(lines.Text())
 		if isLevel && lines.Text() == "start 0" {
 			panic("a level needs a threshold: give NAME.setting with --axis or --set")
 		} else if words[0] == "start" {
-			detectors, settings, waits = nil, nil, make([]float64, len(words)-1)
+			start, detectors, settings, waits = 0, nil, nil, make([]float64, len(words)-1)
 			for i, word := range words[1:] {
 				if settings = append(settings, flatlineMust(strconv.ParseFloat(word, 64))); i == 0 || !isLevel {
 					detectors = append(detectors, create(settings[i]))
@@ -135,7 +165,7 @@ func flatlineServe[D any](tick time.Duration, isLevel bool, create func(float64)
 		}
 		now := flatlineMust(strconv.ParseInt(strings.Replace(words[1], ".", "", 1), 10, 64))
 		FlatlineNumber = flatlineMust(strconv.ParseInt(words[2], 10, 64))
-		start := now - now%int64(tick)
+		start = now - now%int64(tick)
 		for _, detector := range detectors {
 			heartbeat(detector, time.Unix(0, start))
 		}
@@ -152,6 +182,9 @@ func flatlineServe[D any](tick time.Duration, isLevel bool, create func(float64)
 			}
 		}
 		answers.WriteString(strings.Join(deadlines, " ") + "\n")
+	}
+	if start > 0 {
+		flatlineCheckClock(detectors, settings, heartbeat, level, time.Unix(0, start))
 	}
 }
 

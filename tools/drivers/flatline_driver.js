@@ -11,7 +11,8 @@
 //
 // With `level: (mine, now) => mine.phi(now)` in place of isAvailable, one detector serves all settings. They are
 // thresholds, and it suspects from that level on. `now` is in seconds, or with `milliseconds: true` in whole
-// milliseconds. The detector may also read Date.now(), new Date() or performance.now(): the driver sets these clocks.
+// milliseconds. The detector may also read Date, performance.now(), process.hrtime() or process.uptime(). The driver
+// sets these clocks when it is loaded, so load it first.
 // It finds each deadline to a microsecond by asking at trial times, so a question must not change the detector.
 "use strict";
 
@@ -19,6 +20,18 @@ const HORIZON = 86400e9; // Trust after a day of silence counts as `never`. Time
 const write = process.stdout.write.bind(process.stdout);
 process.stdout.write = process.stderr.write.bind(process.stderr); // What the detector prints goes to stderr.
 let hasWarned = false;
+
+let seconds = 0, clock = 0, tick = 1; // A number is too short for all of a time in nanoseconds.
+const wholeMilliseconds = Date.now = () => seconds * 1000 + Math.floor(clock / 1e6);
+globalThis.Date = new Proxy(Date, {construct: (real, given, target) =>
+  Reflect.construct(real, given.length ? given : [Date.now()], target)});
+const uptime = process.uptime = () => seconds + clock / 1e9;
+globalThis.performance.now = () => tick > 1 ? wholeMilliseconds() : uptime() * 1000;
+process.hrtime = ([sinceSeconds, since] = [0, 0]) => {
+  const carry = Math.floor((clock - since) / 1e9);
+  return [seconds - sinceSeconds + carry, clock - since - carry * 1e9];
+};
+process.hrtime.bigint = () => BigInt(seconds) * BigInt(1e9) + BigInt(clock);
 
 // The first of the steps 0 to `last` whose excess is not below 0, else last + 1. It gallops from the guess, then
 // bisects. The first few trials aim along the line through the last two, which finds a smooth level at once.
@@ -64,15 +77,41 @@ function findWait(search, excess, last) {
   return wait;
 }
 
+// Whether silence raises suspicion. The later time is asked first, so that a real clock shows no rise.
+function followsTime(levelAfter, setting) {
+  try {
+    return [[2e9, 0], [HORIZON, 0], [365 * HORIZON, -1e9]].some((silences) => {
+      const [late, early] = silences.map(levelAfter);
+      return Number.isNaN(late) ? Number.isFinite(early) : late > Math.min(0, setting) && !(late <= early);
+    });
+  } catch (error) { // It answered at other times.
+    return true;
+  }
+}
+
 function serve({make, heartbeat, isAvailable, level, milliseconds}) {
-  const [tick, step] = milliseconds ? [1e6, 1e6] : [1, 1000], last = HORIZON / step;
-  let seconds = 0, clock = 0, settings, detectors, searches; // A number is too short for all of a time in nanoseconds.
-  const wholeMilliseconds = () => seconds * 1000 + Math.floor(clock / 1e6);
-  const now = () => milliseconds ? wholeMilliseconds() : seconds + clock / 1e9;
-  Date.now = wholeMilliseconds;
-  globalThis.Date = new Proxy(Date, {construct: (real, given, target) =>
-    Reflect.construct(real, given.length ? given : [Date.now()], target)});
-  globalThis.performance.now = () => milliseconds ? now() : now() * 1000;
+  tick = milliseconds ? 1e6 : 1;
+  const step = Math.max(tick, 1000), last = HORIZON / step, now = milliseconds ? wholeMilliseconds : uptime;
+  let settings, detectors, searches, arrival, number;
+
+  function levelAt(detector, time) {
+    clock = time;
+    const said = (level || isAvailable)(detector, now());
+    if (said === undefined || said instanceof Promise) throw new TypeError(`the detector's answer is ${said}`);
+    return level ? Number(said) : said ? -Infinity : Infinity;
+  }
+
+  // Refuses a detector that ignores the driver's time. One that is still learning gets more heartbeats.
+  function checkClock() {
+    const follows = ({detector, setting}) => followsTime((silence) => levelAt(detector, arrival + silence), setting);
+    for (let beat = 0; beat < 20000; beat++) {
+      if (beat % 100 === 0 && searches.some(follows)) return;
+      clock = arrival += 1e9 + beat % 7 * 1e6;
+      for (const detector of detectors) heartbeat(detector, now(), number + beat + 1);
+    }
+    throw new Error("no silence changes the detector's answer: it must use `now`, not a real clock or a timer. " +
+                    "Load the driver before any code that stores a clock");
+  }
 
   function answer(word, ...values) {
     if (word === "start") {
@@ -87,15 +126,11 @@ function serve({make, heartbeat, isAvailable, level, milliseconds}) {
       detectors = level ? [make()] : settings.map((setting) => make(setting));
       searches = settings.map((setting, i) => ({detector: detectors[level ? 0 : i], setting, wait: 0}));
     }
-    for (const detector of detectors) heartbeat(detector, now(), Number(values[1]));
-    const arrival = clock, start = clock - clock % tick;
+    [arrival, number] = [clock, Number(values[1])];
+    for (const detector of detectors) heartbeat(detector, now(), number);
+    const start = clock - clock % tick, middle = start + step / 2; // There no rounding decides the answer.
     return searches.map((search) => {
-      const wait = findWait(search, (steps) => {
-        clock = start + (steps + 0.5) * step; // In the middle of a step no rounding decides the answer.
-        const said = (level || isAvailable)(search.detector, now());
-        if (said === undefined || said instanceof Promise) throw new TypeError(`the detector's answer is ${said}`);
-        return level ? said - search.setting : said ? -Infinity : Infinity;
-      }, last);
+      const wait = findWait(search, (steps) => levelAt(search.detector, middle + steps * step) - search.setting, last);
       const deadline = Math.max(arrival, start + wait * step), fraction = String(deadline % 1e9).padStart(9, "0");
       return wait > last ? "never" : `${seconds + Math.floor(deadline / 1e9)}.${fraction}`;
     }).join(" ") + "\n";
@@ -110,6 +145,7 @@ function serve({make, heartbeat, isAvailable, level, milliseconds}) {
       for (const line of lines) if ((answers += answer(...line.split(" "))).length > 4096) await flush();
       await flush();
     }
+    if (detectors) checkClock();
   })().catch((error) => {
     console.error(error);
     console.error(String(error)); // flatline shows the last lines.

@@ -11,18 +11,21 @@ level(now): then the settings are thresholds, and it suspects from that level on
         def heartbeat(self, now, number): self.report(now)  # The sender's number comes if you ask for it.
         def is_available(self, now): return not self.has_failed(now)
 
+A class in a package is pkg/mine.py:Mine, or pkg.mine:Mine.
 If the only setting is 0, as without --axis, a constructor keeps its defaults.
 A method without `now` may read time.time(), time.monotonic() or time.perf_counter(): the driver sets these clocks.
 It finds each deadline to a microsecond by asking at trial times, so a question must not change the detector.
 """
 
 import os
+import re
 import sys
 import time
 import warnings
 from importlib import import_module
 from inspect import signature
-from math import ceil, inf, isnan, nan
+from math import ceil, inf, isfinite, isnan, nan
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, Callable, Optional
 
@@ -89,6 +92,29 @@ class Search:
             warnings.warn(f"the detector raises {type(one).__name__} at trial times beyond its deadline")
         return "never" if wait > last else "%d.%09d" % divmod(max(now, start + wait * self.step), 10**9)
 
+    def follows_time(self, now: int) -> bool:
+        """Whether silence raises suspicion. The later time is asked first, so that a real clock shows no rise."""
+        for after, before in ((2 * 10**9, 0), (HORIZON, 0), (365 * HORIZON, 10**9)):
+            try:
+                late, early = (float(not said if self.threshold is None else said)
+                               for said in map(self.ask, (now + after, now - before)))
+            except Exception:  # It answered at other times.
+                return True
+            if isfinite(early) if isnan(late) else late > min(0, self.threshold or 0) and not late <= early:
+                return True
+        return False
+
+
+def check_clock(heartbeats: list[Callable[..., Any]], searches: list[Search], now: int, number: int) -> None:
+    """Refuses a detector that ignores the driver's time. One that is still learning gets more heartbeats."""
+    for beat in range(20_000):
+        if beat % 100 == 0 and any(search.follows_time(now) for search in searches):
+            return
+        now += 10**9 + beat % 7 * 10**6
+        for heartbeat in heartbeats:
+            heartbeat(now, number + beat + 1)
+    raise TypeError("no silence changes the detector's answer: it must use `now`, not a real clock or a timer")
+
 
 def arguments(function: Callable[..., Any]) -> list[bool]:
     """For each positional argument, whether the function needs it."""
@@ -142,6 +168,16 @@ def set_clocks() -> None:
         names.update({name: ours[id(value)] for name, value in names.items() if id(value) in ours})
 
 
+def load(path: str, name: str) -> Any:
+    """The class of a module or a file. A file with relative imports is imported as a part of its package."""
+    file = Path(os.path.abspath(path))
+    dots = re.findall(rb"(?m)^\s*from +(\.+)[\w. ]*import\b", file.read_bytes()) if file.is_file() else []
+    root = next(up for up in list(file.parents)[len(max(dots, default=b"")):] if not (up / "__init__.py").exists())
+    first, last = (root, file.parent) if dots else (file.parent, root)
+    sys.path[:] = [str(first), *sys.path, str(last)]
+    return getattr(import_module(".".join(file.relative_to(first).parts).removesuffix(".py")), name)
+
+
 def serve(make: Any) -> None:
     """Answers flatline's lines. `make` is a class, a function that makes a detector, or "FILE.py:NAME" of either."""
     with open(0, closefd=False) as lines, open(os.dup(1), "w", closefd=False) as answers:
@@ -149,9 +185,8 @@ def serve(make: Any) -> None:
         sys.stdout = sys.stderr
         set_clocks()
         if isinstance(make, str):
-            path, name = make.rsplit(":", 1)
-            sys.path.insert(0, os.path.dirname(path))
-            make = getattr(import_module(os.path.basename(path).removesuffix(".py")), name)
+            make = load(*make.rsplit(":", 1))
+        searches = None
         for word, *values in map(str.split, lines):
             if word == "start":
                 settings, searches = [int(value) if value.isdigit() else float(value) for value in values], None
@@ -164,6 +199,8 @@ def serve(make: Any) -> None:
             answers.write(" ".join([search.deadline(now) for search in searches]) + "\n")
     for name in [name for name, has_read in clock.read_by.items() if not has_read]:
         raise TypeError(f"{name}() takes no time, and reads no clock that the driver can set")
+    if searches:
+        check_clock(heartbeats, searches, now, int(values[1]))
 
 
 if __name__ == "__main__":

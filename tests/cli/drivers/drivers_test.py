@@ -9,6 +9,7 @@ samples/ has these detectors in each language. They print the number of question
     FailingHeartbeat   a timeout that fails at heartbeat 50
     FailingQuestion    a timeout that fails a second after heartbeat 50
     Phi                the level of phi_exponential, with a window of 100
+    Real, RealPhi      Timeout and Phi on a real clock
     Raising            the level is the silence; it is 0 before heartbeat 3, and raises beyond 2.01 s
     Nan                the level is the silence; it is NaN before heartbeat 3, and beyond 2.01 s
     NanAtFirst         the level is the silence; it is NaN up to 0.25 s
@@ -172,6 +173,13 @@ class AnyDriver:
         self.assertIn("a question must not change it", self.ask("Latching", lines("2", arrivals(5)), code=1)[1])
         self.assertIn("--axis", self.ask("Phi", lines("0", arrivals(5)), code=1)[1])
 
+    def test_a_real_clock_is_refused(self):
+        self.assertIn("not a real clock", self.ask("Real", lines("250", arrivals(5)), code=1)[1])
+        self.assertIn("not a real clock", self.ask("RealPhi", lines("8", arrivals(1)), code=1)[1])
+
+    def test_a_detector_may_still_be_learning_at_the_end(self):
+        self.assertEqual(self.ask("Phi", lines("8", arrivals(2)))[0], [["never"]] * 2)
+
 
 def program_rows(folder):
     with open(folder / "cells.csv", newline="") as file:
@@ -207,6 +215,18 @@ class Mine:
     def isAvailable(self): return {reading} - self.last < self.timeout
 """, "0", times)
             self.assertEqual(answers, after(times, 3), reading)
+
+    def test_a_file_of_a_package(self):
+        (self.folder / "src/pkg/inner").mkdir(parents=True)
+        shutil.copy(self.home / "sample.py", self.folder / "src/pkg")
+        times = arrivals(3)
+        for source in ("..sample", "..sample", "pkg.sample"):  # The first time it is a namespace package.
+            self.write("src/pkg/inner/fd.py", f"from {source} import Timeout")
+            answers, _ = self.talk(self.command("Timeout", "src/pkg/inner/fd.py"), lines("2", times))
+            self.assertEqual(answers, after(times, 2))
+            for package in ("src/pkg", "src/pkg/inner"):
+                self.write(package + "/__init__.py", "")
+        self.assertEqual(self.talk(self.command("Timeout", "src.pkg.sample"), lines("2", times))[0], after(times, 2))
 
     def test_milliseconds_of_a_clock_are_not_one_short(self):
         times = [at * 10**6 for at in range(1001, 1200)]
@@ -263,6 +283,17 @@ class JavaScript(AnyDriver, ProgramTest):
                                  level: (mine) => {reading} - mine.last}});""")
             self.assertEqual(self.talk(["node", "mine.mjs"], lines("300", times))[0], after(times, 0.3), reading)
 
+    def test_a_stored_clock_and_the_clocks_of_the_process_are_set(self):
+        shutil.copy(self.home / self.driver, self.folder)
+        times = [at * 10**6 for at in range(1001, 3000, 97)]
+        for clock in ("Date.now", "() => Number(process.hrtime.bigint()) / 1e6", "() => process.uptime() * 1e3",
+                      "() => process.hrtime([0, 9e8]).reduce((s, ns) => s * 1e3 + ns / 1e6)"):
+            self.write("mine.js", f"""require("./flatline_driver.js");
+                const clock = {clock};
+                flatline.serve({{make: () => ({{}}), heartbeat: (mine) => mine.last = clock(),
+                                 level: (mine) => clock() - mine.last}});""")
+            self.assertEqual(self.talk(["node", "mine.js"], lines("2500", times))[0], after(times, 2.5), clock)
+
     @slow
     def test_a_detector_from_npm(self):
         """It suspects when the share of gaps that are at most 0.9 times the silence reaches the threshold."""
@@ -308,10 +339,10 @@ class Java(AnyDriver, ProgramTest):
 @all_slow
 class Go(AnyDriver, ProgramTest):
     toolchain, driver = ["go", "gofmt"], "flatline_driver.go"
-    build = [["go", "build", "-o", "sample", "sample.go", driver]]
+    build = [["sh", "-c", re.search("go build .*", (SOURCE / "tools/drivers" / driver).read_text())[0]]]
 
     def command(self, sample):
-        return [str(self.home / "sample"), sample]
+        return [str(self.home / "mine"), sample]
 
     def test_gofmt_and_vet_find_nothing(self):
         files = [str(self.home / name) for name in ("sample.go", self.driver)]

@@ -20,7 +20,9 @@ type Sample struct {
 func NewSample(timeout float64) *Sample { return &Sample{timeout: timeout} }
 
 func reading(now time.Time) float64 {
-	if kind == "Whole" {
+	if kind == "Real" || kind == "RealPhi" {
+		now = time.Now()
+	} else if kind == "Whole" {
 		return float64(now.UnixMilli())
 	}
 	return float64(now.UnixNano()) / 1e9
@@ -55,7 +57,7 @@ func (s *Sample) IsAvailable(now time.Time) bool {
 func (s *Sample) Level(now time.Time) float64 {
 	silence, gaps := s.silence(now), len(s.arrivals)-1
 	switch {
-	case kind == "Phi" && gaps >= 2:
+	case (kind == "Phi" || kind == "RealPhi") && gaps >= 2:
 		return silence * float64(gaps) / (s.arrivals[gaps] - s.arrivals[0]) / math.Ln10
 	case kind == "Phi", kind == "Raising" && FlatlineNumber < 3:
 		return 0
@@ -69,7 +71,7 @@ func (s *Sample) Level(now time.Time) float64 {
 
 func main() {
 	switch kind {
-	case "Phi", "Nan", "NanAtFirst", "Raising":
+	case "Phi", "RealPhi", "Nan", "NanAtFirst", "Raising":
 		FlatlineLevel(1, func() *Sample { return NewSample(0) }, (*Sample).Heartbeat, (*Sample).Level)
 	case "Whole":
 		FlatlineYesOrNo(time.Millisecond, NewSample, (*Sample).Heartbeat, (*Sample).IsAvailable)

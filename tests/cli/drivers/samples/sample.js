@@ -1,8 +1,10 @@
 // Detectors for drivers_test.py, which describes them. The samples in the other languages are the same.
 "use strict";
+const realClock = Date.now;
 require("./flatline_driver.js");
 
 const kind = process.argv[2];
+const reading = (now) => kind.startsWith("Real") ? realClock() / 1000 : now;
 let questions = 0;
 
 class Sample {
@@ -12,14 +14,14 @@ class Sample {
 
   heartbeat(now, number) {
     if (kind === "FailingHeartbeat" && number === 50) throw new Error("out of order");
-    if (this.arrivals.push(now) > 101) this.arrivals.shift();
+    if (this.arrivals.push(reading(now)) > 101) this.arrivals.shift();
     this.number = number;
     if (number % 500 === 0) console.log("questions", questions);
   }
 
   silence(now) {
     questions++;
-    return now - this.arrivals[this.arrivals.length - 1];
+    return reading(now) - this.arrivals[this.arrivals.length - 1];
   }
 
   isAvailable(now) {
@@ -31,7 +33,7 @@ class Sample {
 
   level(now) {
     const silence = this.silence(now), gaps = this.arrivals.length - 1;
-    if (kind === "Phi") return gaps >= 2 ? silence * gaps / (this.arrivals[gaps] - this.arrivals[0]) / Math.LN10 : 0;
+    if (kind.endsWith("Phi")) return gaps >= 2 ? silence * gaps / (this.arrivals[gaps] - this.arrivals[0]) / Math.LN10 : 0;
     if (kind === "NanAtFirst") return silence > 0.25 ? silence : NaN;
     if (kind === "Nan") return this.number >= 3 && silence <= 2.01 ? silence : NaN;
     if (this.number >= 3 && silence > 2.01) throw new RangeError("too far");

@@ -2,6 +2,7 @@
 
 import math
 from collections import deque
+from datetime import datetime
 
 
 class Sample:
@@ -60,6 +61,18 @@ class Phi(Sample):
     def phi(self, now):
         silence, gaps = self.silence(now), len(self.arrivals) - 1
         return silence * gaps / (self.arrivals[-1] - self.arrivals[0]) / math.log(10) if gaps >= 2 else 0
+
+
+class RealPhi(Phi):
+    def heartbeat(self, now, number):
+        super().heartbeat(datetime.now().timestamp(), number)
+
+    def silence(self, now):
+        return super().silence(datetime.now().timestamp())
+
+
+class Real(RealPhi, Timeout):
+    pass
 
 
 class Raising(Sample):
