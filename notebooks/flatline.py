@@ -1,26 +1,29 @@
-"""flatline from Python: ask it, read its results, draw them. Copy this file into a project of your own.
+"""flatline from Python: ask it, read its results, draw them. Install it with pip, or copy this one file.
 
     import flatline
 
-    results = flatline.sweep(flatline.init(interval="5s", timeout="15s"), summary=True)
-    print(results.conclusion)
-    flatline.curves(results.rows)
+    results = flatline.sweep(flatline.init_dict(interval=timedelta(seconds=5)), axis={"threshold": range(1, 9)})
+    print(results)
+    flatline.curves(results, within="30s", at_most="1/month")
 
     answer = flatline.tune("kubernetes", within="65s", at_most="20/month per cluster", set={"nodes": 300})
     print(answer.setting, answer.sentences)
 
     flatline.sweep("scenario.json", program={"mine": MyDetector}, axis={"mine.setting": [1, 2, 4]})
-    flatline.plot(flatline.read("results/mine").rows)
+    flatline.plot(flatline.read("results/mine"))
     flatline.table(flatline.replay("mine.csv.gz", detector="fixed_timeout", axis={"timeout": ["1s", "2s"]}))
 
 A row is a dict with the names of `flatline list measures`. What nobody knows is None. Where nothing was seen the value
 is None too, its 95 % bound stands in NAME_lo or NAME_hi, and the row's "none_seen" has its name. With `down_to` the
 rates are estimated, and the row has `estimated`, `share_by_CAUSE` and `tripped_by`. A rate far below that one has only
 its bound, too. Charts leave out faults that happen once, as flatline's page does; recurring() gives those rates.
+Whatever takes rows also takes a result, its folder, or a DataFrame.
 Only table() and frame() need pandas, and only curves() and plot() need matplotlib.
 """
 
+import base64
 import csv
+import html
 import io
 import json
 import math
@@ -35,10 +38,14 @@ import sys
 import tempfile
 import threading
 import traceback
-from contextlib import ExitStack
+import weakref
+from collections.abc import Iterable, Mapping, Set
+from contextlib import ExitStack, suppress
+from datetime import timedelta
 from decimal import Decimal
 from functools import cached_property
-from itertools import groupby
+from itertools import groupby, takewhile
+from numbers import Integral, Real
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, Callable, Optional
@@ -49,11 +56,14 @@ Row = dict[str, Any]
 ALARMS = "false_alarms_per_node_month"
 NOTICED = "detection_time_p99_s"
 EXIT_NOT_MET = 10  # an answer as well: no setting does what was asked
+MOST_ROWS_SHOWN = 5000  # Of more rows the conclusion takes too long for a mere look at a result.
 
+UNITS = {"s": 10**9, "ms": 10**6, "us": 1000, "ns": 1}
 # Columns of words, also where one looks like a number.
 TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting", "estimated", "tripped_by",
          "targets_recurring"}
 NUMBER = re.compile(r"-?(\d+(\.\d*)?(e[-+]?\d+)?|inf)")
+SCENARIO_TEXT = re.compile(r'\s*(\{\s*["/]|/[/*].*\n)')
 # flatline starts this for a class. It hands its streams to a fork of this process, and waits for the exit code.
 RELAY = ("import socket, sys; s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); "
          "socket.send_fds(s, [sys.argv[2].encode()], [0, 1, 2]); sys.exit(s.recv(1) != b'0')")
@@ -62,7 +72,7 @@ RELAY = ("import socket, sys; s = socket.socket(socket.AF_UNIX); s.connect(sys.a
 COLOURS = ["#0b6bb8", "#c8500a", "#0a7f5a", "#a2398f", "#8a6d00", "#5b4bc4", "#b0243a", "#4d5b66"]
 STYLE = {
     "figure.figsize": (8.5, 5), "figure.constrained_layout.use": True, "axes.titlelocation": "left",
-    "axes.titleweight": "semibold", "text.color": "#1c2733", "axes.labelcolor": "#2b3947", "axes.edgecolor": "#7d8a97",
+    "axes.titleweight": "bold", "text.color": "#1c2733", "axes.labelcolor": "#2b3947", "axes.edgecolor": "#7d8a97",
     "xtick.color": "#51606f", "ytick.color": "#51606f", "axes.spines.top": False, "axes.spines.right": False,
     "axes.grid": True, "grid.color": "#dde3e9", "axes.axisbelow": True,
     "axes.prop_cycle": f"cycler(color={COLOURS})",
@@ -87,12 +97,19 @@ class Failed(RuntimeError):
         super().__init__(said)
         self.code = code
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        return Failed, (str(self), self.code)
+
 
 def find_program():
-    """The program: the environment variable FLATLINE, else the build this file lies beside, else the PATH."""
-    given = os.environ.get("FLATLINE")
+    """The program: the variable FLATLINE, else the one installed or built with this file, else the PATH."""
+    given, here = os.environ.get("FLATLINE"), Path(__file__).absolute().parent
+    installed = [here / place for record in here.glob("flatline_sim-*.dist-info/RECORD")  # pip's --target moves it.
+                 for place in ["bin/flatline", *re.findall(r"(?m)^(.*/flatline),", record.read_text("utf-8"))]]
     built = Path(__file__).resolve().parent.parent / "build" / "release" / "flatline"
-    found = shutil.which(given or built) or (None if given else shutil.which("flatline"))
+    places = [given] if given else [*map(os.path.realpath, installed), str(built), "flatline",
+                                    os.path.join(sys.prefix, "bin", "flatline")]
+    found = next(filter(None, map(shutil.which, places)), None)
     if not found:
         raise FileNotFoundError(f"FLATLINE is {given}, which is no program" if given else
                                 "no flatline in the PATH; set FLATLINE to the program")
@@ -105,16 +122,29 @@ def run(command, *inputs, stdin=None, program=None, **options):
         run("sweep", "s.json", at_most="1/month", axis={"interval": ["1s", "2s"]}, quiet=True)
         flatline sweep s.json --at-most 1/month --axis interval=1s,2s --quiet
 
+    An input is a file, a name, a scenario as a dict or text, or a recording as a DataFrame or a series of times.
     `program`: a detector's class (see `flatline driver python`), "NAME=COMMAND", a list of them, or a dict by name."""
     some = program if isinstance(program, (list, tuple)) else [program] if program else []
     pairs = program.items() if isinstance(program, dict) else [(getattr(one, "__name__", ""), one) for one in some]
     options["program"] = [f'{name}=eval "$FLATLINE_RELAY" {shlex.quote(name)}' if callable(one)
                           else f"{name}={one}" if name else one for name, one in pairs]
-    words = [word for name, value in options.items() for word in _option("--" + name.replace("_", "-"), value)]
     with ExitStack() as stack:
+        words = []
+        for one in _inputs(inputs):
+            if isinstance(one, Mapping) and command != "replay":
+                one = json.dumps(_plain(one, "scenario"), indent=1, ensure_ascii=False)
+            if isinstance(one, str) and (one == "{}" or SCENARIO_TEXT.match(one)):
+                if stdin is not None:
+                    raise ValueError("only one scenario can be a dict or a text: write the others to files")
+                one, stdin = "-", one
+            elif _is_several(one):
+                folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="flatline-"))
+                one = _write_recording(one, Path(folder, f"recording-{len(words) + 1}.csv"), options)
+            words.append(_word(_plain(one, "input")))
+        words += [word for name, value in options.items() for word in _option(name, _plain(value, name))]
         classes = {name: one for name, one in pairs if callable(one)}
         environment = {**os.environ, "FLATLINE_RELAY": _offer(classes, stack)} if classes else None
-        done = subprocess.run([find_program(), *command.split(), *map(str, inputs), *words], input=stdin,
+        done = subprocess.run([find_program(), *command.split(), *words], input=stdin,
                               capture_output=True, encoding="utf-8", errors="replace", env=environment, check=False)
     if done.returncode not in (0, EXIT_NOT_MET):
         raise Failed(done.stderr.strip(), done.returncode)
@@ -146,13 +176,112 @@ def _offer(classes, stack):
     return shlex.join([sys.executable, "-I", "-S", "-c", RELAY, path])
 
 
+def _is_several(value: Any) -> bool:
+    return isinstance(value, Iterable) and not isinstance(value, (str, bytes)) and getattr(value, "ndim", 1) > 0
+
+
+def _nanoseconds(value: Any) -> Optional[int]:
+    """The length of a duration of Python, numpy or pandas. Anything else gives None."""
+    value = value.to_timedelta64() if hasattr(value, "to_timedelta64") else value
+    if str(getattr(value, "dtype", "")).startswith("timedelta64[") and value == value:
+        return int(value.astype("timedelta64[ns]").astype("int64"))
+    return value // timedelta(microseconds=1) * 1000 if isinstance(value, timedelta) else None
+
+
+def _is_missing(value: Any) -> bool:
+    return value is None or type(value).__name__ == "NAType" or not _is_several(value) and bool(value != value)
+
+
+def _whole(value: Any) -> Any:
+    """100 for 100.0: numpy and pandas make floats of whole numbers, and flatline takes no float for a count."""
+    return int(value) if isinstance(value, float) and value.is_integer() and abs(value) < 2**63 else value
+
+
+def _plain(value: Any, where: str) -> Any:
+    """The value in the types of JSON, with durations as flatline reads them. `where` names it in an error."""
+    if value is None or isinstance(value, (str, bool)):
+        return value
+    if isinstance(value, (os.PathLike, bytes)):
+        return os.fsdecode(value)
+    if isinstance(value, Mapping) or hasattr(value, "columns") or where in ("set", "now") and hasattr(value, "items"):
+        return {str(key): _plain(one, f"{where}[{key!r}]") for key, one in value.items()}
+    if _is_several(value):
+        value = sorted(value) if isinstance(value, Set) else getattr(value, "array", value)
+        return [_plain(one, f"{where}[{number}]") for number, one in enumerate(value)]
+    kind = str(getattr(value, "dtype", ""))
+    if _is_missing(value) or kind == "timedelta64":
+        raise ValueError(f"{where} is {value!r}; expected a number, or a duration with a unit")
+    if (length := _nanoseconds(value)) is not None:
+        return next(f"{length // size}{unit}" for unit, size in UNITS.items() if length % size == 0)
+    if kind == "bool":
+        return bool(value)
+    if isinstance(value, Integral) or kind.startswith(("int", "uint")):
+        return int(value)
+    if isinstance(value, (Real, Decimal)) or kind.startswith("float"):
+        return _whole(float(str(value) if kind else value))  # By its text, a float32 of 0.1 stays 0.1.
+    if type(value).__str__ is object.__str__:
+        raise TypeError(f"{where} is {value!r}; expected a text, a number, a duration, a path, a list or a dict")
+    return str(value)
+
+
+def _word(value: Any) -> str:
+    is_json = value is None or isinstance(value, (bool, list, dict))
+    return json.dumps(value, ensure_ascii=False) if is_json else str(value)
+
+
+def _listed(value: Any) -> list[Any]:
+    return value if isinstance(value, list) else [value]
+
+
 def _option(name, value):
+    option = "--" + name.replace("_", "-")
     if value is None or isinstance(value, bool):
-        return [name] if value else []
+        return [option] if value else []
     if isinstance(value, dict):
-        several = {key: v if isinstance(v, (list, tuple)) else [v] for key, v in value.items()}
-        value = [f"{key}={','.join(map(str, some))}" for key, some in several.items()]
-    return [word for one in (value if isinstance(value, (list, tuple)) else [value]) for word in (name, str(one))]
+        # Only a place in the file, such as /faults, takes a list as its one value.
+        several = {key: [v] if name == "set" and key.startswith("/") else _listed(v) for key, v in value.items()}
+        value = [f"{key}={','.join(map(_word, some))}" for key, some in several.items()]
+    return [word for one in _listed(value) for word in (option, _word(one))]
+
+
+def _inputs(inputs: Iterable[Any]) -> Iterable[Any]:
+    """Unpacks each list of files or of recordings. A list of times, or of rows, is one recording."""
+    for one in inputs:
+        if _is_several(one) and not hasattr(one, "keys"):
+            one = list(one)
+            if all(isinstance(part, (str, os.PathLike)) or hasattr(part, "to_csv") for part in one):
+                yield from one
+                continue
+        yield one
+
+
+def _write_recording(data: Any, path: Path, options: dict[str, Any]) -> Path:
+    """Writes a table or a series of times as CSV. A column of durations gets a unit in its name, also in `options`."""
+    if hasattr(data, "to_csv"):
+        data = data if hasattr(data, "columns") else data.to_frame(data.name or "arrival")
+        data = _with_index(data.rename_axis(data.index.name or "time") if data.index.dtype.kind in "mM" else data)
+    elif isinstance(data, list):
+        has_rows = isinstance(data[0], Mapping)
+        data = {name: [row.get(name) for row in data] for name in data[0]} if has_rows else {"arrival": data}
+    columns, unit = {}, options.get("unit") or "s"
+    for name, values in data.items():
+        values = [None if _is_missing(value) else value for value in values]
+        if _nanoseconds(next((value for value in values if value is not None), None)) is not None:
+            size = UNITS.get(unit, 1)  # flatline refuses any other unit.
+            values = [None if ns is None else f"{Decimal(ns) / size:f}" for ns in map(_nanoseconds, values)]
+            options.update({key: f"{name}_{unit}" for key in ("column", "sent_column") if options.get(key) == name})
+            name = f"{name}_{unit}"
+        columns[name] = list(map(_whole, values))
+    if len(set(map(len, columns.values()))) > 1:
+        raise ValueError("the columns of the recording differ in length")
+    with path.open("w", encoding="utf-8", newline="") as file:
+        csv.writer(file, lineterminator="\n").writerows([list(columns), *zip(*columns.values())])
+    return path
+
+
+def _with_index(data: Any) -> Any:
+    """The DataFrame, with what set_index() has taken from its columns."""
+    return data.reset_index([name for name in data.index.names if name is not None and name not in data.columns])
 
 
 def init(**options: object) -> str:
@@ -160,24 +289,34 @@ def init(**options: object) -> str:
     return run("init", "-", **options)
 
 
+def init_dict(**options: object) -> dict[str, Any]:
+    """The scenario of init() as a dict, to change and to give to sweep()."""
+    return dict(json.loads(re.sub(r'("(?:\\.|[^"\\])*")|//.*', r"\1", init(**options))))
+
+
 def sweep(scenario, out=None, **options):
-    """Simulates every setting of a scenario and gives back what read() does. `scenario`: its file, name or text.
-    `out`: the folder to keep it in. With summary=True the folder gets a page, and the result a `conclusion`."""
-    text = scenario if isinstance(scenario, str) and re.match(r'\s*(\{\s*["/]|/[/*].*\n)', scenario) else None
-    with tempfile.TemporaryDirectory(prefix="flatline-") as folder:
-        kept = out or Path(folder) / "results"
-        said = run("sweep", "-" if text else scenario, **options, out=kept, quiet=True, stdin=text)
-        results = read(kept)
-        if options.get("summary"):
-            results.conclusion = said.partition("\nCurves:")[0].rstrip()
+    """Simulates every setting of a scenario and gives back what read() does. `scenario`: a dict, file, name or text.
+    `out`: the folder to keep it in; without one, the result's `folder` is removed with the result.
+    With summary=True the folder gets a page, and the `conclusion` also says how much worse the faults may be."""
+    if not isinstance(scenario, (Mapping, str, os.PathLike)):
+        raise TypeError(f"a scenario is a dict, a file, a name or a text, not {type(scenario).__name__}")
+    with ExitStack() as stack:
         if not out:
-            results.detection = results.detection  # It is read now, while the folder is there.
+            folder, owner = tempfile.mkdtemp(prefix="flatline-"), os.getpid()
+            stack.callback(lambda: os.getpid() == owner and shutil.rmtree(folder, ignore_errors=True))  # not in a fork
+            out = Path(folder) / "results"
+        said = run("sweep", scenario, **{**options, "out": out, "quiet": True})
+        results = read(out)
+        if options.get("summary"):
+            results._view = _view_of(said, results.folder)
+            results.conclusion = results._view[0]
+        weakref.finalize(results, stack.pop_all().close)
         return results
 
 
 def replay(trace, *more_traces, **options):
     """What detectors would have said of recorded heartbeats: a row for each setting, pooled over the traces."""
-    return _from_json(json.loads(run("replay", trace, *more_traces, **options, quiet=True, format="json")))
+    return _from_json(json.loads(run("replay", trace, *more_traces, **{**options, "quiet": True}, format="json")))
 
 
 def write_deadlines(path: str, traces: list[str], detector: Callable[[float], Detector], settings: list[float],
@@ -186,7 +325,8 @@ def write_deadlines(path: str, traces: list[str], detector: Callable[[float], De
 
     detector(setting) makes a new one for each sender. That is called with the time in seconds and the number of each
     heartbeat, and returns the time at which it will suspect, or None while it is learning."""
-    arrivals = csv.DictReader(io.StringIO(run("replay", *traces, arrivals=True, **options)))
+    arrivals = csv.DictReader(io.StringIO(run("replay", traces, arrivals=True, **options)))
+    settings = list(settings)
     with open(path, "w", encoding="utf-8") as file:
         print("arrival_s", *(f"setting {setting:f}" for setting in settings), sep=",", file=file)
         for _, rows in groupby(arrivals, key=lambda row: row["sender"]):
@@ -202,8 +342,10 @@ def tune(*inputs, out=None, **options):
     """The setting to run, as read_answer() gives it. `out`: a new folder to keep it in, with a page for others."""
     with tempfile.TemporaryDirectory(prefix="flatline-") as folder:
         kept = out or Path(folder) / "answer"
-        run("tune", *inputs, **options, out=kept, quiet=True)
-        return read_answer(kept)
+        said = run("tune", *inputs, **{**options, "out": kept, "quiet": True})
+        answer = read_answer(kept)
+        answer._view = _view_of(said, kept)
+        return answer
 
 
 def read_answer(folder):
@@ -211,12 +353,73 @@ def read_answer(folder):
     `settings` a row for each setting that was simulated."""
     said = json.loads(_existing(Path(folder, "answer.json")).read_bytes())
     if isinstance(said, list):  # Values side by side, without a target: there is no verdict.
-        return SimpleNamespace(settings=_from_json(said))
-    return SimpleNamespace(**said, settings=read_rows(Path(folder, "settings.csv")))
+        answer = _Result(settings=_from_json(said))
+    else:
+        answer = _Result(**said, settings=read_rows(Path(folder, "settings.csv")))
+    answer._view = _view_of("\n".join(getattr(answer, "sentences", [f"{len(said)} settings, side by side."])), folder)
+    return answer
 
 
-class _Results(SimpleNamespace):
-    """detection.csv may have gigabytes, so it is read only for those who ask."""
+def _view_of(said: str, folder: Path) -> tuple[str, bytes]:
+    """The conclusion in what flatline has printed, and the main chart of the folder if it has one."""
+    charts = [Path(folder, name + ".svg") for name in ("latency_mistakes", "trade_off", "detection_time", "chain")]
+    return said.partition("\nCurves:")[0].rstrip(), next((one.read_bytes() for one in charts if one.is_file()), b"")
+
+
+class _Result(SimpleNamespace):
+    """Shows its conclusion, and in a notebook its chart."""
+
+    __slots__ = ("_view", "__weakref__")
+    _view: tuple[str, bytes]
+
+    @cached_property
+    def conclusion(self) -> str:
+        return self._report()[0]
+
+    def _report(self) -> tuple[str, bytes]:
+        return self._view
+
+    _shown = _report
+
+    def __repr__(self) -> str:
+        return self._shown()[0]
+
+    def _repr_html_(self) -> str:
+        text, chart = self._shown()
+        # As an image, a chart can run no script, and shares no styles or ids with the notebook.
+        image = f'<img alt="Chart of the result" src="data:image/svg+xml;base64,{base64.b64encode(chart).decode()}">'
+        return f'<pre style="white-space: pre-wrap">{html.escape(text)}</pre>{image if chart else ""}'
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (), (vars(self), {"_view": self._view} if hasattr(self, "_view") else {})
+
+
+class _Results(_Result):
+    """detection.csv may have gigabytes, so it is read only for those who ask. The same holds for the conclusion."""
+
+    def _report(self) -> tuple[str, bytes]:
+        if not hasattr(self, "_view"):
+            with tempfile.TemporaryDirectory(prefix="flatline-") as copy:  # A look must not change the folder.
+                shutil.copytree(self.folder, copy, copy_function=shutil.copyfile, dirs_exist_ok=True)
+                os.chmod(copy, 0o700)
+                said = run("report", copy, summary=True, no_margins=True)
+                self._view = _view_of(said.replace(copy, shlex.quote(str(self.folder))), Path(copy))
+        return self._view
+
+    def _shown(self) -> tuple[str, bytes]:
+        if hasattr(self, "_view") or len(self.rows) <= MOST_ROWS_SHOWN:
+            with suppress(Failed, OSError):
+                return self._report()
+        return f"{self.manifest.get('name')}: {len(self.rows):,} rows. See .rows and .conclusion.", b""
+
+    def __fspath__(self) -> str:
+        return str(self.folder)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        with suppress(OSError):  # A copy may outlive the folder.
+            self.detection = self.detection
+            self._shown()
+        return super().__reduce__()
 
     @cached_property
     def detection(self):
@@ -229,7 +432,7 @@ class _Results(SimpleNamespace):
 
 
 def read(folder):
-    """What `flatline run`, `sweep` or `replay` has left: `manifest`; `rows`, one for each setting and state; and
+    """What `flatline run`, `sweep` or `replay` has left: `conclusion`; `manifest`; `rows`, for each setting and state;
     `detection`: for (cell, label, state) the points (seconds since the crash, share of crashes noticed by then),
     or none after --no-detection-csv."""
     folder = Path(folder).absolute()
@@ -254,12 +457,34 @@ def _each_row(path):
     with _existing(path).open(encoding="utf-8", newline="") as file:
         lines = csv.reader(file)
         names = next(lines)
-        bounded = [name for name in names if name + "_lo" in names or name + "_hi" in names]
-        for line in lines:
-            row = {name: _value(name, text) for name, text in zip(names, line)}
-            none_seen = [name for name in bounded
-                         if row[name] is None and (row.get(name + "_lo"), row.get(name + "_hi")) != (None, None)]
-            yield {**row, "none_seen": none_seen} if none_seen else row
+        yield from _with_none_seen(names, (map(_value, names, line) for line in lines))
+
+
+def _with_none_seen(names: list[str], lines: Iterable[Iterable[Any]]) -> Iterable[Row]:
+    bounded = [name for name in names if f"{name}_lo" in names or f"{name}_hi" in names]
+    for line in lines:
+        row = dict(zip(names, line))
+        none_seen = [name for name in bounded
+                     if row[name] is None and (row.get(name + "_lo"), row.get(name + "_hi")) != (None, None)]
+        yield {**row, "none_seen": none_seen} if none_seen else row
+
+
+def _rows(given: Any, *needed: str) -> list[Row]:
+    """The rows of a result, an answer, a results folder, a DataFrame or an iterable. They have the `needed` columns."""
+    if isinstance(given, SimpleNamespace):
+        given = given.rows if hasattr(given, "rows") else given.settings
+    elif isinstance(given, (str, os.PathLike)):
+        given = read_rows(given) if os.path.isfile(given) else read(given).rows
+    elif hasattr(given, "itertuples"):
+        data = _with_index(given).drop(columns="none_seen", errors="ignore")
+        lines = data.astype(object).where(data.notna(), None).itertuples(index=False, name=None)
+        given = _with_none_seen(list(data), (map(_whole, line) for line in lines))
+    rows = list(given) if _is_several(given) else [given]
+    if not all(hasattr(row, "keys") for row in rows):
+        raise TypeError(f"expected a result, a DataFrame or a list of rows, not {given!r:.60}")
+    if missing := [name for name in needed if any(name not in row for row in rows)]:
+        raise ValueError(f"the rows have no column {', '.join(missing)}")
+    return rows
 
 
 def _existing(path):
@@ -285,7 +510,7 @@ def table(rows):
     """The rows as a pandas.DataFrame, with NaN for None."""
     import pandas
 
-    rows = list(rows)
+    rows = _rows(rows)
     names = dict.fromkeys(name for row in rows for name in row if name != "none_seen")
     return pandas.DataFrame({name: pandas.Series([math.nan if row.get(name) is None else row[name] for row in rows])
                              for name in names})
@@ -293,6 +518,7 @@ def table(rows):
 
 def named(rows):
     """The same rows with a `setting`, which tells each from the others of its detector: "interval 1 s, timeout 2 s"."""
+    rows = _rows(rows)
     told = _varied(rows)
     return [{**row, "setting": ", ".join(_setting(name, row[name]) for name in row if (row[_who(row)], name) in told)}
             for row in rows]
@@ -302,7 +528,7 @@ def _varied(rows: list[Row]) -> dict[tuple[str, str], int]:
     """For (detector, column) the number of its values, if that column is a setting with several."""
     values = {}
     for row in rows:
-        for name in list(row)[:list(row).index("detection_time_mean_s")]:
+        for name in takewhile(lambda name: not name.startswith(("detection_time_", ALARMS)), row):
             if name not in TEXTS and name not in ("cell", "chosen"):
                 values.setdefault((row[_who(row)], name), set()).add(row[name])
     return {key: len(several) for key, several in values.items() if len(several) > 1}
@@ -310,6 +536,8 @@ def _varied(rows: list[Row]) -> dict[tuple[str, str], int]:
 
 def _who(row):
     """The column that names the detector."""
+    if "label" not in row and "detector" not in row:
+        raise ValueError("the rows have no column label")
     return "label" if "label" in row else "detector"
 
 
@@ -321,11 +549,12 @@ def _setting(name, value):
 
 def main_state(rows):
     """The rows of the state that counts: where several monitors watch a node, that the first of them suspects it."""
+    rows = _rows(rows)
     states = [row.get("state") for row in rows]
     return [row for row in rows if row.get("state") == ("first" if "first" in states else states[0])] if rows else []
 
 
-def recurring(rows: list[Row]) -> list[Row]:
+def recurring(rows: Any) -> list[Row]:
     """The same rows without the false alarms of faults that happen once: each `recurring_NAME` replaces its NAME."""
     def one(row: Row) -> Row:
         own = {name.removeprefix("recurring_"): value for name, value in row.items() if name.startswith("recurring_")}
@@ -333,11 +562,12 @@ def recurring(rows: list[Row]) -> list[Row]:
         unseen += [name for name in own if "recurring_" + name in unseen]
         return {**row, **own, "none_seen": unseen}
 
-    return [row if row.get("one_off_mistakes") is None else one(row) for row in rows]
+    return [row if row.get("one_off_mistakes") is None else one(row) for row in _rows(rows)]
 
 
 def front(rows, x=NOTICED, y=ALARMS):
     """The settings worth running, fastest first: no other one is as fast and has as few false alarms."""
+    rows = _rows(rows, x, y)
     best, steady = [], recurring(rows)
     given = dict(zip(map(id, steady), rows))
     for row in sorted(_placed(main_state(steady), x, y), key=lambda row: (row[x], row[y] or 0)):
@@ -353,15 +583,38 @@ def _placed(rows, x, y):
 
 
 def _height(row, y):
-    return row[y] or row[y + "_hi"] or 0
+    return row[y] or row.get(y + "_hi") or 0
 
 
-def curves(rows: list[Row], within: Optional[float] = None, at_most: Optional[float] = None) -> list[Any]:
+def _targets(rows: list[Row], within: Any, at_most: Any) -> tuple[Optional[float], Optional[float]]:
+    """In seconds, and in false alarms per node and month. flatline reads the texts, so they mean what they do there."""
+    def understood(name: str, text: str, option: str) -> Any:
+        try:
+            return json.loads(run("bound", seen=0, format="json", **{"in": "1h", option: text}))
+        except Failed as error:
+            raise ValueError(f"{name}: {str(error).removeprefix('flatline: ').removeprefix('--in ')}") from None
+
+    within, at_most = _plain(within, "within"), _plain(at_most, "at_most")
+    if isinstance(within, str):
+        within = understood("within", within.removeprefix("p99:"), "in")["node_time_s"]
+    if isinstance(at_most, str):
+        *_, count, _, unit = understood("at_most", at_most, "at_most")["at_most"]["target"].split()
+        column = f"false_alarms_per_{unit.replace('-', '_')}_hi"
+        shares = [1] if unit == "node-month" else [row[ALARMS + "_hi"] / row[column] for row in rows if row.get(column)]
+        if not shares or max(shares) > 1.1 * min(shares):
+            raise ValueError("at_most: these rows do not tell one size of the cluster; give a rate per node")
+        at_most = float(count) * min(shares)
+    return within, at_most
+
+
+def curves(rows: Any, within: Any = None, at_most: Any = None) -> list[Any]:
     """The curves of a grid: a panel for each detector, a line for each interval, and values at the points.
 
     Bands are 95 % intervals, and a hollow point is an upper bound. Every further axis, such as loss, makes panels of
-    its own. `within` seconds and `at_most` false alarms a month are shaded. Gives back matplotlib's axes."""
-    rows = recurring(rows)
+    its own. The targets `within` and `at_most` are shaded. They are written as for sweep(), or as numbers: seconds,
+    and false alarms a month. Gives back matplotlib's axes."""
+    rows = recurring(_rows(rows, NOTICED, ALARMS))
+    within, at_most = _targets(main_state(rows), within, at_most)
     panels = _panels(main_state(rows))
     if not panels:
         raise ValueError(f"nothing to draw: no row has {NOTICED} and {ALARMS}, or a bound of it")
@@ -379,7 +632,7 @@ def curves(rows: list[Row], within: Optional[float] = None, at_most: Optional[fl
     for axes, ((title, _), lines) in zip(all_axes, panels.items()):
         for name, line in lines.items():
             _curve(axes, line, name, colours[name])
-        axes.set_title(title, loc="left", fontweight="semibold")
+        axes.set_title(title, loc="left", fontweight="bold")
         axes.set(xlabel=WORDS[NOTICED], ylabel="false alarms per node" if axes in grid[:, 0] else "")
         if any(lines):
             axes.legend(frameon=False, loc="upper right")
@@ -413,9 +666,9 @@ def _panels(rows: list[Row]) -> dict[tuple[str, Optional[str]], dict[str, list[R
 def _curve(axes: Any, rows: list[Row], name: str, colour: str) -> None:
     rows = sorted(rows, key=lambda row: row[NOTICED])
     times, heights = [row[NOTICED] for row in rows], [_height(row, ALARMS) for row in rows]
-    highs = [row[ALARMS + "_hi"] or height for row, height in zip(rows, heights)]
+    highs = [row.get(ALARMS + "_hi") or height for row, height in zip(rows, heights)]
     # Zero has no place on a logarithmic axis.
-    lows = [max(row[ALARMS + "_lo"] or 0, height / 1000) for row, height in zip(rows, heights)]
+    lows = [max(row.get(ALARMS + "_lo", height) or 0, height / 1000) for row, height in zip(rows, heights)]
     axes.fill_between(times, lows, highs, color=colour, alpha=0.15, linewidth=0)
     _join(axes, rows, NOTICED, ALARMS, colour)
     axes.scatter(times, heights, s=24, edgecolors=colour, zorder=3, label=name,
@@ -452,7 +705,7 @@ def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
     The bar of an assumed rate is no such interval: it reaches from calm to rough machines.
     Hollow with an arrow: none seen, and the rate is below that. A colour for each value of the column `by`, usually the
     detector. A line joins the front, or with `joined` the settings of a colour. Gives back matplotlib's axes."""
-    rows = _placed(main_state(recurring(rows)), x, y)
+    rows = _placed(main_state(recurring(_rows(rows, x, y))), x, y)
     if not rows:
         raise ValueError(f"nothing to draw: no row has {x} and {y}, or a bound of it")
     import matplotlib.pyplot as plt
@@ -492,7 +745,7 @@ def _join(axes, rows, x, y, colour):
 
 def _draw(axes, row, x, y, colour, alpha):
     ends = ("_lo", "_hi") if row.get(y + "_rough") is None else ("_calm", "_rough")
-    height, low, high = _height(row, y), row[y + ends[0]], row[y + ends[1]]
+    height, low, high = _height(row, y), row.get(y + ends[0], row[y]), row.get(y + ends[1])
     look = {"color": colour, "alpha": alpha, "marker": "o", "markersize": 6, "elinewidth": 1.2}
     if not row[y]:
         axes.errorbar(row[x], height, yerr=height * 0.4, uplims=True, markerfacecolor="white", **look)

@@ -4,10 +4,12 @@
     module_test.py FLATLINE SOURCE
 """
 
+import base64
 import collections
 import json
 import math
 import os
+import pickle
 import random
 import re
 import shutil
@@ -16,6 +18,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from datetime import timedelta
 from pathlib import Path
 
 PROGRAM = ""
@@ -83,6 +86,47 @@ class Module(unittest.TestCase):
 
     def test_init(self):
         self.assertIn('"worker": 7,', flatline.init(nodes=7))
+        scenario = flatline.init_dict(interval=timedelta(milliseconds=250))
+        self.assertEqual(scenario["watch"]["push"]["interval"], "250ms")
+
+    def test_pythons_values_mean_what_their_texts_do(self):
+        times = (timedelta(milliseconds=ms) for ms in (500, 1100, 2100, 3100, 60_000))
+        results = flatline.sweep({**SCENARIO, "duration": timedelta(hours=2), "link": {"delay": "1s", "loss": 0.02}},
+                                 set={"delay": {"exponential": {"mean": timedelta(seconds=0.02)}},
+                                      "/sweep/threshold": {300, 4.0, 1}}, axis={"timeout": times})
+        self.assertEqual(results.rows, self.results.rows)
+        with self.assertRaisesRegex(TypeError, r"scenario\['link'\]\['loss'\] is <built-in"):
+            flatline.sweep({"link": {"loss": print}})
+        with self.assertRaisesRegex(ValueError, r"axis\['threshold'\]\[1\] is nan"):
+            flatline.sweep(SCENARIO, axis={"threshold": [1, math.nan]})
+
+    def test_a_result_shows_itself_and_owns_its_folder(self):
+        results = flatline.sweep({**SCENARIO, "detectors": [{**one, "label": f"<b>{number}"} for number, one
+                                                            in enumerate(SCENARIO["detectors"])]})
+        folder, files, page = results.folder, sorted(results.folder.iterdir()), results._repr_html_()
+        self.assertRegex(repr(results), r"(?s)^.{,1000}<b>.{,2000}$")
+        self.assertNotIn("<b>", page)
+        self.assertIn(b"&lt;b&gt;0", base64.b64decode(re.search('base64,(.*?)"', page)[1]))
+        self.assertEqual(sorted(folder.iterdir()), files)
+        copy = pickle.loads(pickle.dumps(results))
+        del results
+        self.assertFalse(folder.parent.exists())
+        self.assertEqual((copy._repr_html_(), len(copy.detection)), (page, len(copy.rows)))
+
+    def test_the_distribution_has_the_version_of_the_program(self):
+        version = re.search('(?m)^version = "(.*)"', (SOURCE / "pyproject.toml").read_text())[1]
+        self.assertEqual(version, self.results.manifest["version"])
+
+    def test_an_installed_module_finds_its_own_program(self):
+        site, program = self.folder / "env/lib/site", self.folder / "env/bin/flatline"
+        (site / "flatline_sim-1.dist-info").mkdir(parents=True)
+        (site / "flatline_sim-1.dist-info/RECORD").write_text("flatline.py,,\n../../bin/flatline,,\n")
+        program.parent.mkdir()
+        program.touch(0o700)
+        shutil.copy(flatline.__file__, site)
+        found = subprocess.check_output([sys.executable, "-Sc", "import flatline; print(flatline.find_program())"],
+                                        cwd=site, env={"PATH": os.path.dirname(PROGRAM)}, text=True)
+        self.assertEqual(found.strip(), str(program.resolve()))
 
     def test_texts_stay_texts(self):
         path = self.folder / "rows.csv"
@@ -134,7 +178,7 @@ class Module(unittest.TestCase):
         self.assertEqual(flatline.read_answer(self.folder / "answer"), answer)
 
     def test_an_answer_may_be_that_nothing_will_do(self):
-        answer = flatline.tune(self.single, axis={"timeout": ["2s", "3s"]}, within="1s", at_most="10/day")
+        answer = flatline.tune(ONE_DETECTOR, axis={"timeout": ["2s", "3s"]}, within="1s", at_most="10/day")
         self.assertEqual(answer.verdict, "missed")
 
     def test_values_side_by_side(self):
@@ -152,7 +196,7 @@ class Module(unittest.TestCase):
         draw, path = random.Random(1), self.folder / "trace.csv"
         path.write_text("seq,received_s\n" + "".join(f"{i},{1772323200 + i + 0.4 * draw.random() ** 4:.6f}\n"
                                                      for i in range(5000) if draw.random() > 0.02))
-        manual = (SOURCE / "docs/guide/research.md").read_text()
+        manual = (SOURCE / "docs/guide/python.md").read_text()
         names = {"collections": collections, "statistics": statistics}
         exec(re.search(r"def chen.*?return deadline\n", manual, re.DOTALL)[0], names)
         margins = [0.1, 0.25, 1.2]

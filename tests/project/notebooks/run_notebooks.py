@@ -36,7 +36,7 @@ SCENARIO = {
 }
 
 # What the tests ask of a notebook when it is done; nothing of that stands in it.
-OF_CURVES = "{'rows': len(rows), 'will_do': len(will_do), 'sure': int(will_do['sure'].sum())}"
+OF_CURVES = "{'rows': len(table), 'will_do': len(will_do), 'sure': int(will_do['sure'].sum())}"
 OF_TRACE = ("{'phi': at_8.fillna(0).to_dict('records'), 'counted': None if TABLE else int((late > 5.61).sum()),"
             " 'labels': sorted({row['label'] for row in rows}), 'best': len(best)}")
 OF_ANSWER = ("{'verdict': answer.verdict, 'chosen': table[table['chosen'] == 1]['targets'].tolist(),"

@@ -17,7 +17,7 @@ from stored import METADATA, cleaned, written
 FOLDER = ""
 NAMES = {"answer.ipynb", "tuning-curves.ipynb", "your-trace.ipynb"}
 LONGEST_LINE = 120
-MOST_BYTES = 150_000
+MOST_BYTES = 180_000
 PATH = re.compile(r"(?<![\w./<])/(?!etc/)[\w.-]+/[\w.-]+")  # An answer names its product's files in /etc.
 
 
