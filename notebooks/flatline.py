@@ -233,14 +233,20 @@ def _listed(value: Any) -> list[Any]:
     return value if isinstance(value, list) else [value]
 
 
+def _assignment(key: str, value: Any) -> str:
+    """KEY=VALUE for --set. A list of one value stands for that value, unless the key is a place or a list in a file."""
+    if isinstance(value, list) and key in ("detectors", "faults", "links", "targets"):
+        key = "/" + key
+    return f"{key}={_word(_listed(value)[0] if len(_listed(value)) == 1 and not key.startswith('/') else value)}"
+
+
 def _option(name, value):
     option = "--" + name.replace("_", "-")
     if value is None or isinstance(value, bool):
         return [option] if value else []
     if isinstance(value, dict):
-        # Only a place in the file, such as /faults, takes a list as its one value.
-        several = {key: [v] if name == "set" and key.startswith("/") else _listed(v) for key, v in value.items()}
-        value = [f"{key}={','.join(map(_word, some))}" for key, some in several.items()]
+        value = [_assignment(key, v) if name == "set" else f"{key}={','.join(map(_word, _listed(v)))}"
+                 for key, v in value.items()]
     return [word for one in _listed(value) for word in (option, _word(one))]
 
 

@@ -93,6 +93,7 @@ class Module(unittest.TestCase):
         times = (timedelta(milliseconds=ms) for ms in (500, 1100, 2100, 3100, 60_000))
         results = flatline.sweep({**SCENARIO, "duration": timedelta(hours=2), "link": {"delay": "1s", "loss": 0.02}},
                                  set={"delay": {"exponential": {"mean": timedelta(seconds=0.02)}},
+                                      "detectors": SCENARIO["detectors"], "loss": [0.02],
                                       "/sweep/threshold": {300, 4.0, 1}}, axis={"timeout": times})
         self.assertEqual(results.rows, self.results.rows)
         with self.assertRaisesRegex(TypeError, r"scenario\['link'\]\['loss'\] is <built-in"):
