@@ -6,6 +6,7 @@
 
 #include "cli/core/activity.hpp"
 #include "cli/core/help.hpp"
+#include "cli/core/pictures.hpp"
 #include "cli/core/unknown_option.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
@@ -22,9 +23,10 @@ std::string known_word(const std::string& word, const char* option, const std::s
   std::string all;
   for (std::size_t i = 0; i < known.size(); ++i)
     all += (i == 0 ? "" : i + 1 < known.size() ? ", " : " or ") + known[i];
-  const std::string nearest = nearest_name(word, known);
+  const std::string hint = std::string_view(option) == "format" ? picture_hint(word) : "";
+  const std::string nearest = hint.empty() ? nearest_name(word, known) : "";
   fail(kUsage, "--" + std::string(option) + " " + (word.empty() ? "\"\"" : word) + " is not " +
-                   all + (nearest.empty() ? "" : "; did you mean " + nearest + "?"));
+                   all + (nearest.empty() ? hint : "; did you mean " + nearest + "?"));
 }
 
 // Such a command is silent while it waits, or tells of its progress itself.

@@ -10,8 +10,12 @@ namespace flatline::cli {
 
 /// Turns each SVG file of a page that was written into `folder` into a PNG beside it, if
 /// rsvg-convert is installed (Debian: librsvg2-bin). Deletes the unchanged pictures of an earlier
-/// page. Gives the paths of those that were made; one that fails is left out.
+/// page. Gives the paths of those that were made; one that fails is left out, or with `required`
+/// throws Failure(kInputOutput).
 std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
-                                    bool quiet);
+                                    bool quiet, bool required = false);
+
+/// Where to get pictures, as the end of a refusal, if `format` is one for pictures; else empty.
+std::string picture_hint(const std::string& format);
 
 }  // namespace flatline::cli

@@ -83,6 +83,7 @@ int report_command(const Command& command, const Arguments& arguments) {
   options.add_options()(
       "summary",
       "print the conclusion in place of the names of the charts (default on a terminal)")(
+      "png", "also write the charts as PNG, or say what to install for that (rsvg-convert)")(
       "quiet,q", "no messages");
   po::variables_map values;
   if (!parse(command, arguments, options, {"folder"}, values)) return kOk;
@@ -95,16 +96,18 @@ int report_command(const Command& command, const Arguments& arguments) {
       conclusion_of(folder, study::judging_in(folder, targets), view);
   const report::WrittenPage written = study::write_report(folder, conclusion);
   tell_of(written.files, quiet);
-  const std::vector<std::string> pictures = write_pngs(folder, written.files, quiet);
+  const bool wants_png = values.contains("png");
+  const std::vector<std::string> pictures = write_pngs(folder, written.files, quiet, wants_png);
   const std::string remark = study::remark_on_edition(folder);
   if (!remark.empty() && !quiet) print_remark(remark);
   if (view.summary) {
     print_conclusion(conclusion, "", view);
     print_path("Curves: " + written.html);
-    return kOk;
+    if (!wants_png) return kOk;
+  } else {
+    print_path(written.html);
+    for (const std::string& chart : written.charts) print_path(chart);
   }
-  print_path(written.html);
-  for (const std::string& chart : written.charts) print_path(chart);
   for (const std::string& picture : pictures) print_path(picture);
   return kOk;
 }
@@ -115,7 +118,7 @@ const Command commands::report{
     "report", "draw the curves of a results folder: an HTML page and SVG charts",
     "report [FOLDER] [options]",
     "  flatline report                                 the latest results in results/\n"
-    "  flatline report results/timeout-multiples-lan\n"
+    "  flatline report results/timeout-multiples-lan --png\n"
     "  flatline report results/mine --within 10s --at-most 1/month\n",
     report_command};
 

@@ -5,6 +5,7 @@
 
 #include "cli/core/add_ons.hpp"
 #include "cli/core/help.hpp"
+#include "cli/core/pictures.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::cli {
@@ -61,6 +62,8 @@ std::string unknown_option(const std::string& written, const Arguments& argument
     const std::string setting = as_setting(meant, arguments);
     if (!setting.empty()) return out + setting;
   }
+  const std::string hint = picture_hint(meant.name == "format" ? meant.value : meant.name);
+  if (!hint.empty()) return out + hint;
   if (meant.name == "version") return out + "; flatline version tells that of the program";
   const std::string others = elsewhere(meant.name);
   if (!others.empty()) return out + others;
