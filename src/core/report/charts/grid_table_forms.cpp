@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "flatline/base/layout.hpp"
 #include "report/charts/grid_tables.hpp"
 
 namespace flatline::report {
@@ -89,11 +90,20 @@ Svg grid_tables_svg(const GridTables& tables, const std::string& title) {
     width = std::max({width, own, label_width(table.title, LabelRole::title)});
     height += height_of_table(table);
   }
+  // The picture travels without its page, so it explains its own marks.
+  constexpr double kLetterWidth = 7, kLineHeight = 16;
+  const std::vector<std::string> caption =
+      layout::lines_of(tables.caption, static_cast<std::size_t>(width / kLetterWidth));
+  height += kLineHeight * static_cast<double>(caption.size());
   Svg svg(width + 2 * kCellMargin, height, title, tables.caption);
   double top = 0;
   for (const GridTable& table : tables.tables) {
     draw_grid_table(svg, table, top);
     top += height_of_table(table);
+  }
+  for (const std::string& line : caption) {
+    top += kLineHeight;
+    svg.text({kCellMargin, top}, line, "tick");
   }
   return svg;
 }

@@ -16,7 +16,7 @@ namespace flatline::report {
 namespace {
 
 constexpr std::size_t kMostDialRows = 14;
-constexpr const char* kTrippedSign = "\u2020";
+constexpr const char* kTrippedSign = " (\u2020)";  // A bare dagger reads as the letter t.
 
 // Each heading has the name of a line and its messages per second. `content` heads a line without a
 // name.
@@ -40,15 +40,39 @@ GridTable table_with_heading(const ShownPanel& panel, const std::string& corner,
   return table;
 }
 
-std::string heat_of(const GridPoint& point) {
-  int heat = 0;
-  for (const double step : {kOnceAMonth, kOnceAWeek, kOnceADay, kOnceAnHour})
-    heat += point.rate.mean > step ? 1 : 0;
-  return "heat" + std::to_string(heat);
+// The rates at which the shades begin: a logarithmic scale that fits the rates of all panels. A
+// shade spans a factor of at least 1.5, so that noise does not show, and of at most 10.
+std::vector<double> heat_steps(const Curves& curves) {
+  constexpr std::size_t kShades = 7;
+  std::vector<double> rates;
+  for (const ShownPanel& panel : curves.panels) {
+    for (const ShownLine& line : panel.lines) {
+      for (const GridPoint* point : line.points) {
+        if (point->rate.mean > 0 && !point->always_suspects) rates.push_back(point->rate.mean);
+      }
+    }
+  }
+  std::vector<double> steps(kShades, 0.0);
+  if (rates.empty()) return steps;
+  const auto [least, most] = std::minmax_element(rates.begin(), rates.end());
+  for (const double factor : {1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 7.0, 10.0}) {
+    // Rare false alarms stay pale, even if no setting has more.
+    double rate = std::max(*most, kOnceAWeek);
+    for (double& step : steps) step = rate /= factor;
+    if (rate < *least) break;
+  }
+  return steps;
+}
+
+std::string heat_of(const GridPoint& point, const std::vector<double>& steps) {
+  const auto is_above = [&](double step) {
+    return point.always_suspects || point.rate.mean > step;
+  };
+  return "heat" + std::to_string(std::count_if(steps.begin(), steps.end(), is_above));
 }
 
 GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, bool marks_trips,
-                      bool& is_thinned) {
+                      const std::vector<double>& steps, bool& is_thinned) {
   const Grid& grid = conclusion.grid;
   const bool has_targets = !conclusion.asked.limits.empty();
   const std::size_t dial = dial_of(grid, panel);
@@ -83,8 +107,8 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
       row.front().text = exact_value(grid, dial, grid.value_of(*point, dial));
       row[l + 1] = {rate_cell(*point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
                     time_cell(conclusion, *point),
-                    has_targets && is_met(*point) ? "met" : heat_of(*point), point == panel.choice,
-                    "a " + alarm_word(grid) + " " + times_said(point->rate)};
+                    has_targets && is_met(*point) ? "met" : heat_of(*point, steps),
+                    point == panel.choice, "a " + alarm_word(grid) + " " + times_said(point->rate)};
     }
   }
   return table;
@@ -148,21 +172,22 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
                            !std::all_of(grid.points.begin(), grid.points.end(), is_tripped);
   const bool has_targets = !conclusion.asked.limits.empty();
   GridTables out;
+  const std::vector<double> steps = heat_steps(curves);
   bool is_thinned = false;
   for (const ShownPanel& panel : curves.panels) {
     if (panel.detector)
-      out.tables.push_back(settings_of(conclusion, panel, marks_trips, is_thinned));
+      out.tables.push_back(settings_of(conclusion, panel, marks_trips, steps, is_thinned));
     is_thinned = is_thinned || panel.hidden_lines > 0;
   }
   out.caption = "Each cell has the " + alarm_word(grid) + "s of " + rate_unit(grid) +
                 ", and below them the detection time (" + percentile_name(grid) +
-                "). Darker cells have more " + alarm_word(grid) + "s.";
+                "). Darker cells have more " + alarm_word(grid) + "s, on a log scale.";
   if (has_targets) out.caption += " Green cells surely meet the targets.";
   if (conclusion.choice.best) out.caption += " The frame marks the choice.";
   if (!conclusion.input.source.replayed)
     out.caption += " msg/s: the messages that all nodes together send in a second.";
   if (marks_trips)
-    out.caption += std::string(" ") + kTrippedSign + " also tripped by what the rates leave out.";
+    out.caption += std::string(kTrippedSign) + " also tripped by what the rates leave out.";
   if (is_thinned) out.caption += " Some values are not shown; cells.csv has all.";
   return out;
 }

@@ -11,7 +11,7 @@ namespace flatline::report {
 
 struct GridCell {
   std::string text, below;
-  std::string css = {};  ///< Its colour: "heat0" to "heat4", "met" or "best".
+  std::string css = {};  ///< Its colour: "heat0" to "heat7", "met" or "best".
   bool is_choice = false;
   std::string tip = {};
 };
