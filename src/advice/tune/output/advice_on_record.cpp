@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "flatline/base/portable.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/study/chain.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
@@ -50,6 +51,30 @@ std::optional<double> extrapolated_s(const std::vector<Duration>& silences, Dura
                   threshold.seconds() + excess_s / count * portable::log(count / allowed));
 }
 
+// Speaks of the pauses that --survives names, unless the usual sentence does so already.
+std::string comparison_with_named(const Advice& advice) {
+  const Candidate& one = advice.choice();
+  std::string usual = survival_sentence(advice.survival);
+  std::vector<std::string> met, missed;
+  bool is_said = true;
+  for (std::size_t s = 0; s < advice.survives.size(); ++s) {
+    const systems::Silence& silence = advice.survives[s];
+    if (silence.name.empty() || silence.is_cut) continue;
+    const JudgedFigure& judged = one.targets[advice.targets.size() + s];
+    const std::string named =
+        fmt::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
+    is_said = is_said && usual.find(named) != std::string::npos;
+    if (silence.is_of_timers && !judged.found.mean) continue;  // A caution says why it is no pause.
+    (judged.standing == Standing::met ? met : missed).push_back(named);
+  }
+  if (is_said) return usual;
+  if (met.empty() && missed.empty()) return "";
+  std::string out = met.empty() ? "That is not enough for "
+                                : "That is enough for " + flatline::joined(met, " and ");
+  if (!met.empty() && !missed.empty()) out += ", but not for ";
+  return out + flatline::joined(missed, " or ") + ".";
+}
+
 }  // namespace
 
 std::string longest_text(const Advice& advice, Duration longest) {
@@ -63,7 +88,7 @@ std::string comparison_with_silences(const Advice& advice) {
   std::optional<Duration> longest = advice.record ? advice.record->longest_silence() : std::nullopt;
   const bool is_counted = longest && advice.basis == Basis::recording;
   if (!advice.record && !advice.origin.silences.empty()) longest = advice.origin.silences.front();
-  if (!longest || longest->ns <= 0) return survival_sentence(advice.survival);
+  if (!longest || longest->ns <= 0) return comparison_with_named(advice);
   const std::string opening = "The " + longest_text(advice, *longest);
   if (is_counted && one.count->may_be_more) return opening + ".";
   const bool is_outlasted = has_only_pauses(advice) ? longest->seconds() <= *one.survives_s
