@@ -68,8 +68,8 @@ int init_command(const Command& command, const Arguments& arguments) {
   auto add = options.add_options();
   add("ping", "a server pings its clients and waits for each answer, as over WebSockets");
   add("interval", takes("TIME"),
-      "time between two heartbeats (default: 1s, or a third of the timeout; with --ping: 25s, or "
-      "the timeout)");
+      "time between two heartbeats, such as 100ms or 10Hz (default: 1s, or a third of the timeout; "
+      "with --ping: 25s, or the timeout)");
   add("timeout", takes("TIME"),
       "silence after which a node counts as dead (default: three intervals); with --ping: the wait "
       "for the answer (default: 20s, or the interval)");

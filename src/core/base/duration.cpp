@@ -182,6 +182,47 @@ std::optional<std::string> without_iso(std::string_view text) {
   return out;
 }
 
+// "10Hz" stands for its period, to the nearest nanosecond. Nothing if the text is no frequency.
+std::optional<Result<Duration>> period_of(std::string_view text) {
+  const TypedNumber number = typed_number(text);
+  if (number.flaw != TypedNumber::Flaw::none) return std::nullopt;
+  const std::string unit = lower_case(plain_blanks(text.substr(number.length)));
+  if (unit != "hz" && unit != "khz") return std::nullopt;
+  const __int128 whole = number.scale * (unit == "khz" ? kMilli : kSecond);
+  if (number.units > whole || number.units * kLongestTime.ns < whole)
+    return bad_duration(text, "has no period from 1ns to 36 years", "a frequency such as 10Hz");
+  return Duration{static_cast<std::int64_t>((whole + number.units / 2) / number.units)};
+}
+
+// "30ms +- 10ms" may give the ends or the standard deviation, so the refusal spells out both.
+std::optional<Problem> with_spread(std::string_view text) {
+  for (const std::string_view sign : {"\u00b1", "+/-", "+-"}) {
+    const std::size_t at = text.find(sign);
+    if (at == std::string_view::npos || at != text.rfind(sign)) continue;
+    std::string first = plain_blanks(text.substr(0, at));
+    std::string second = plain_blanks(text.substr(at + sign.size()));
+    // One unit may serve both numbers.
+    if (parse_number(first)) first += second.substr(typed_number(second).length);
+    if (parse_number(second)) second += first.substr(typed_number(first).length);
+    const Result<Duration> middle = parse_duration(first), spread = parse_duration(second);
+    const Result<double> share = parse_share(second);
+    if (!middle || !(spread || (share && share.value() >= 0 && share.value() <= 1)))
+      return bad_duration(text, "is not one time; where a time may vary, write it as 20ms..40ms");
+    const Duration mean = middle.value();
+    const Duration reach =
+        spread ? spread.value()
+               : Duration{std::llround(static_cast<double>(mean.ns) * share.value())};
+    return bad_duration(text,
+                        "is not one time; where a time may vary, write \"" +
+                            format_duration(mean - std::min(mean, reach)) + ".." +
+                            format_duration(mean + reach) + R"(" or {"normal": {"mean": ")" +
+                            format_duration(mean) + R"(", "deviation": ")" +
+                            format_duration(reach) + "\"}}",
+                        "");
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<Duration> unit_named(std::string_view name) {
@@ -207,6 +248,8 @@ Result<Duration> parse_duration(std::string_view text) {
     const auto time = parse_duration(*plain);
     return time ? time : bad_duration(text, "is not a duration");
   }
+  if (auto period = period_of(rest)) return *std::move(period);
+  if (auto problem = with_spread(text)) return *std::move(problem);
   std::int64_t previous = 0;
   __int128 total = 0;
   while (!rest.empty()) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/detect/registry.hpp"
 
 namespace flatline::detect {
@@ -25,7 +26,15 @@ std::vector<std::string> detectors_like(std::string_view name) {
   const std::string nearest = nearest_name(name, names);
   if (!nearest.empty() && std::find(like.begin(), like.end(), nearest) == like.end())
     like.insert(like.begin(), nearest);
-  return like;
+  if (!like.empty()) return like;
+  // The first word names the family: "phi_accrual", "FixedDeadline".
+  std::string small = lower_case(name);
+  if (small.find("accrual") != std::string::npos) small = "phi";
+  std::erase_if(names, [&](const std::string& known) {
+    const std::string family = known.substr(0, known.find('_'));
+    return family.size() < 3 || !small.starts_with(family);
+  });
+  return names;
 }
 
 }  // namespace flatline::detect

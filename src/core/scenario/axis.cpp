@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/scenario/node.hpp"
 
 namespace flatline::scenario {
@@ -247,6 +248,9 @@ double four_digits(double value) {
 }
 
 Result<std::vector<std::string>> expand(const Range& range, bool whole) {
+  // Even steps of a frequency are no even steps of its period.
+  if (lower_case(range.from + range.to + range.step).find("hz") != std::string::npos)
+    return bad("a range cannot be given in Hz", "durations, or a list such as 5Hz,10Hz,20Hz");
   const auto from = read_quantity(range.from);
   if (!from) return from.problems();
   const auto to = read_quantity(range.to);

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 #include <array>
+#include <sstream>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/scenario/manual.hpp"
 #include "scenario/keys.hpp"
 
@@ -56,6 +59,25 @@ constexpr std::array kGuesses{Guess{"latency", "delay"},
                               Guess{"distribution", "law"},
                               Guess{"distributions", "law"}};
 
+// Words for one thing. Each stands for the first of its group that is known where it is written.
+constexpr std::string_view kMeans = "mean median average avg mu";
+constexpr std::string_view kDeviations =
+    "deviation sigma min_deviation stddev stdev std_dev std sd standard_deviation spread";
+constexpr std::array<std::string_view, 9> kSynonyms{
+    kMeans,
+    kDeviations,
+    "threshold phi_threshold phi_convict_threshold setting phi suspicion level",
+    "timeout setting deadline ttl grace grace_period expiry heartbeat_timeout",
+    "interval period heartbeat heartbeat_interval heartbeat_period frequency hz",
+    "misses fall retries missed max_missed failures",
+    "window window_size samples sample_size history",
+    "loss loss_rate drop_rate",
+    "normal gaussian gauss"};
+
+bool is_among(std::string_view group, const std::string& word) {
+  return (" " + std::string(group) + " ").find(" " + lower_case(word) + " ") != std::string::npos;
+}
+
 Duration time_or(const Node* value, Duration otherwise) {
   const bool is_time = value != nullptr && value->kind == Kind::text && parse_duration(value->text);
   return is_time ? parse_duration(value->text).value() : otherwise;
@@ -102,11 +124,34 @@ std::string_view key_meant_by(std::string_view word) {
   return found == kGuesses.end() ? std::string_view() : found->key;
 }
 
+std::string name_meant(std::string_view word, const std::vector<std::string>& known) {
+  const std::string small = lower_case(word);
+  std::string nearest = holds(known, small) ? small : nearest_name(word, known);
+  const std::size_t distance = edit_distance(small, lower_case(nearest));
+  if (distance <= 1) return nearest;
+  for (const std::string_view group : kSynonyms) {
+    std::istringstream names(is_among(group, small) ? std::string(group) : "");
+    for (std::string name; names >> name;) {
+      if (holds(known, name)) return name;
+    }
+  }
+  if (std::string key(key_meant_by(small)); holds(known, key)) return key;
+  // With most letters changed it is another word: "phi" is no slip for "why".
+  return 2 * distance <= word.size() || nearest.find(word) != std::string::npos ? nearest : "";
+}
+
 std::string instead_of_key(std::string_view shape, const Node& object, const Member& member) {
   const std::string& word = member.name;
   const bool is_link = shape == "link" || shape == "link_rule";
+  const Node* delay = object.find(object.find("latency") != nullptr ? "latency" : "delay");
+  if ((is_link || shape == "law") && (is_among(kMeans, word) || is_among(kDeviations, word)))
+    return (is_link ? R"(a delay that varies: "delay": {)"
+                    : "it inside a distribution, such as {") +
+           example_of("law_normal") + "}";
+  if (shape == "law" && is_among("min max from to low high", word))
+    return R"(a range in place of the object, such as "20ms..40ms")";
   if (is_link && word == "jitter") {
-    return "a delay that varies: " + varying_delay(object.find("delay"), &member.value) +
+    return "a delay that varies: " + varying_delay(delay, &member.value) +
            " (for other shapes: flatline list distributions)";
   }
   if (is_link && (word == "rtt" || word == "round_trip"))

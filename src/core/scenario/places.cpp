@@ -6,6 +6,7 @@
 
 #include "flatline/base/text.hpp"
 #include "scenario/cluster_size.hpp"
+#include "scenario/key_suggestions.hpp"
 #include "scenario/reader.hpp"
 
 namespace flatline::scenario {
@@ -72,7 +73,7 @@ Problem nothing_found(std::string_view name, std::string message,
           {},
           std::move(message),
           "a short name, LABEL.PARAMETER or a JSON pointer",
-          name.empty() ? "" : nearest_name(name, known)};
+          name.empty() ? "" : name_meant(name, known)};
 }
 
 /// The short names that people set most, as far as they are among `known`; the nearest first.
@@ -146,7 +147,8 @@ class PlaceFinder {
     if (found_.empty()) {
       if (auto problem = missing_fault()) return *std::move(problem);
       Problem problem =
-          nothing_found(name_, in_quotes(name_) + " names nothing in this scenario", known_);
+          nothing_found(name_, in_quotes(name_) + " names nothing in this scenario", {});
+      problem.suggestion = suggestion();
       problem.expected = "one of " + short_names(known_, problem.suggestion) +
                          ", another key of the file, LABEL.PARAMETER or a JSON pointer";
       return problem;
@@ -170,6 +172,44 @@ class PlaceFinder {
   }
 
  private:
+  /// A name that begins with a detector's label means a parameter of that detector.
+  [[nodiscard]] std::string suggestion() const {
+    const std::size_t dot = name_.rfind('.');
+    const bool has_dot = dot != std::string_view::npos;
+    std::string label(name_.substr(0, dot));
+    if (has_dot) label = nearest_name(label, labels_);
+    std::vector<std::string> known = known_;
+    for (std::size_t i = 0; i < labels_.size(); ++i) {
+      const Node& entry = detectors_->members[i].value;
+      if (const auto* info = kind_of(entry)) {
+        if (labels_[i] == label)
+          return parameter_meant(*info, label + ".", has_dot ? name_.substr(dot + 1) : "");
+        continue;
+      }
+      // A misspelt detector still shows which parameters are meant.
+      for (const Member& kind : entry.members) {
+        for (const Member& parameter : kind.value.members) known.push_back(parameter.name);
+      }
+    }
+    const std::string meant = name_meant(name_, known);
+    return meant == name_ ? "" : meant;
+  }
+
+  /// The parameter that is like `word`, or else the detector's dial, with `prefix` before it.
+  [[nodiscard]] std::string parameter_meant(const detect::DetectorInfo& info,
+                                            const std::string& prefix,
+                                            std::string_view word) const {
+    std::vector<std::string> own;
+    for (const std::string& name : known_) {
+      if (name.starts_with(prefix)) own.push_back(name.substr(prefix.size()));
+    }
+    std::string meant = name_meant(word, own);
+    for (const auto& parameter : info.parameters) {
+      if (meant.empty() && (parameter.dial || info.parameters.size() == 1)) meant = parameter.name;
+    }
+    return meant.empty() ? "" : prefix + meant;
+  }
+
   Result<std::vector<std::string>> find_pointer() {
     const auto segments = split_pointer(name_);
     if (!segments) return nothing_found(name_, in_quotes(name_) + " is not a JSON pointer", {});

@@ -144,10 +144,10 @@ void Fields::report_unknown(const Member& member) {
   // Several detectors may go by one word ("phi").
   const bool is_detector = shape_ == "detector";
   const auto like = is_detector ? detect::detectors_like(member.name) : std::vector<std::string>();
-  const std::string nearest = like.size() > 1 ? "" : nearest_name(member.name, known);
+  const std::string nearest = like.size() > 1 ? "" : name_meant(member.name, known);
   context_.refuse_name(member, child(spot_.pointer, member.name),
                        "unknown key " + in_quotes(member.name),
-                       !nearest.empty() ? "" : list_of(like.size() > 1 ? like : known), nearest);
+                       !nearest.empty() ? "" : list_of(like.empty() ? known : like), nearest);
 }
 
 Spot Fields::place_of(std::string_view name) {

@@ -112,7 +112,9 @@ void write(Written& written, const std::string& key, const std::string& value,
       std::find(written.names.begin(), written.names.end(), key) != written.names.end();
   if (!places.ok() && is_known) fail(kUsage, source + ": " + places.problems().front().text());
   if (!places.ok() || !std::all_of(places.value().begin(), places.value().end(), can_be_set)) {
-    const std::string nearest = nearest_name(key, written.names);
+    std::string nearest = places.ok() ? "" : places.problems().front().suggestion;
+    if (std::find(written.names.begin(), written.names.end(), nearest) == written.names.end())
+      nearest = nearest_name(key, written.names);
     fail(kUsage, source + ": no detector has a parameter \"" + key + "\"" +
                      (nearest.empty() ? "; expected one, or interval"
                                       : "; did you mean \"" + nearest + "\"?"));
