@@ -33,7 +33,7 @@ constexpr std::array kExitCodes{
     ExitCode{kTryAgain, "ended by SIGTERM; the same command continues the work"},
     ExitCode{kInterrupted, "interrupted; the same command continues the work"}};
 
-constexpr const char* kHelpFormats = "text|man";
+constexpr const char* kHelpFormats = "text|man|markdown";
 
 constexpr const char* kFirstSteps =
     "  flatline init   describe your cluster in scenario.json\n"
@@ -61,20 +61,11 @@ OptionHelp help_of(const po::option_description& option) {
   return help;
 }
 
-// Each line of `examples` is a command; after three blanks or more, a remark may follow.
 std::string examples_text(const std::string& examples, std::size_t width) {
-  std::string out, command;
-  std::istringstream lines(examples);
-  for (std::string line; std::getline(lines, line);) {
-    command += line.substr(line.find_first_not_of(' '));
-    if (command.ends_with('\\')) {
-      command.pop_back();
-      continue;
-    }
-    const std::size_t gap = command.find("   ");
-    if (gap != std::string::npos) out += layout::paragraph(command.substr(gap), width, "  # ");
-    out += layout::command(command.substr(0, gap), width, 2);
-    command.clear();
+  std::string out;
+  for (const auto& [command, remark] : examples_in(examples)) {
+    if (!remark.empty()) out += layout::paragraph(remark, width, "  # ");
+    out += layout::command(command, width, 2);
   }
   return out;
 }
@@ -107,6 +98,24 @@ void print_short_help(const CommandHelp& whole) {
 }
 
 }  // namespace
+
+std::vector<HelpExample> examples_in(const std::string& examples) {
+  std::vector<HelpExample> out;
+  std::string command;
+  std::istringstream lines(examples);
+  for (std::string line; std::getline(lines, line);) {
+    command += line.substr(line.find_first_not_of(' '));
+    if (command.ends_with('\\')) {
+      command.pop_back();
+      continue;
+    }
+    const std::size_t gap = command.find("   ");
+    const std::size_t remark = std::min(command.find_first_not_of(' ', gap), command.size());
+    out.push_back({command.substr(0, gap), command.substr(remark)});
+    command.clear();
+  }
+  return out;
+}
 
 std::string overview(std::size_t width) {
   std::string out = "Start here:\n" + examples_text(kFirstSteps, width);
@@ -143,14 +152,14 @@ namespace {
 int help_command(const Command& self, const Arguments& arguments) {
   po::options_description options("Options");
   options.add_options()("format", takes(kHelpFormats)->default_value("text"),
-                        "text for a terminal, or the whole manual page for man")(
+                        "text for a terminal, or all commands for man or as Markdown")(
       "all", "show every option of a command, not only the main ones");
   po::variables_map values;
   if (!parse(self, arguments, options, {"command"}, values)) return kOk;
   const std::string name = option_or(values, "command");
-  if (word_of(values, "format", kHelpFormats) == "man") {
+  if (const std::string format = word_of(values, "format", kHelpFormats); format != "text") {
     if (!name.empty()) fail(kUsage, "the manual page covers all commands; expected no name");
-    std::cout << manual_page();
+    std::cout << (format == "man" ? manual_page() : commands_page());
     return kOk;
   }
   if (name.empty()) {

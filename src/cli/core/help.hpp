@@ -29,6 +29,12 @@ struct CommandHelp {
   std::string examples;
 };
 
+struct HelpExample {
+  std::string command, remark;
+};
+/// Each line of `examples` is a command; after three blanks or more, a remark may follow.
+std::vector<HelpExample> examples_in(const std::string& examples);
+
 /// Every command, in the order of the help.
 std::span<const Command* const> all_commands();
 /// The command of that name, or nullptr.
@@ -53,5 +59,7 @@ std::span<const ExitCode> exit_codes();
 
 /// The manual page, for `man`.
 std::string manual_page();
+/// The same as Markdown: docs/reference/commands.md.
+std::string commands_page();
 
 }  // namespace flatline::cli

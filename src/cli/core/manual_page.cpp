@@ -1,10 +1,12 @@
-// flatline(1), from the help of every command.
+// flatline(1) and the reference page of commands, from the help of every command.
 
+#include <cctype>
 #include <string_view>
 
 #include "build_info.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/help.hpp"
+#include "flatline/report/page_of_charts.hpp"
 
 namespace flatline::cli {
 
@@ -58,7 +60,63 @@ std::string about(const CommandHelp& help, const std::string& name) {
   return out + ".PP\nExamples:\n.PP\n.nf\n" + roff(help.examples) + ".fi\n";
 }
 
+std::string markdown_about(const CommandHelp& help, const std::string& name) {
+  report::ChartPage page;
+  page.title = name;
+  std::string summary = help.command.summary;
+  summary.front() = static_cast<char>(std::toupper(summary.front()));
+  page.summary = {summary + ".", "Usage: `flatline " + std::string(help.command.usage) + "`"};
+  report::PageTable table;
+  table.columns = {"option", "meaning"};
+  for (const OptionHelp& option : help.options) {
+    if (option.name != "help")
+      table.rows.push_back({"`" + head_of(option) + "`", meaning_of(option)});
+  }
+  if (!table.rows.empty()) page.tables = {table};
+  std::string out =
+      "\n" + report::markdown(page) + (help.examples.empty() ? "" : "\nExamples:\n\n");
+  for (const auto& [command, remark] : examples_in(help.examples))
+    out += "- `" + command + (remark.empty() ? "`\n" : "` (" + remark + ")\n");
+  return out;
+}
+
+// Every command, and every topic of `explain` that has options of its own.
+std::string about_each(std::string (*write)(const CommandHelp&, const std::string&)) {
+  std::string out;
+  for (const Command* command : all_commands()) {
+    out += write(help_of(*command), command->name);
+    if (std::string_view(command->name) != "explain") continue;
+    for (const Topic& topic : add_on::topics_with_options())
+      out += write(help_of(*command, topic.name), "explain " + std::string(topic.name));
+  }
+  return out;
+}
+
 }  // namespace
+
+std::string commands_page() {
+  std::string out = R"(# Commands
+
+Every command of flatline with all its options. `flatline help --format markdown` prints this page,
+and `flatline help COMMAND --all` prints one section of it.
+
+- A SCENARIO is a [scenario file](scenario.md), a product (`flatline list systems`), a scenario that
+  comes with flatline (`flatline list scenarios`), or `-` for standard input.
+- A TIME is written `30s`, `1m30s` or `"1.5 min"`, and a RATE `1/month` or `"3 per 90 days"`.
+- Every command takes `--help` and `--color auto|always|never`.
+- Data goes to stdout, everything else to stderr. The [exit codes](#exit-codes) are at the end.
+)";
+  for (const add_on::CommandGroup& group : add_on::command_groups()) {
+    out += "\n**" + std::string(group.heading) + "**\n\n";
+    for (const Command* command : group.commands)
+      out += std::string("- [") + command->name + "](#" + command->name + "): " + command->summary +
+             "\n";
+  }
+  out += about_each(markdown_about) + "\n## Exit codes\n\n| code | meaning |\n|---:|---|\n";
+  for (const ExitCode& one : exit_codes())
+    out += "| " + std::to_string(one.code) + " | " + one.meaning + " |\n";
+  return out;
+}
 
 std::string manual_page() {
   std::string out = ".TH FLATLINE 1 \"\" \"flatline " FLATLINE_VERSION "\" \"User Commands\"\n";
@@ -77,12 +135,7 @@ std::string manual_page() {
       "Data goes to stdout, everything else to stderr. Every command takes --color "
       "auto|always|never and --help.");
   out += section("COMMANDS");
-  for (const Command* command : all_commands()) {
-    out += about(help_of(*command), command->name);
-    if (std::string_view(command->name) != "explain") continue;
-    for (const Topic& topic : add_on::topics_with_options())
-      out += about(help_of(*command, topic.name), "explain " + std::string(topic.name));
-  }
+  out += about_each(about);
   out += section("EXIT STATUS");
   for (const ExitCode& one : exit_codes()) out += entry(std::to_string(one.code), one.meaning);
   out += section("ENVIRONMENT") + entry("NO_COLOR", "if it is not empty, errors are not coloured");

@@ -36,9 +36,9 @@ const std::vector<std::string>& introduction() {
       "the wrong kind are errors. flatline reports all of them at once, each with file, line and "
       "JSON pointer.",
       "`flatline validate --resolved FILE` prints a scenario with all defaults filled in. "
-      "[scenario.schema.json](scenario.schema.json) lets an editor complete keys and check values. "
-      "`flatline explain scenario --format markdown` prints this page, and `flatline explain "
-      "scenario faults` shows one key of it."};
+      "[scenario.schema.json](../scenario.schema.json) lets an editor complete keys and check "
+      "values. `flatline explain scenario --format markdown` prints this page, and `flatline "
+      "explain scenario faults` shows one key of it."};
   return all;
 }
 
@@ -48,7 +48,7 @@ const Rows& values() {
        "A text with a unit: `250ms`, `1.5 s`, `1m30s`, `1 hour 30 minutes`, `1,5 s`, `PT30S` or "
        "`00:00:30`, larger units first. A month has 30 days. It is a whole number of nanoseconds, "
        "never negative and at most 36 years. What may mean two things, such as `5M` or `1,500 s`, "
-       "is an error."},
+       "is an error. A frequency stands for its period: `10Hz` is `100ms`."},
       {"number", "`0.01`, or a percentage in quotes: `\"1%\"`."},
       {"whole number", "Written without a decimal point or exponent, and read exactly."},
       {"node", "`\"worker/3\"`: the name of its group and its index."},
@@ -56,8 +56,8 @@ const Rows& values() {
        "A node, a group or a place, or a list of these. The name of a group or place stands for "
        "all its members."},
       {"distribution",
-       "The distribution from which a duration is drawn: by name with its parameters, or a fixed "
-       "duration."}};
+       "The distribution from which a duration is drawn: by name with its parameters, a range such "
+       "as `20ms..40ms` (uniform), or a fixed duration."}};
   return all;
 }
 

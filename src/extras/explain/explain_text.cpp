@@ -152,25 +152,28 @@ report::ChartPage manual_of(const std::vector<Explanation>& explanations, const 
   report::ChartPage page;
   page.title = "Detectors";
   page.summary = {
-      "Every detector with its parameters, and their meaning in time, as printed by `flatline "
-      "explain detectors --format markdown`. For another link use `flatline explain detector NAME "
-      "--interval 5s --jitter 100ms`, or `--scenario FILE`.",
+      "A failure detector decides from the arrivals of heartbeats when to suspect a node. A "
+      "[scenario](scenario.md) lists its detectors as in `\"detectors\": [{\"phi_normal\": "
+      "{\"threshold\": 8}}]`. Each has a deadline for the next heartbeat. Some also have a level "
+      "of suspicion, such as phi, that grows with the silence.",
+      "Each section has the parameters of a detector, and the silence after which it suspects. "
+      "`flatline explain detectors --format markdown` prints this page. For another link use "
+      "`flatline explain detector NAME --interval 5s --jitter 100ms`, or `--scenario FILE`.",
       link_sentence(link)};
-  std::vector<std::string> done;
-  for (const Explanation& explained : explanations) {
-    for (const Namesakes& group : explained.namesakes) {
-      if (std::find(done.begin(), done.end(), group.about) != done.end()) continue;
-      page.tables.push_back(namesakes_table(group, ""));
-      page.tables.back().heading = "Namesakes: " + group.word;
-      done.push_back(group.about);
-    }
-  }
   for (const Explanation& explained : explanations) {
     page.tables.push_back(parameters_table(*explained.info));
     page.tables.back().heading = explained.info->name;
     page.tables.back().lead = words_of(*explained.info);
     page.tables.push_back(silences_table(explained));
-    page.tables.back().heading = explained.info->name + " in time";
+  }
+  std::vector<std::string> done;
+  for (const Explanation& explained : explanations) {
+    for (const Namesakes& group : explained.namesakes) {
+      if (std::find(done.begin(), done.end(), group.about) != done.end()) continue;
+      page.tables.push_back(namesakes_table(group, ""));
+      page.tables.back().heading = "Detectors compared at " + group.word;
+      done.push_back(group.about);
+    }
   }
   return page;
 }

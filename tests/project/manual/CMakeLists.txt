@@ -14,5 +14,6 @@ foreach(page IN LISTS pages)
 endforeach()
 
 flatline_add_test(commands quick ${python} ${here}/commands.py $<TARGET_FILE:flatline>)
+flatline_add_test(reference quick ${python} ${here}/reference.py $<TARGET_FILE:flatline>)
 flatline_add_test(links quick ${python} ${here}/links.py ${PROJECT_SOURCE_DIR})
 flatline_add_test(itself quick ${python} ${here}/itself_test.py)

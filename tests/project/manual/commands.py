@@ -138,7 +138,7 @@ def main(arguments):
                     failed += 1
                     print(f"{manual.relative_to(SOURCE)}: $ {command}\n{problem}")
     print(f"{count} commands, {failed} failed")
-    return 1 if failed or count < 25 else 0
+    return 1 if failed or (count < 25 and not arguments[1:]) else 0
 
 
 if __name__ == "__main__":

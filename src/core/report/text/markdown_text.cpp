@@ -74,7 +74,7 @@ std::size_t manual_link_length(std::string_view text) {
   };
   const std::size_t middle = end_of_name(1);
   if (!text.substr(middle).starts_with("](")) return 0;
-  std::size_t end = end_of_name(middle + 2);
+  std::size_t end = end_of_name(middle + (text.substr(middle).starts_with("](../") ? 5 : 2));
   if (!text.substr(0, end).ends_with(".md") && !text.substr(0, end).ends_with(".json")) return 0;
   if (text.substr(end).starts_with('#')) end = end_of_name(end + 1);
   return text.substr(end).starts_with(')') ? end + 1 : 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "flatline/base/layout.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/report/page_of_charts.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/text/columns.hpp"
@@ -48,6 +49,26 @@ std::string markdown_table(const PageTable& table) {
   return (table.heading.empty() ? "" : "### " + markdown_words(table.heading) + "\n\n") + lead +
          markdown_rows(table) +
          (table.note.empty() ? "" : "\n" + markdown_paragraph(table.note) + "\n");
+}
+
+// Links to the sections of a long reference page, each by the key in its heading if it has one.
+std::string markdown_contents(const ChartPage& page) {
+  constexpr std::size_t kFewestTables = 30;
+  if (page.kind != "flatline explain" || page.tables.size() < kFewestTables) return "";
+  std::string out;
+  for (const PageTable& table : page.tables) {
+    if (table.heading.empty() || table.is_aside) continue;
+    std::string anchor, name = table.heading;
+    for (const char c : lower_case(name)) {
+      if (c == ' ' || c == '-') anchor += '-';
+      if (c == '_' || is_digit(c) || (c >= 'a' && c <= 'z')) anchor += c;
+    }
+    const bool has_key = std::count(name.begin(), name.end(), '`') == 2;
+    name = has_key ? name.substr(name.find('`')) : name.substr(0, name.find(':'));
+    out +=
+        (out.empty() ? "On this page:\n[" : ",\n[") + markdown_words(name) + "](#" + anchor + ")";
+  }
+  return out + ".\n";
 }
 
 // Lines to copy are not wrapped.
@@ -192,6 +213,7 @@ std::string markdown(const ChartPage& page) {
   add_tables(true);
   for (const CodeBlock& block : page.paste)
     add_block(out, markdown_paragraph(block.heading) + ":\n\n" + markdown_code(block.text));
+  add_block(out, markdown_contents(page));
   add_tables(false);
   for (const std::string& sentence : page.closing) add_block(out, markdown_closing(sentence));
   return out;
