@@ -2,17 +2,12 @@
 # the notebooks, and the one header that a plug-in needs.
 # `cmake --install` takes both, the Debian package (`cpack` in the build folder) only this.
 set(manual ${PROJECT_BINARY_DIR}/manual)
-file(MAKE_DIRECTORY ${manual}/docs/reference/systems)
-# The program writes them itself, so that no option, key, detector or product is missing.
+file(MAKE_DIRECTORY ${manual}/docs/reference)
+# The program writes them itself, so that nothing is missing. The pages on scenarios, commands and detectors are in docs.
 set(pages "")
-foreach(topic IN ITEMS scenario detectors protocols measures)
+foreach(topic IN ITEMS protocols measures)
   string(TOUPPER ${topic} name)
   list(APPEND pages COMMAND flatline explain ${topic} --format markdown > ${manual}/docs/reference/${name}.md)
-endforeach()
-file(GLOB system_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/systems/*.json)
-foreach(file IN LISTS system_files)
-  get_filename_component(name ${file} NAME_WLE)
-  list(APPEND pages COMMAND flatline explain system ${name} --format markdown > ${manual}/docs/reference/systems/${name}.md)
 endforeach()
 add_custom_command(
   OUTPUT ${manual}/flatline.1.gz ${manual}/flatline.bash ${manual}/_flatline ${manual}/flatline.fish
@@ -37,8 +32,27 @@ endforeach()
 install(FILES ${manual}/flatline.fish DESTINATION ${share}/fish/vendor_completions.d COMPONENT program)
 install(FILES ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/CITATION.cff ${PROJECT_SOURCE_DIR}/cmake/debian/copyright
         DESTINATION ${share}/doc/flatline COMPONENT program)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${manual}/docs DESTINATION ${share}/doc/flatline COMPONENT program)
-# SCENARIO.md links only to its neighbours.
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION ${share}/doc/flatline COMPONENT program)
+install(FILES ${manual}/docs/reference/PROTOCOLS.md ${manual}/docs/reference/MEASURES.md
+        DESTINATION ${share}/doc/flatline/docs/reference COMPONENT program)
+# The page of a product takes simulations, so only an installation pays for it.
+string(CONFIGURE [[
+  get_filename_component(pages "@share@/doc/flatline/docs/reference" ABSOLUTE BASE_DIR "${CMAKE_INSTALL_PREFIX}/")
+  file(INSTALL DESTINATION "${pages}/systems" TYPE DIRECTORY FILES "")
+  file(GLOB products "@PROJECT_SOURCE_DIR@/scenarios/systems/*.json")
+  foreach(product IN LISTS products)
+    get_filename_component(name "${product}" NAME_WLE)
+    set(page "${pages}/systems/${name}.md")
+    message(STATUS "Writing: $ENV{DESTDIR}${page}")
+    execute_process(COMMAND @CMAKE_CROSSCOMPILING_EMULATOR@ "$<TARGET_FILE:flatline>" explain system ${name} --format markdown
+                    WORKING_DIRECTORY "@manual@" OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
+    file(WRITE "$ENV{DESTDIR}${page}" "${text}")
+    file(CHMOD "$ENV{DESTDIR}${page}" PERMISSIONS OWNER_READ OWNER_WRITE GROUP_READ WORLD_READ)
+    list(APPEND CMAKE_INSTALL_MANIFEST_FILES "${page}")
+  endforeach()
+]] write_pages @ONLY)
+install(CODE "${write_pages}" COMPONENT program)
+# Users' scenarios may name this copy as their "$schema".
 install(FILES ${PROJECT_SOURCE_DIR}/docs/scenario.schema.json DESTINATION ${share}/doc/flatline/docs/reference COMPONENT program)
 # The notebooks name "../scenarios", so they lie beside that folder.
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/notebooks DESTINATION ${share}/flatline COMPONENT program

@@ -14,7 +14,7 @@ from program import SOURCE, build_folder, main
 from tiers import slow
 
 PRODUCTS = sorted((SOURCE / "scenarios/systems").glob("*.json"))
-WRITTEN = ("SCENARIO", "DETECTORS", "PROTOCOLS", "MEASURES")  # by the program itself
+WRITTEN = ("scenario", "commands", "detectors", "PROTOCOLS", "MEASURES")  # by the program itself
 
 
 def run(command, folder=None):
@@ -43,6 +43,8 @@ class Shipped(unittest.TestCase):
                      *(f"share/doc/flatline/docs/reference/{page}.md" for page in ("SYSTEMS", *WRITTEN)),
                      *(f"share/doc/flatline/docs/reference/systems/{file.stem}.md" for file in PRODUCTS)):
             self.assertGreater((prefix / file).stat().st_size, 0, file)
+        names = [str(path).lower() for path in prefix.rglob("*")]
+        self.assertEqual(len(names), len(set(names)), "two files differ only by case")
         links = subprocess.run([sys.executable, SOURCE / "tests/project/manual/links.py",
                                 prefix / "share/doc/flatline"], capture_output=True, text=True, check=False)
         self.assertEqual(links.returncode, 0, links.stdout)
