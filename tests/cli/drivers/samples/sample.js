@@ -33,7 +33,8 @@ class Sample {
 
   level(now) {
     const silence = this.silence(now), gaps = this.arrivals.length - 1;
-    if (kind.endsWith("Phi")) return gaps >= 2 ? silence * gaps / (this.arrivals[gaps] - this.arrivals[0]) / Math.LN10 : 0;
+    const span = this.arrivals[gaps] - this.arrivals[0];
+    if (kind.endsWith("Phi")) return gaps >= 2 ? silence * gaps / span / Math.LN10 : 0;
     if (kind === "NanAtFirst") return silence > 0.25 ? silence : NaN;
     if (kind === "Nan") return this.number >= 3 && silence <= 2.01 ? silence : NaN;
     if (this.number >= 3 && silence > 2.01) throw new RangeError("too far");
