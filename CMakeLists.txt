@@ -1,4 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
+set(CMAKE_OSX_DEPLOYMENT_TARGET 13.3 CACHE STRING "The first macOS with to_chars() for a double")
 project(flatline VERSION 0.1.0 LANGUAGES CXX
         DESCRIPTION "Which heartbeat settings to run, by simulation")
 
@@ -33,66 +34,68 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
 endif()
 
-if(EMSCRIPTEN)
-  include(cmake/FlatlineWeb.cmake)
-else()
-  find_package(Threads REQUIRED)
-  find_package(ZLIB REQUIRED)
-  include(cmake/FlatlineYaml.cmake)
-  find_package(Boost 1.74 REQUIRED COMPONENTS program_options)
-  find_package(Eigen3 3.4 REQUIRED NO_MODULE)
-  find_package(nlohmann_json 3.11 REQUIRED)
-  find_package(fmt 9 REQUIRED)
-endif()
-
 # A checkout may hold the core alone.
 if(NOT EXISTS ${PROJECT_SOURCE_DIR}/src/products)
   message(STATUS "There is no src/products, so only the core is built")
   set(FLATLINE_CORE_ONLY ON)
 endif()
 
+if(EMSCRIPTEN)
+  include(cmake/FlatlineWeb.cmake)
+else()
+  find_package(Threads REQUIRED)
+  if(FLATLINE_TESTS OR NOT FLATLINE_CORE_ONLY)
+    find_package(ZLIB REQUIRED)
+    include(cmake/FlatlineYaml.cmake)
+  endif()
+  find_package(Boost 1.74 CONFIG REQUIRED COMPONENTS program_options)
+  find_package(Eigen3 REQUIRED NO_MODULE)  # 3.4 or later. Eigen 5 refuses a request for 3.4.
+  find_package(nlohmann_json 3.11 REQUIRED)
+  find_package(fmt 9 REQUIRED)
+endif()
+
 configure_file(cmake/build_info.hpp.in generated/build_info.hpp)
 include(cmake/FlatlineFlags.cmake)
 include(cmake/FlatlineQuick.cmake)
 include(cmake/FlatlineEmbed.cmake)
-include(cmake/FlatlineRoom.cmake)
+include(cmake/FlatlineModule.cmake)
 
-# These few sources compile alone. They come before the rooms, which join all others.
+# These few sources compile alone. They come before the modules, which join all others.
 # As an object of its own, this one keeps the scenarios out of a program that only links a detector.
 set_source_files_properties(src/core/base/open_input.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Boost's numbers of 50 digits settle only the few quantiles that a double leaves in doubt.
 set_source_files_properties(src/core/random/exact_quantile.cpp PROPERTIES
   COMPILE_OPTIONS "$<$<BOOL:${FLATLINE_QUICK}>:-O1>;$<$<CXX_COMPILER_ID:GNU>:-fno-schedule-insns>")
 if(FLATLINE_QUICK)
-  # These lie in cold rooms, but write or read every number of a table.
+  # These lie in cold modules, but write or read every number of a table.
   set_source_files_properties(src/core/results/csv_reader.cpp src/core/results/sha256_blocks.cpp src/core/results/table.cpp
     src/core/report/input/rows.cpp src/core/sweep/tables.cpp PROPERTIES COMPILE_OPTIONS -O3 SKIP_PRECOMPILE_HEADERS ON)
 endif()
 
-# The rooms by group, and beside each the rooms that it may include (docs/development/ARCHITECTURE.md).
+# The modules by group, and beside each the modules that it may include (docs/development/ARCHITECTURE.md).
 # tests/project/architecture checks the same table against every #include.
 set(json nlohmann_json::nlohmann_json)
 set(fmt fmt::fmt-header-only)
-flatline_room(core/base)
-flatline_room(core/random     USES base                            PRIVATE Boost::headers)
-flatline_room(core/detect     USES base)
-flatline_room(core/plugin     USES base detect                     PRIVATE ${CMAKE_DL_LIBS})
-flatline_room(core/engine     USES base)
-flatline_room(core/world      USES base random)
-flatline_room(core/protocol   USES base detect                     PRIVATE Boost::headers)
-flatline_room(core/qos        USES base                            PRIVATE Boost::headers)
-flatline_room(core/oracle     USES base                            PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
-flatline_room(core/scenario   USES base random detect world protocol PRIVATE ${json} COLD -Og)
-flatline_room(core/sim        USES base random detect engine world protocol qos scenario PRIVATE Boost::headers)
-flatline_room(core/rare       USES base random detect world protocol qos scenario sim COLD -O2)
-flatline_room(core/results    USES base                            PRIVATE ${json} COLD -Og)
-flatline_room(core/sweep      USES base random detect engine world protocol qos scenario sim rare results
-                              PRIVATE ${json} Threads::Threads COLD -Og)
-flatline_room(core/report     USES base qos results                PRIVATE ${json} COLD -Og)
-flatline_room(core/study      USES base random detect world qos oracle scenario sim results sweep report
-                              PRIVATE ${json} ${fmt} COLD -Og IN_STUDY)
-flatline_room(core/conclusion USES base random detect world qos scenario sim rare results sweep report study
-                              PRIVATE Threads::Threads COLD -Og IN_STUDY)
+flatline_module(core/base)
+flatline_module(core/random     USES base                            PRIVATE Boost::headers)
+flatline_module(core/detect     USES base)
+flatline_module(core/plugin     USES base detect                     PRIVATE ${CMAKE_DL_LIBS})
+flatline_module(core/engine     USES base)
+flatline_module(core/world      USES base random)
+flatline_module(core/protocol   USES base detect                     PRIVATE Boost::headers)
+flatline_module(core/qos        USES base                            PRIVATE Boost::headers)
+flatline_module(core/oracle     USES base                            PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
+flatline_module(core/scenario   USES base random detect world protocol PRIVATE ${json} COLD -Og)
+flatline_module(core/sim        USES base random detect engine world protocol qos scenario PRIVATE Boost::headers)
+flatline_module(core/rare       USES base random detect world protocol qos scenario sim COLD -O2)
+flatline_module(core/results    USES base                            PRIVATE ${json} COLD -Og)
+flatline_module(core/sweep      USES base random detect engine world protocol qos scenario sim rare results
+                                PRIVATE ${json} Threads::Threads COLD -Og)
+flatline_module(core/report     USES base qos results                PRIVATE ${json} COLD -Og)
+flatline_module(core/study      USES base random detect world qos oracle scenario sim results sweep report
+                                PRIVATE ${json} ${fmt} COLD -Og IN_STUDY)
+flatline_module(core/conclusion USES base random detect world qos scenario sim rare results sweep report study
+                                PRIVATE Threads::Threads COLD -Og IN_STUDY)
 
 flatline_embed_shipped(flatline_base)
 include(cmake/FlatlineCommit.cmake)
@@ -103,35 +106,35 @@ target_compile_options(flatline_world PRIVATE -fno-math-errno -fno-trapping-math
 target_compile_options(flatline_detect PRIVATE -fno-math-errno)
 
 if(NOT FLATLINE_CORE_ONLY)
-  flatline_room(products/config        USES base                      PRIVATE yaml::yaml ${json} COLD -Og)
-  flatline_room(products/systems       USES base detect scenario config PRIVATE ${fmt} COLD -Og)
-  flatline_room(products/product_study USES base random detect world qos oracle scenario sim results sweep report study
-                                            systems PRIVATE ${json} ${fmt} COLD -Og IN_STUDY)
+  flatline_module(products/config        USES base                      PRIVATE yaml::yaml ${json} COLD -Og)
+  flatline_module(products/systems       USES base detect scenario config PRIVATE ${fmt} COLD -Og)
+  flatline_module(products/product_study USES base random detect world qos oracle scenario sim results sweep report study
+                                              systems PRIVATE ${json} ${fmt} COLD -Og IN_STUDY)
 
-  flatline_room(logs/trace             USES base random               PRIVATE ZLIB::ZLIB yaml::yaml ${json} COLD -O1)
-  flatline_room(logs/fit               USES base random world qos trace PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
-  flatline_room(logs/live              USES base trace                COLD -Og)
-  flatline_room(logs/scenario_readers  USES base study trace          COLD -Og IN_STUDY)
+  flatline_module(logs/trace             USES base random               PRIVATE ZLIB::ZLIB yaml::yaml ${json} COLD -O1)
+  flatline_module(logs/fit               USES base random world qos trace PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
+  flatline_module(logs/live              USES base trace                COLD -Og)
+  flatline_module(logs/scenario_readers  USES base study trace          COLD -Og IN_STUDY)
   flatline_study_library()
-  flatline_room(logs/recordings        USES base detect qos scenario sim results sweep report study systems product_study
-                                            trace fit PRIVATE ${json} ${fmt} COLD -Og)
-  flatline_room(logs/watch             USES base detect qos scenario sim report study product_study trace live recordings
-                                       PRIVATE ${json} COLD -Og)
+  flatline_module(logs/recordings        USES base detect qos scenario sim results sweep report study systems product_study
+                                              trace fit PRIVATE ${json} ${fmt} COLD -Og)
+  flatline_module(logs/watch             USES base detect qos scenario sim report study product_study trace live recordings
+                                         PRIVATE ${json} COLD -Og)
 
-  flatline_room(advice/tune            USES base random world qos oracle scenario sim rare results sweep report study
-                                            conclusion systems product_study trace recordings PRIVATE ${json} ${fmt} COLD -Og)
+  flatline_module(advice/tune            USES base random world qos oracle scenario sim rare results sweep report study
+                                              conclusion systems product_study trace recordings PRIVATE ${json} ${fmt} COLD -Og)
   target_include_directories(flatline_tune PRIVATE ${PROJECT_SOURCE_DIR}/src/logs)  # for the shared headers of recordings
-  flatline_room(advice/check           USES base qos scenario sweep report study conclusion config systems product_study
-                                            trace recordings tune PRIVATE ${json} ${fmt} COLD -Og)
+  flatline_module(advice/check           USES base qos scenario sweep report study conclusion config systems product_study
+                                              trace recordings tune PRIVATE ${json} ${fmt} COLD -Og)
   target_include_directories(flatline_check PRIVATE ${PROJECT_SOURCE_DIR}/src/products)  # for the shared headers of config
 
-  flatline_room(extras/explain         USES base detect qos oracle scenario results sweep report study systems
-                                            product_study PRIVATE ${json} ${fmt} COLD -Og)
-  flatline_room(extras/evidence        USES base qos scenario sim results sweep report study product_study
-                                       PRIVATE ${json} COLD -Og)
-  flatline_room(extras/shards          USES base results sweep report study product_study PRIVATE ${json} COLD -Og)
-  flatline_room(extras/paper           USES base detect world protocol qos oracle scenario sim results sweep report study
-                                            product_study recordings PRIVATE ${json} COLD -Og)
+  flatline_module(extras/explain         USES base detect qos oracle scenario results sweep report study systems
+                                              product_study PRIVATE ${json} ${fmt} COLD -Og)
+  flatline_module(extras/evidence        USES base qos scenario sim results sweep report study product_study
+                                         PRIVATE ${json} COLD -Og)
+  flatline_module(extras/shards          USES base results sweep report study product_study PRIVATE ${json} COLD -Og)
+  flatline_module(extras/paper           USES base detect world protocol qos oracle scenario sim results sweep report study
+                                              product_study recordings PRIVATE ${json} COLD -Og)
 
   add_library(flatline_all INTERFACE)
   add_library(flatline::flatline ALIAS flatline_all)
@@ -146,7 +149,8 @@ include(cmake/FlatlineCli.cmake)
 
 if(EMSCRIPTEN)
   flatline_for_the_web()
-elseif(PROJECT_IS_TOP_LEVEL AND NOT FLATLINE_CORE_ONLY)
+elseif(PROJECT_IS_TOP_LEVEL AND LINUX AND NOT FLATLINE_CORE_ONLY AND NOT EXISTS ${YAML_INCLUDE_DIR}/../conda-meta)
+  # conda has no static libraries, and those of the system would not fit its headers.
   include(cmake/FlatlineStandalone.cmake)
 endif()
 if(FLATLINE_INSTALL AND NOT FLATLINE_CORE_ONLY)
@@ -158,4 +162,7 @@ if(FLATLINE_TESTS)
 endif()
 if(FLATLINE_BENCH AND NOT FLATLINE_CORE_ONLY)
   add_subdirectory(bench)
+endif()
+if(SKBUILD)
+  include(cmake/FlatlinePython.cmake)
 endif()

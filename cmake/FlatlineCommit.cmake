@@ -1,4 +1,4 @@
-# The commit and CITATION.cff go into the room study as a source of their own, so that a new commit compiles nothing else.
+# The commit and CITATION.cff go into the module study as a source of their own, so that a new commit compiles nothing else.
 if(NOT CMAKE_SCRIPT_MODE_FILE)
   set(commit_source ${PROJECT_BINARY_DIR}/generated/version.cpp)
   add_custom_target(flatline_commit

@@ -5,6 +5,10 @@ add_library(flatline_build_flags INTERFACE)
 target_compile_options(flatline_build_flags INTERFACE -ffp-contract=off
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Wold-style-cast
   -Woverloaded-virtual -Wcast-align)
+if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(aarch64|arm64)$")
+  # As on x86-64: a char has a sign, and Eigen fuses no multiply and add. Its NEON code would do so despite the flag.
+  target_compile_options(flatline_build_flags INTERFACE -fsigned-char -DEIGEN_DONT_VECTORIZE -Wno-psabi)
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # __int128 holds exact sums of squared nanoseconds; -Wpedantic rejects it only in g++.
   # -Wrestrict misfires on std::string concatenation in g++ 12 (GCC bug 105651).

@@ -94,7 +94,7 @@ function(flatline_join target)
   endif()
   set(stem ${PROJECT_BINARY_DIR}/units/${target})
   flatline_edited(edited ${stem}.edited ${names})
-  # Who edits one source of a large room will edit another. Then only a quarter of the room compiles again.
+  # Who edits one source of a large module will edit another. Then only a quarter of the module compiles again.
   set(units 1)
   if(edited AND count GREATER_EQUAL 12)
     set(units 4)

@@ -20,13 +20,13 @@ endif()
 
 add_executable(flatline_standalone ${PROJECT_SOURCE_DIR}/cmake/standalone/no_loading.cpp $<TARGET_OBJECTS:flatline>
                                    $<TARGET_OBJECTS:flatline_core_commands>)
-# The rooms are named as files, because as targets they would bring their shared libraries along.
-set(room_archives "")
+# The modules are named as files, because as targets they would bring their shared libraries along.
+set(module_archives "")
 foreach(library IN LISTS flatline_libraries)
-  list(APPEND room_archives $<TARGET_FILE:flatline_${library}>)
+  list(APPEND module_archives $<TARGET_FILE:flatline_${library}>)
 endforeach()
 add_dependencies(flatline_standalone flatline)
-target_link_libraries(flatline_standalone PRIVATE flatline_build_flags -Wl,--start-group ${room_archives} -Wl,--end-group
+target_link_libraries(flatline_standalone PRIVATE flatline_build_flags -Wl,--start-group ${module_archives} -Wl,--end-group
                                                   ${archives} Threads::Threads)
 target_link_options(flatline_standalone PRIVATE -static -s LINKER:--wrap=dlopen,--wrap=dlerror)
 set_target_properties(flatline_standalone PROPERTIES OUTPUT_NAME flatline UNITY_BUILD OFF

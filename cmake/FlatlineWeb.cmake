@@ -44,29 +44,29 @@ add_compile_options("SHELL:-include ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps
 
 # flatline_for_the_web(): makes the program one that a page loads, once all targets are there.
 function(flatline_for_the_web)
-  # The download should be small, so only the rooms in which a question spends its time are made fast.
-  set(fast_rooms base random detect engine world protocol qos sim rare)
-  # These rooms mostly read settings, or put figures into words.
-  set(small_rooms scenario config systems results sweep report study_part conclusion_part product_study_part recordings tune
+  # The download should be small, so only the modules in which a question spends its time are made fast.
+  set(fast_modules base random detect engine world protocol qos sim rare)
+  # These modules mostly read settings, or put figures into words.
+  set(small_modules scenario config systems results sweep report study_part conclusion_part product_study_part recordings tune
                   explain shards check core_commands)
-  get_property(rooms GLOBAL PROPERTY FLATLINE_LIBRARIES)
-  foreach(room IN LISTS rooms small_rooms)
-    if(room IN_LIST fast_rooms)
-      target_compile_options(flatline_${room} PRIVATE -O3)
-    elseif(room IN_LIST small_rooms)
-      target_compile_options(flatline_${room} PRIVATE -Oz)
+  get_property(modules GLOBAL PROPERTY FLATLINE_LIBRARIES)
+  foreach(module IN LISTS modules small_modules)
+    if(module IN_LIST fast_modules)
+      target_compile_options(flatline_${module} PRIVATE -O3)
+    elseif(module IN_LIST small_modules)
+      target_compile_options(flatline_${module} PRIVATE -Oz)
     else()
-      target_compile_options(flatline_${room} PRIVATE -Os)
+      target_compile_options(flatline_${module} PRIVATE -Os)
     endif()
   endforeach()
   target_compile_options(flatline PRIVATE -Oz)
-  # Sizes have 32 bits here, and each room is one file. The warnings about that would bury all others.
+  # Sizes have 32 bits here, and each module is one file. The warnings about that would bury all others.
   target_compile_options(flatline_build_flags INTERFACE -Wno-shorten-64-to-32 -Wno-sign-conversion -Wno-sign-compare
                                                         -Wno-shadow)
   # A browser has no sockets and starts no programs.
-  list(REMOVE_ITEM rooms live watch evidence paper)
-  list(TRANSFORM rooms PREPEND flatline_)
-  set_property(TARGET flatline_all PROPERTY INTERFACE_LINK_LIBRARIES ${rooms})
+  list(REMOVE_ITEM modules live watch evidence paper)
+  list(TRANSFORM modules PREPEND flatline_)
+  set_property(TARGET flatline_all PROPERTY INTERFACE_LINK_LIBRARIES ${modules})
   target_sources(flatline PRIVATE ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.cpp)
   target_link_options(flatline PRIVATE -Os -sMODULARIZE=1 -sEXPORT_NAME=newFlatline -sINVOKE_RUN=0
     -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=ENV,FS,callMain

@@ -1,4 +1,4 @@
-# Tests lie in GROUP/SUBJECT. A subject is a room, or a topic that spans rooms. docs/development/DEVELOP.md has the rules.
+# Tests lie in GROUP/SUBJECT. A subject is a module, or a topic that spans modules. docs/development/DEVELOP.md has the rules.
 # They need Catch2, version 2 (Debian 12) or 3; support/catch.hpp hides the difference.
 find_package(Catch2 REQUIRED)
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
@@ -15,11 +15,11 @@ target_link_libraries(flatline_test_support PUBLIC Catch2::Catch2)
 set_target_properties(flatline_test_support PROPERTIES UNITY_BUILD OFF)
 
 add_library(flatline_fuzz_replay OBJECT support/fuzz_replay.cpp)
-target_include_directories(flatline_fuzz_replay PRIVATE ${tests})
+target_include_directories(flatline_fuzz_replay PRIVATE ${tests} ${PROJECT_SOURCE_DIR}/src/core)
 target_link_libraries(flatline_fuzz_replay PRIVATE flatline_base flatline_build_flags)
 set_target_properties(flatline_fuzz_replay PROPERTIES UNITY_BUILD OFF)
 
-# What the C++ tests of a subject link beside its own room.
+# What the C++ tests of a subject link beside its own module.
 set(against_originals_links flatline_protocol ZLIB::ZLIB nlohmann_json::nlohmann_json)
 set(against_trials_links flatline_sim ZLIB::ZLIB nlohmann_json::nlohmann_json)
 set(estimate_formulas_links flatline_sim flatline_oracle)

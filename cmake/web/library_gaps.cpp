@@ -17,9 +17,3 @@ std::to_chars_result std::to_chars(char* first, char* last, double value, chars_
   return flatline::web::put(flatline::web::printed(value, format, precision), first, last);
 }
 #endif
-
-#ifdef FLATLINE_LACKS_FROM_CHARS
-std::from_chars_result std::from_chars(const char* first, const char* last, double& value) {
-  return flatline::web::read(first, last, value);
-}
-#endif

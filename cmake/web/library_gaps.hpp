@@ -32,10 +32,5 @@ unique_ptr<Array> make_unique_for_overwrite(size_t size) {
 }
 #endif
 
-#if _LIBCPP_VERSION < 200000
-#define FLATLINE_LACKS_FROM_CHARS
-from_chars_result from_chars(const char* first, const char* last, double& value);
-#endif
-
 }  // namespace std
 #endif

@@ -1,5 +1,5 @@
 #pragma once
-// to_chars() and from_chars() for doubles, made of the C library's functions, which round
+// to_chars() for doubles, made of the C library's functions, which round
 // correctly. A test compares them with the standard library's.
 
 #include <algorithm>
@@ -54,22 +54,6 @@ inline std::string shortest(double value, bool may_have_exponent = true) {
 inline std::to_chars_result put(const std::string& text, char* first, char* last) {
   if (std::ssize(text) > last - first) return {last, std::errc::value_too_large};
   return {std::copy(text.begin(), text.end(), first), std::errc()};
-}
-
-inline std::from_chars_result read(const char* first, const char* last, double& value) {
-  // strtod() also takes blanks, a plus sign and hexadecimal digits, and from_chars() does not.
-  const std::string_view all(first, static_cast<std::size_t>(last - first));
-  const std::string text(all.substr(0, all.find_first_not_of("0123456789.eE+-infatyINFATY")));
-  char* end = nullptr;
-  const double found = std::strtod(text.c_str(), &end);
-  const auto used = static_cast<std::size_t>(end - text.c_str());
-  if (used == 0 || text.front() == '+') return {first, std::errc::invalid_argument};
-  const std::string_view digits = all.substr(0, std::min(used, text.find_first_of("eE")));
-  const bool is_sized = digits.find_first_of("123456789") != std::string_view::npos;
-  if (is_sized && (found == 0 || std::isinf(found)))
-    return {first + used, std::errc::result_out_of_range};
-  value = found;
-  return {first + used, std::errc()};
 }
 
 }  // namespace flatline::web

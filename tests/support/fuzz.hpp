@@ -2,7 +2,6 @@
 // What the targets share. A target reads one input as flatline would and says with expect() what
 // must hold of any; libFuzzer makes the inputs, replay.cpp takes them from the corpus.
 
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include <cstdint>
@@ -11,6 +10,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/platform.hpp"
 #include "flatline/base/result.hpp"
 
 // NOLINTNEXTLINE: the name is libFuzzer's.
@@ -46,15 +46,18 @@ inline std::string_view text_of(const std::uint8_t* data, std::size_t size) {
 /// A file that lies in memory, for what takes a path.
 class MemoryFile {
  public:
-  explicit MemoryFile(std::string_view bytes) : fd_(::memfd_create("input", MFD_CLOEXEC)) {
-    const ssize_t written = fd_ < 0 ? -1 : ::write(fd_, bytes.data(), bytes.size());
+  explicit MemoryFile(std::string_view bytes) : fd_(platform::anonymous_file()) {
+    const ssize_t written = fd_ < 0 ? -1 : ::pwrite(fd_, bytes.data(), bytes.size(), 0);
     expect(written == static_cast<ssize_t>(bytes.size()), "there is room for a file in memory");
   }
   MemoryFile(const MemoryFile&) = delete;
   MemoryFile& operator=(const MemoryFile&) = delete;
   ~MemoryFile() { ::close(fd_); }
 
-  [[nodiscard]] std::string path() const { return "/proc/self/fd/" + std::to_string(fd_); }
+  [[nodiscard]] std::string path() const {
+    ::lseek(fd_, 0, SEEK_SET);  // On macOS, all who open this path share one position.
+    return "/dev/fd/" + std::to_string(fd_);
+  }
 
  private:
   int fd_;

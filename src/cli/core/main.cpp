@@ -1,7 +1,10 @@
 // flatline: which heartbeat settings to run.
 
+#if __has_include(<malloc.h>)
 #include <malloc.h>
+#endif
 
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
@@ -104,6 +107,8 @@ int main(int argc, char** argv) {
   mallopt(M_TRIM_THRESHOLD, kKept);
   mallopt(M_TOP_PAD, 1 << 26);
 #endif
+  // If the caller has left this signal ignored, the exit codes of children get lost.
+  std::signal(SIGCHLD, SIG_DFL);
   std::set_terminate(end_without_handler);
   try {
     const int code = dispatch(without_colour(Arguments(argv + 1, argv + argc)));

@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <spawn.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -13,8 +12,6 @@
 #include <chrono>
 #include <csignal>
 #include <cstring>
-#include <filesystem>
-#include <fstream>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -22,8 +19,11 @@
 #include <utility>
 #include <vector>
 
+#include "base/platform.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
+
+extern char** environ;  // NOLINT(readability-redundant-declaration): macOS has it in no header.
 
 namespace flatline::cli {
 namespace {
@@ -32,13 +32,21 @@ namespace {
   throw ProgramFailed("it could not be started: " + std::generic_category().message(error));
 }
 
+// No program may start while it would inherit the new pipe of another thread.
+std::mutex& starting() {
+  static std::mutex mutex;
+  return mutex;
+}
+
 class Pipe {
  public:
   static constexpr std::size_t kReads = 0, kWrites = 1;
 
   /// flatline's own end never blocks.
   explicit Pipe(std::size_t own) {
-    if (pipe2(ends_.data(), O_CLOEXEC) != 0) fail_to_start(errno);
+    const std::lock_guard lock(starting());
+    if (pipe(ends_.data()) != 0) fail_to_start(errno);
+    for (const int one : ends_) fcntl(one, F_SETFD, FD_CLOEXEC);
     fcntl(ends_[own], F_SETFL, O_NONBLOCK);
   }
   Pipe(const Pipe&) = delete;
@@ -81,28 +89,13 @@ pid_t start_shell(std::string command, const std::array<int, 3>& streams, pid_t 
   std::string shell = "sh", option = "-c";
   const std::array<char*, 4> arguments{shell.data(), option.data(), command.data(), nullptr};
   pid_t child = 0;
+  const std::lock_guard lock(starting());
   const int error =
       posix_spawn(&child, "/bin/sh", &actions, &attributes, arguments.data(), environ);
   posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);
   if (error != 0) fail_to_start(error);
   return child;
-}
-
-std::set<pid_t> own_children() {
-  std::set<pid_t> children;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry("/proc", error), end; !error && entry != end;
-       entry.increment(error)) {
-    const auto id = parse_count(entry->path().filename().string());
-    std::string line;
-    if (!id || !std::getline(std::ifstream(entry->path() / "stat"), line)) continue;
-    // After the name in parentheses come a letter for the state, and the parent.
-    const std::size_t parent = std::min(line.size(), line.rfind(')') + 4);
-    if (line.substr(parent).starts_with(std::to_string(getpid()) + " "))
-      children.insert(static_cast<pid_t>(id.value()));
-  }
-  return children;
 }
 
 // A process may leave its group, as `timeout` does. Once its parent is gone, it becomes a child of
@@ -119,7 +112,7 @@ class Orphans {
     const std::lock_guard lock(state().mutex);
     for (bool goes_on = --state().at_work == 0; goes_on && has_children();) {
       goes_on = false;
-      for (const pid_t child : own_children()) {
+      for (const pid_t child : platform::own_children()) {
         if (state().inherited.contains(child) || kill(child, SIGKILL) != 0) continue;
         goes_on = waitpid(child, nullptr, 0) == child || goes_on;
       }
@@ -128,12 +121,12 @@ class Orphans {
 
  private:
   struct State {
-    State() { prctl(PR_SET_CHILD_SUBREAPER, 1); }
+    State() { platform::adopt_orphans(); }
 
     std::mutex mutex;
     int at_work = 0;
     // A shell may have started them before it became flatline.
-    std::set<pid_t> inherited = has_children() ? own_children() : std::set<pid_t>();
+    std::set<pid_t> inherited = has_children() ? platform::own_children() : std::set<pid_t>();
   };
   static State& state() {
     static State one;
@@ -259,7 +252,9 @@ class Process {
 
   void look_for_end() {
     int status = 0;
-    if (!status_ && waitpid(id_, &status, WNOHANG) != 0) status_ = status;
+    const pid_t ended = status_ ? 0 : waitpid(id_, &status, WNOHANG);
+    if (ended < 0 && errno != EINTR) throw sim::BadAnswer("its exit code could not be read");
+    if (ended > 0) status_ = status;
   }
 
   [[noreturn]] void refuse_hanging(Duration patience) const {

@@ -1,7 +1,6 @@
 #include "flatline/base/open_input.hpp"
 
 #include <fcntl.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -13,6 +12,7 @@
 #include <utility>
 
 #include "base/built_in.hpp"
+#include "base/platform.hpp"
 
 namespace flatline {
 namespace {
@@ -42,13 +42,9 @@ std::optional<std::string_view> bytes_in_memory(const std::string& path) {
   return std::prev(end)->second;
 }
 
-// Each reader gets a copy with a position of its own. That needs neither /tmp nor /proc.
-int descriptor_with([[maybe_unused]] std::string_view bytes) {
-#ifdef __EMSCRIPTEN__
-  errno = ENOSYS;
-  return -1;
-#else
-  const int file = memfd_create("flatline", MFD_CLOEXEC);
+// Each reader gets a copy with a position of its own.
+int descriptor_with(std::string_view bytes) {
+  const int file = platform::anonymous_file();
   for (std::size_t done = 0; file >= 0 && done < bytes.size();) {
     const ssize_t count =
         pwrite(file, bytes.data() + done, bytes.size() - done, static_cast<off_t>(done));
@@ -61,7 +57,6 @@ int descriptor_with([[maybe_unused]] std::string_view bytes) {
     }
   }
   return file;
-#endif
 }
 
 }  // namespace

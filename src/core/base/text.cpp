@@ -6,6 +6,7 @@
 #include <charconv>
 #include <cmath>
 
+#include "base/read_double.hpp"
 #include "flatline/base/digits.hpp"
 #include "flatline/base/words.hpp"
 
@@ -77,7 +78,7 @@ char* write_rounded(char* out, const Rounded& number, int digits) {
 
 Result<double> parse_number(std::string_view text) {
   double value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  const auto [end, error] = platform::read_double(text.data(), text.data() + text.size(), value);
   if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(value)) {
     Problem problem;
     problem.message = "\"" + std::string(text) + "\" is not a finite number";

@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "base/read_double.hpp"
 #include "csv_reader.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/base/formula_guard.hpp"
@@ -77,7 +78,7 @@ Cell typed(std::string_view text) {
   if (text == "inf") return std::numeric_limits<double>::infinity();
   if (text == "-inf") return -std::numeric_limits<double>::infinity();
   double number = 0;
-  if (const auto [at, error] = std::from_chars(text.data(), end, number);
+  if (const auto [at, error] = platform::read_double(text.data(), end, number);
       error == std::errc() && at == end && std::isfinite(number) && format_number(number) == text) {
     return number;
   }

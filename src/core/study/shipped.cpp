@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "base/platform.hpp"
 #include "flatline/base/open_input.hpp"
 
 namespace flatline::study {
@@ -23,9 +24,7 @@ bool is_readable_file(const fs::path& path) {
 }  // namespace
 
 std::string program_path() {
-  std::error_code error;
-  const fs::path path = fs::read_symlink("/proc/self/exe", error);
-  return error ? "" : path.string();
+  return platform::program_path();
 }
 
 std::string found_file(const std::string& input) {

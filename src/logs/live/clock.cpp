@@ -1,6 +1,5 @@
 #include "live/clock.hpp"
 
-#include <sys/prctl.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -61,13 +60,6 @@ BothClocks both_clocks() {
   return best;
 }
 
-void sleep_until(std::int64_t at) {
-  timespec until{};
-  until.tv_sec = static_cast<time_t>(at / kSecond);
-  until.tv_nsec = static_cast<long>(at % kSecond);
-  clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &until, nullptr);
-}
-
 std::string utc_text(std::int64_t wall) {
   const auto whole = static_cast<time_t>(wall / kSecond);
   tm parts{};
@@ -93,14 +85,6 @@ std::uint64_t new_session() {
   const auto process = static_cast<std::uint64_t>(getpid());
   return mix(static_cast<std::uint64_t>(now.wall) ^
              mix(static_cast<std::uint64_t>(now.monotonic) + (process << 40)));
-}
-
-ExactTimers::ExactTimers() : slack_(prctl(PR_GET_TIMERSLACK, 0, 0, 0, 0)) {
-  prctl(PR_SET_TIMERSLACK, 1UL, 0, 0, 0);
-}
-
-ExactTimers::~ExactTimers() {
-  if (slack_ > 0) prctl(PR_SET_TIMERSLACK, static_cast<unsigned long>(slack_), 0, 0, 0);
 }
 
 StampError measure_stamps() {

@@ -95,7 +95,7 @@ void MetricsServer::serve(const std::function<std::string()>& text) {
   std::vector<Scraper>& clients = x_->clients;
   const std::int64_t now = monotonic_now();
   for (std::size_t taken = 0; taken < kMostClients; ++taken) {
-    const int client = accept4(x_->socket.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
+    const int client = never_waiting(accept(x_->socket.get(), nullptr, nullptr));
     if (client < 0) break;
     // Clients that say nothing must not keep Prometheus out.
     if (clients.size() == kMostClients) clients.erase(clients.begin());

@@ -47,6 +47,13 @@ struct Incoming {
 };
 Result<Incoming> open_incoming(const std::string& address, std::uint16_t port);
 
+/// Why this system has no such socket; nothing if it has.
+std::optional<Problem> cannot_receive();
+void prepare_incoming(int descriptor);
+
+/// Makes a socket one that never waits, and that no child inherits. Passes -1 on.
+int never_waiting(int descriptor);
+
 /// A TCP socket that listens at `address` and never waits.
 Result<Incoming> open_listening(const std::string& address, std::uint16_t port);
 
@@ -88,7 +95,6 @@ class Mailbox {
 
   int descriptor_;
   std::vector<Slot> slots_;
-  std::vector<mmsghdr> headers_;
   std::vector<Datagram> taken_;
   std::int64_t dropped_ = 0;
 };

@@ -69,7 +69,8 @@ OWNERS = {
        ("cell_survival", "chain", "crashes", "load", "product", "results_folder", "survival", "tolerance")},
 }
 # The private headers that other rooms may include, if they use the room.
-SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/time_units.hpp", "conclusion/decision.hpp",
+SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_double.hpp",
+          "base/time_units.hpp", "conclusion/decision.hpp",
           "conclusion/doubts.hpp", "conclusion/lot_judge.hpp", "config/switches.hpp", "config/word_kinds.hpp",
           "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp",
           "protocol/timer_jitter.hpp", "rare/scripted.hpp", "rare/vouched.hpp", "recordings/alarm_setting.hpp",
@@ -133,7 +134,7 @@ TOKENS = re.compile(
     r'//[^\n]*|/\*.*?\*/|R"(?P<mark>[^(\s]*)\(.*?\)(?P=mark)"|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'', re.DOTALL)
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*([<"])([^>"\n]+)[>"]', re.MULTILINE)
 THIRD_PARTY_NAMES = {"${json}": THIRD_PARTIES["nlohmann"], "${fmt}": THIRD_PARTIES["fmt"]}
-ROOM_CALL = re.compile(r"^\s*flatline_room\(([^)]*)\)", re.MULTILINE)
+ROOM_CALL = re.compile(r"^\s*flatline_module\(([^)]*)\)", re.MULTILINE)
 
 
 def blank(match):
@@ -303,11 +304,11 @@ class House:
         elif name in SHARED and self.may_include(path, room, name.split("/")[0]):
             return
         elif name.split("/")[0] != room and "/" in name:
-            self.report(path, line, "arrow", f"{name} is private to its room")
+            self.report(path, line, "arrow", f"{name} is private to its module")
         elif path.is_relative_to(self.root / "src/cli/core") and not name.startswith("cli/core/"):
             self.report(path, line, "arrow", f"the commands of the core may not include {name}")
         elif not (self.root / "src" / GROUP_OF.get(room, "") / room / name.removeprefix(room + "/")).is_file():
-            self.report(path, line, "arrow", f"there is no {name} in the room {room}")
+            self.report(path, line, "arrow", f"there is no {name} in the module {room}")
 
     def check_size(self, path):
         if "node_modules" in path.parts:

@@ -33,8 +33,8 @@ PLANTED = [
     ("arrow", "src/core/sim/run.cpp", '#include "study/add_ons.hpp"'),
     ("arrow", "src/cli/core/run.cpp", '#include "flatline/study/product.hpp"'),
     ("arrow", "src/cli/core/run.cpp", '#include "cli/logs/stored_replay.hpp"'),
-    ("table", "CMakeLists.txt", "flatline_room(core/extra USES base)"),
-    ("table", "CMakeLists.txt", "flatline_room(core/detect USES base)"),
+    ("table", "CMakeLists.txt", "flatline_module(core/extra USES base)"),
+    ("table", "CMakeLists.txt", "flatline_module(core/detect USES base)"),
     ("room", "src/attic/old.cpp", "int old;"),
     ("room", "src/logs/sim/old.cpp", "int old;"),
     ("cli-only", "src/core/sweep/execute.cpp", "#include <boost/program_options.hpp>"),
@@ -168,7 +168,7 @@ class Planted(unittest.TestCase):
         try:
             path.write_text(old.replace("(core/detect     USES base)", "(core/detect USES base random)"))
             self.assertTrue(any("[table]" in v and "detect" in v for v in violations(self.root, path)))
-            path.write_text("\n".join(line for line in old.split("\n") if "flatline_room(core/oracle" not in line))
+            path.write_text("\n".join(line for line in old.split("\n") if "flatline_module(core/oracle" not in line))
             self.assertTrue(any("[table]" in v and "oracle is missing" in v for v in violations(self.root, path)))
         finally:
             path.write_text(old, encoding="utf-8")

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "base/read_double.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::web {
@@ -54,7 +55,7 @@ TEST_CASE("the browser's program reads and refuses the same numbers") {
     CAPTURE(text);
     double own = 7, expected = 7;
     const char* const end = text.data() + text.size();
-    const std::from_chars_result result = read(text.data(), end, own);
+    const std::from_chars_result result = flatline::platform::read_by_strtod(text.data(), end, own);
     const std::from_chars_result library = std::from_chars(text.data(), end, expected);
     REQUIRE(result.ec == library.ec);
     REQUIRE(result.ptr - text.data() == library.ptr - text.data());

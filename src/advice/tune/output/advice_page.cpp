@@ -2,6 +2,7 @@
 // price, what makes the false alarms that remain, what would break it, and how sure all of that is.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <numeric>

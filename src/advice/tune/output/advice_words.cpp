@@ -1,6 +1,7 @@
 #include "flatline/tune/advice_words.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

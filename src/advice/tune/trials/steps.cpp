@@ -1,6 +1,7 @@
 #include "tune/trials/steps.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

@@ -10,6 +10,7 @@
 #include <charconv>
 #include <system_error>
 
+#include "base/platform.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
 #include "trace/heartbeats/recording_text.hpp"
@@ -33,16 +34,6 @@ bool exists(const std::string& path) {
   std::array<char, 1> ignored{};
   return access(path.c_str(), F_OK) == 0 ||
          readlink(path.c_str(), ignored.data(), ignored.size()) >= 0;
-}
-
-// Renames unless `to` is there. File systems that cannot do both in one step do them in two.
-int rename_to_new(const std::string& from, const std::string& to) {
-#ifdef RENAME_NOREPLACE
-  if (renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE) == 0) return 0;
-  if (errno != EINVAL && errno != ENOSYS) return errno;
-#endif
-  if (exists(to)) return EEXIST;
-  return rename(from.c_str(), to.c_str()) == 0 ? 0 : errno;
 }
 
 // Makes the new name last. Not every file system can sync a folder; that is no error.
@@ -155,7 +146,7 @@ Result<bool> RecordingWriter::State::finish(const RecordingEnd& end) {
   done = true;
   if (error == 0) error = close_error;
   if (error != 0) return failure(error);
-  const int rename_error = rename_to_new(part, path);
+  const int rename_error = platform::rename_to_new(part, path);
   if (rename_error == EEXIST) return is_there(path);
   if (rename_error != 0) {
     return system_problem(part, "cannot rename to \"" + path + "\"", rename_error);
