@@ -1,4 +1,4 @@
-# Shared by the scripts in tools: what the build needs, and the build. To be sourced, from bash.
+# Shared by the scripts in tools: what the build needs, and the build. To be sourced, from bash 3.2 or later.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
@@ -10,7 +10,8 @@ die() {
 
 # Debian 12, Debian 13 and Ubuntu 24.04 have these packages under these names; others that use apt probably too.
 # A command that is there counts, wherever it came from; of libraries only the package is known.
-needed_commands=(cmake:cmake ninja:ninja-build ccache:ccache python3:python3)
+needed_commands=(cmake:cmake ninja:ninja-build python3:python3)
+optional_commands=(ccache:ccache) # They are installed only where apt can be used.
 needed_libraries=(libboost-program-options-dev libboost-dev libeigen3-dev nlohmann-json3-dev libfmt-dev catch2 zlib1g-dev
   libyaml-dev)
 notebook_packages=(python3-nbclient python3-nbformat python3-ipykernel python3-pandas python3-matplotlib)
@@ -21,6 +22,9 @@ product_packages=(corosync default-jdk-headless erlang-base etcd-client etcd-ser
 lint_commands=(clang-tidy:clang-tidy flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
   eslint:eslint tsc:node-typescript)
 playground_commands=(emcmake:emscripten node:nodejs xz:xz-utils bzip2:bzip2)
+conda_prefix= # The environment that the build uses, if any.
+
+has() { command -v "$1" >/dev/null; }
 
 is_installed() { [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
 
@@ -55,11 +59,67 @@ install_stopped() (
   say "Debian enables new services for the next boot; systemctl disable turns off those that you do not want"
 )
 
+conda_program() {
+  local name
+  for name in "${MAMBA_EXE:-micromamba}" micromamba mamba "${CONDA_EXE:-conda}" conda; do
+    command -v "$name" && return
+  done
+}
+
+# has_libraries PREFIX: whether a conda environment has the libraries of environment.yml.
+has_libraries() {
+  local name
+  for name in boost/program_options.hpp eigen3 nlohmann fmt catch2 zlib.h yaml.h; do
+    [ -e "$1/include/$name" ] || return 1
+  done
+}
+
+# make_environment FOLDER PACKAGE...: from conda-forge, unless the folder has these packages already.
+make_environment() {
+  local folder=$1 conda
+  shift
+  [ "$(cat "$folder/flatline-packages" 2>/dev/null)" != "$*" ] || return 0
+  conda=$(conda_program) || die "this needs micromamba, mamba or conda, to install: $*"
+  say "installing from conda-forge into ${folder#"$root"/}: $*" | fold -s -w 80
+  rm -rf "$folder"
+  "$conda" create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge "$@" ||
+    die "$conda could not install these packages"
+  say "$*" >"$folder/flatline-packages"
+}
+
+# Takes the active environment if it has what the build needs. Otherwise makes one, and leaves the active one alone.
+use_conda() {
+  conda_prefix=${CONDA_PREFIX:-}
+  if ! has_active_environment; then
+    conda_prefix=$root/build/conda
+    # shellcheck disable=SC2046
+    make_environment "$conda_prefix" $(sed '1,/^dependencies:/d; s/^ *- //; s/ //g' "$root/environment.yml")
+    unset CXX CXXFLAGS LDFLAGS
+  fi
+  export PATH=$conda_prefix/bin:$PATH CMAKE_PREFIX_PATH=$conda_prefix
+}
+
+has_active_environment() {
+  local PATH=${CONDA_PREFIX:-}/bin:$PATH
+  [ -n "${CONDA_PREFIX:-}" ] && has_libraries "$CONDA_PREFIX" && has cmake && has ninja && has python3 &&
+    has "${CXX:-c++}"
+}
+
+has_apt() { has apt-get && has dpkg-query; }
+has_root() { [ "$(id -u)" -eq 0 ] || sudo -n true 2>/dev/null; }
+
+# packages_for COMMAND:PACKAGE...: the packages of the commands that are missing.
+packages_for() {
+  local pair
+  for pair in "$@"; do has "${pair%%:*}" || printf '%s ' "${pair#*:}"; done
+}
+
 # prepare COMPILER [WISH]: makes sure that everything is there to build with COMPILER. The wish "notebooks" adds what
 # executes the notebooks, "slurm" a Slurm to test with, "products" the products that judge the lines to paste, "lint"
-# the linters, "playground" what builds the page, and "browser" Chromium.
+# the linters, "playground" what builds the page, "browser" Chromium, and "arm64" a cross compiler and qemu. Only apt has
+# these. FLATLINE_PACKAGES=apt or conda says where the packages of a plain build come from.
 prepare() {
-  local compiler=$1 wish=${2:-} missing=() pair name=unknown installer=install
+  local compiler=$1 wish=${2:-} source=${FLATLINE_PACKAGES:-} missing optional name installer=install
   case $compiler in
     g++*) needed_commands+=("$compiler:g++") ;;
     clang++*) needed_commands+=("$compiler:clang") ;;
@@ -75,32 +135,44 @@ prepare() {
     playground) needed_commands+=("${playground_commands[@]}") ;;
     browser) needed_commands+=(chromium:chromium) ;;
     lint) needed_commands+=("${lint_commands[@]}") ;;
+    arm64) needed_commands+=(aarch64-linux-gnu-g++:g++-aarch64-linux-gnu qemu-aarch64:qemu-user) ;;
   esac
-  for pair in "${needed_commands[@]}"; do
-    command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
-  done
-  [ -r /etc/os-release ] && name=$(. /etc/os-release && printf '%s' "${PRETTY_NAME:-unknown}")
-
-  if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
-    say "this system ($name) has no apt-get; what is needed, by its Debian name:"
-    say "  ${needed_commands[*]#*:} ${needed_libraries[*]}"
-    [ "${#missing[@]}" -eq 0 ] || die "not found: ${missing[*]}"
-    return
-  fi
-  case $name in
-    "Debian GNU/Linux 12"* | "Debian GNU/Linux 13"* | "Ubuntu 24.04"*) ;;
-    *) say "$name is not one of the systems this was written for (Debian 12, 13, Ubuntu 24.04); trying all the same" ;;
-  esac
+  missing=$(packages_for "${needed_commands[@]}")
   for name in "${needed_libraries[@]}"; do
-    is_installed "$name" || missing+=("$name")
+    if has_apt && ! is_installed "$name"; then missing+="$name "; fi
   done
-  if [ "${#missing[@]}" -gt 0 ]; then
-    "$installer" "${missing[@]}" || die "apt-get could not install: ${missing[*]}"
+  case $source in
+    '' | apt | conda) ;;
+    *) die "FLATLINE_PACKAGES is $source; expected apt or conda" ;;
+  esac
+  if [ -z "$source$wish" ]; then
+    if has_active_environment || [ -e "$root/build/conda/flatline-packages" ]; then
+      source=conda
+    elif ! has_apt || { [ -n "$missing" ] && ! has_root; }; then
+      if conda_program >/dev/null; then source=conda; fi
+    fi
+  fi
+
+  if [ "$source" = conda ]; then
+    use_conda
+  elif [ -n "$missing" ] && ! { has_apt && { has_root || has sudo; }; }; then
+    die "These packages are missing, by their Debian names: ${missing% }
+Install them$([ -n "$wish" ] || printf ', or put micromamba, mamba or conda on the PATH: conda needs no root')."
+  elif ! has_apt; then
+    say "There is no apt and no conda, so the libraries of environment.yml must be there."
+  else
+    optional=$(packages_for "${optional_commands[@]}")
+    # shellcheck disable=SC2086
+    if [ -n "$missing" ]; then
+      "$installer" $missing $optional || die "apt-get could not install: $missing"
+    elif [ -n "$optional" ] && has_root; then
+      install $optional || say "going on without: $optional"
+    fi
   fi
 }
 
 # How many cores this process may use.
-cores() { nproc 2>/dev/null || echo 1; }
+cores() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1; }
 
 # configure PRESET COMPILER [FOLDER]: sets build_folder. Benchmarks only with FLATLINE_BENCH=ON. Several sources at once
 # (a unity build) are quicker from nothing, and CMake leaves out of them the sources that are being edited.
@@ -108,9 +180,14 @@ configure() {
   local preset=$1 compiler=$2 options=(-DCMAKE_UNITY_BUILD=ON "-DFLATLINE_BENCH=${FLATLINE_BENCH:-OFF}")
   build_folder=$root/build/${3:-${preset/quick/release}}
   [ "$compiler" = g++ ] || build_folder+=-$(basename "$compiler")
-  say "building into ${build_folder#"$root"/} ($preset, $compiler)"
-  # CMake would forget the other options if it got another name for the compiler that it has.
-  [ -e "$build_folder/CMakeCache.txt" ] || options+=("-DCMAKE_CXX_COMPILER=$compiler")
+  if [ -n "$conda_prefix" ] && [ "$compiler" = g++ ]; then compiler=${CXX:-c++}; fi
+  say "building into ${build_folder#"$root"/} ($preset, $(basename "$compiler")${conda_prefix:+, with conda})"
+  # CMake keeps the compiler and the libraries that it found first. It would forget the other options if it got another
+  # name for that compiler.
+  local cache=$build_folder/CMakeCache.txt
+  if [ ! -e "$cache" ] || [ "$(sed -n 's/^FLATLINE_CONDA:[A-Z]*=//p' "$cache")" != "$conda_prefix" ]; then
+    options+=(--fresh --no-warn-unused-cli "-DCMAKE_CXX_COMPILER=$compiler" "-DFLATLINE_CONDA=$conda_prefix")
+  fi
   cmake -S "$root" --preset "$preset" -B "$build_folder" "${options[@]}" >/dev/null
 }
 
@@ -121,21 +198,37 @@ build() { cmake --build "$build_folder" --parallel "${CMAKE_BUILD_PARALLEL_LEVEL
 standalone_program=$root/build/one-file/standalone/flatline
 build_standalone() { configure release g++ one-file && build flatline_standalone; }
 
-# find_or_build WISH: sets flatline to the program that FLATLINE names, or to a quick build. The build prints one
-# line of progress on a terminal, and all of its output only if it fails.
+# show_progress WHAT: turns the lines of a build into one line on a terminal, and into one for each tenth in a pipe.
+show_progress() {
+  local line step='^\[([0-9]+)/([0-9][0-9]+)\]' shown=0 percent
+  while read -r line; do
+    [[ $line =~ $step ]] || continue
+    percent=$((100 * BASH_REMATCH[1] / BASH_REMATCH[2]))
+    if [ -t 1 ]; then
+      printf '\r\033[Kbuilding %s: %d %%' "$1" "$percent"
+    elif [ $((percent / 10)) -gt "$shown" ]; then
+      shown=$((percent / 10))
+      say "building $1: $percent %"
+    fi
+  done
+  if [ -t 1 ]; then printf '\r\033[K'; fi
+}
+
+# find_or_build WISH [TARGET WHAT]: sets flatline to the program that FLATLINE names, or to a quick build of TARGET. The
+# build shows its progress, and all of its output only if it fails.
 find_or_build() {
   if [ -n "${FLATLINE:-}" ]; then
     flatline=$(command -v "$FLATLINE") || die "FLATLINE is $FLATLINE, which is no program"
-    flatline=$(realpath "$flatline")
+    [[ $flatline == /* ]] || flatline=$PWD/$flatline
     return
   fi
-  local log=$root/build/build.log line
-  flatline=$root/build/release/flatline
-  prepare g++ "$1"
-  mkdir -p "$root/build"
-  [ -t 1 ] || [ -x "$flatline" ] || say "building, which takes some minutes; ${log#"$root"/} shows how far it is"
-  { configure quick g++ && build flatline; } 2>&1 | tee "$log" | while read -r line; do
-    if [ -t 1 ] && [[ $line == \[*/*\]* ]]; then printf '\r\033[Kbuilding: %s]' "${line%%]*}"; fi
-  done || die "$(cat "$log")"
-  if [ -t 1 ]; then printf '\r\033[K'; fi
+  local log=$root/build/build.log target=${2:-flatline} what=${3:-flatline}
+  if [ -z "${build_folder:-}" ]; then
+    prepare g++ "$1"
+    mkdir -p "$root/build"
+    configure quick g++ >"$log" 2>&1 || die "$(cat "$log")"
+  fi
+  flatline=$build_folder/$target
+  [ -x "$flatline" ] || say "building $what, which takes some minutes (${log#"$root"/})"
+  NINJA_STATUS='[%f/%t] ' build "$target" 2>&1 | tee -a "$log" | show_progress "$what" || die "$(cat "$log")"
 }

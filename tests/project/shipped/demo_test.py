@@ -29,14 +29,15 @@ class Demo(ProgramTest):
         self.assertLessEqual(max(map(len, lines)), 80)
         self.assertEqual((self.root / "results/demo-scenario.json").read_text(), self.succeed("init", "-").out)
         whole = self.succeed("report", str(self.root / "results/my-cluster"), "--summary").out.splitlines()
-        self.assertEqual(lines[1], whole[0])
+        self.assertEqual(lines[2], whole[0])
+        self.assertTrue((SOURCE / lines[0].split()[-1]).is_file(), lines[0])
         self.assertIn(next(line for line in whole if line.startswith("> ")), lines)
         with (self.root / "results/demo-recording/cells.csv").open() as file:
             counts = [row["mistakes"] for row in csv.DictReader(file)]
         self.assertEqual(re.findall(r"(\d+) at \d+ m?s", lines[-2]), counts)
 
         again = self.demo(self.root / "tools")
-        self.assertEqual(*([line for line in said if not line.startswith("Open ")] for said in (lines, again)))
+        self.assertEqual(*([line for line in said if "report.html" not in line] for said in (lines, again)))
         self.assertEqual(sorted(path.name for path in self.root.iterdir()), ["results", "scenarios", "tools"])
 
 
