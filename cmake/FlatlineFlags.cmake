@@ -17,6 +17,9 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_UNITY_BUILD)
   # g++ collects its own garbage less often. That takes a quarter more memory, and makes the same code sooner.
   target_compile_options(flatline_build_flags INTERFACE --param=ggc-min-heapsize=1048576)
+elseif(CMAKE_UNITY_BUILD)
+  # clang would hold the local names of one source against the private names of another.
+  target_compile_options(flatline_build_flags INTERFACE -Wno-shadow)
 endif()
 if(FLATLINE_DEVELOPER)
   target_compile_options(flatline_build_flags INTERFACE -Werror)

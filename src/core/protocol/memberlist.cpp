@@ -414,9 +414,8 @@ class MemberlistMember : public Member {
     const Head head{static_cast<std::uint8_t>(kind), 0, 0};
     const Letter letter(head);
     const auto words = letter.bytes();
-    std::vector<std::byte> payload(words.begin(), words.end());
-    payload.resize(words.size() + disputed.size() * sizeof(Item));
-    std::byte* at = payload.data() + words.size();
+    std::vector<std::byte> payload(words.size() + disputed.size() * sizeof(Item));
+    std::byte* at = std::copy(words.begin(), words.end(), payload.data());
     const Beliefs::Row claims = held();
     for (const std::uint32_t about : disputed) {
       const Item item{about, claims.of(about), self()};

@@ -48,7 +48,7 @@ bool has_small_steps(const Sampler& law) {
 }
 
 LaneSums fill_lanes(const Sampler& law, const Stream& stream, std::uint64_t first,
-                    std::span<std::int64_t> out, bool small_steps) {
+                    std::span<std::int64_t> out, [[maybe_unused]] bool small_steps) {
   const std::size_t rows = out.size() / kSampleLanes;
 #if defined(__x86_64__)
   if (instruction_set() == InstructionSet::x86_64_v4 &&

@@ -332,9 +332,9 @@ std::vector<std::vector<std::string>> tripped_in_trials(const Scenario& scenario
   }
   const Duration patience = std::min(time_of(intervals * interval.seconds()), scenario.duration);
   constexpr std::size_t kMostApart = 8;
-  const std::vector<FaultTrial> trials =
-      places.size() <= kMostApart ? with_names(all, trials_of(all, places, interval, patience))
-                                  : std::vector<FaultTrial>{{places, {kSomeOneOffs}}};
+  std::vector<FaultTrial> trials{{places, {kSomeOneOffs}}};
+  if (places.size() <= kMostApart)
+    trials = with_names(all, trials_of(all, places, interval, patience));
   return names_by_row(scenario, settings, trials, warm_up, patience, scenario.duration);
 }
 

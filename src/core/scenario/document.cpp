@@ -94,7 +94,8 @@ void respread_watch(Node& root, const Node& before, std::string_view pointer) {
     sweep->members.insert(sweep->members.begin(), {"watch", ways->line, *ways});
   if (pointer != "/watch") return;
   Node &watch = *root.find("watch"), &axis = *sweep->find("watch");
-  axis.members = watch.kind == Kind::list ? watch.members : std::vector<Member>{{"", 0, watch}};
+  axis.members = watch.members;
+  if (watch.kind != Kind::list) axis.members = {{"", 0, watch}};
   if (!axis.members.empty()) watch = axis.members.front().value;
 }
 

@@ -52,6 +52,13 @@ class Failures(WithPrograms):
         self.refuse(1, [*SWEEP, "--program", "mine=kill -SEGV $$"], "by a signal: Segmentation fault")
         self.refuse(1, [*SWEEP, "--program", "mine=./missing"], "exit code 127", "./missing: not found")
 
+    def test_the_exit_code_counts_although_the_caller_ignores_sigchld(self):
+        done = subprocess.run([program.FLATLINE, *SWEEP, "--program", "mine=sed -n 's/^beat.*/never/p'; exit 7"],
+                              cwd=self.folder, env=self.environment, capture_output=True, text=True, check=False,
+                              preexec_fn=lambda: signal.signal(signal.SIGCHLD, signal.SIG_IGN))
+        self.assertEqual(done.returncode, 1, done)
+        self.assertIn("exit code 7", done.stderr)
+
     def test_nonsense_is_quoted_with_its_heartbeat(self):
         for said, expected in (("2,5 3,5", "seconds such as"), ("nan 9", "seconds such as"), ("", "2 deadlines"),
                                ("9", "2 deadlines"), ("9 9 9", "2 deadlines"), ("9 1.8e9", "on the clock"),

@@ -1,6 +1,8 @@
 // etcd 3.4.23 with three members whose leader was killed or stopped
 // (tests/data/trials/etcd.json.gz).
 
+#include <random>
+
 #include "support/elections.hpp"
 #include "trials.hpp"
 

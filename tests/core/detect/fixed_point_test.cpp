@@ -66,16 +66,17 @@ TEST_CASE("phi deadlines keep to the stated error bound") {
       if (gaps.size() >= 2) {
         const auto n = static_cast<long double>(gaps.size());
         long double mean = 0;
-        for (const std::int64_t gap : gaps) mean += gap / n;
+        const auto wide = [](std::int64_t ns) { return static_cast<long double>(ns); };
+        for (const std::int64_t gap : gaps) mean += wide(gap) / n;
         long double variance = 0;
-        for (const std::int64_t gap : gaps) variance += (gap - mean) * (gap - mean) / n;
+        for (const std::int64_t gap : gaps) variance += (wide(gap) - mean) * (wide(gap) - mean) / n;
         const long double sigma = std::sqrt(variance);
-        const long double off = kit::deadlines_of(*normal)[0].ns - now - (mean + z * sigma);
+        const long double off = wide(kit::deadlines_of(*normal)[0].ns - now) - (mean + z * sigma);
         const long double fixed = sigma * 0x1p-33L + (1 + z) * 0x1p-16L + 0x1p-52L * z * sigma;
         REQUIRE(off > -fixed - 1e-3L);
         REQUIRE(off < 1 + fixed + 1e-3L);
         const long double factor = threshold * std::log(10.0L);
-        const long double late = kit::deadlines_of(*exponential)[0].ns - now - factor * mean;
+        const long double late = wide(kit::deadlines_of(*exponential)[0].ns - now) - factor * mean;
         const long double bound = mean * 0x1p-33L + factor * 0x1p-16L + 0x1p-52L * factor * mean;
         REQUIRE(late > -bound - 1e-3L);
         REQUIRE(late < 1 + bound + 1e-3L);

@@ -116,9 +116,9 @@ TEST_CASE("a draw next to the threshold or to 0 gets the right bit, in each plac
     int wrong = 0;
     std::uint64_t round = 0;
     for (const std::uint64_t threshold :
-         {1UL, 1UL << 48, 5UL << 48, threshold_for(0.01), (1UL << 63) - 1, 0xffefUL << 48,
-          0xfff0UL << 48, 0xfffeUL << 48}) {
-      for (const std::uint64_t edge : {0UL, threshold}) {
+         std::vector<std::uint64_t>{1UL, 1UL << 48, 5UL << 48, threshold_for(0.01), (1UL << 63) - 1,
+                                    0xffefUL << 48, 0xfff0UL << 48, 0xfffeUL << 48}) {
+      for (const std::uint64_t edge : {std::uint64_t{0}, threshold}) {
         for (const std::uint64_t draw : around(edge)) {
           std::array<std::uint64_t, 17> words{};
           const std::uint64_t at = ++round * 7 % (64 * words.size());
@@ -163,7 +163,8 @@ TEST_CASE("a long sum is right with a draw next to where one result ends and the
     int wrong = 0;
     std::uint64_t round = 0;
     for (const std::uint64_t count : {1UL, 2UL, 3UL, 200'000'001UL, 1UL << 31, 0xffffffffUL}) {
-      for (const std::uint64_t result : {0UL, 1UL, count / 3, count - 1}) {
+      for (const std::uint64_t result :
+           std::vector<std::uint64_t>{0UL, 1UL, count / 3, count - 1}) {
         const auto edge = static_cast<std::uint64_t>((static_cast<__int128>(result) << 64) / count);
         for (const std::uint64_t draw : around(edge)) {
           const std::uint64_t n = ++round % 50 == 0 ? 10'000 + round : 100;

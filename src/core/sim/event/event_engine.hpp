@@ -148,7 +148,7 @@ class EventEngine final : private protocol::Context {
   std::vector<std::unique_ptr<Message[]>> messages_;
   std::uint32_t made_messages_ = 0;
   Message* free_messages_ = nullptr;
-  std::deque<Parcel> parcels_;
+  std::vector<std::unique_ptr<Parcel>> parcels_;
   std::vector<Parcel*> free_parcels_;
 
   // Of a large team nothing is in the cache: what will be read soon is sent for early, first the

@@ -17,7 +17,8 @@ constexpr std::int64_t kBareBytes = 60;  // of a packet without data
 }  // namespace
 
 EventEngine::Parcel* EventEngine::take_parcel(std::span<const std::byte> payload) {
-  if (free_parcels_.empty()) free_parcels_.push_back(&parcels_.emplace_back());
+  if (free_parcels_.empty())
+    free_parcels_.push_back(parcels_.emplace_back(std::make_unique<Parcel>()).get());
   Parcel* const parcel = free_parcels_.back();
   free_parcels_.pop_back();
   parcel->bytes.assign(payload.begin(), payload.end());
