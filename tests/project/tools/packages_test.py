@@ -1,0 +1,54 @@
+#!/usr/bin/env python3
+"""Where tools/lib.sh takes its packages from, for a user without root. apt and conda are mocks."""
+
+import shutil
+import subprocess
+
+from program import SOURCE, ProgramTest, main
+
+BUILD_TOOLS = ("cmake", "ninja", "python3", "g++")
+
+
+class WithoutRoot(ProgramTest):
+    def setUp(self):
+        super().setUp()
+        for name in ("tools/lib.sh", "environment.yml"):
+            self.write(name, (SOURCE / name).read_text())
+        self.mock("id", "echo 1000")
+        self.mock("apt-get", 'echo apt >>"$HOME/calls"')
+        self.mock("dpkg-query", "printf installed")
+        self.write("calls", "")
+        for name in ("bash", "cat", "dirname", "fold", "mkdir", "rm", "sed"):
+            (self.folder / "bin" / name).symlink_to(shutil.which(name))
+
+    def mock(self, name, script=""):
+        (self.folder / self.write(f"bin/{name}", f"#!/bin/sh\n{script}\n")).chmod(0o755)
+
+    def prepare(self):
+        """The exit code, the output with the chosen environment at its end, and the calls of installers."""
+        done = subprocess.run(["bash", "-euc", '. tools/lib.sh; prepare g++; echo "[$conda_prefix]"'], text=True,
+                              cwd=self.folder, env={"PATH": f"{self.folder}/bin", "HOME": str(self.folder)},
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
+        return done.returncode, done.stdout, (self.folder / "calls").read_text().splitlines()
+
+    def test_ccache_is_optional(self):
+        for name in BUILD_TOOLS:
+            self.mock(name)
+        self.assertEqual(self.prepare(), (0, "[]\n", []))
+
+    def test_without_conda_it_names_the_packages(self):
+        code, said, calls = self.prepare()
+        self.assertEqual((code, calls), (1, []))
+        self.assertRegex(said, r"cmake ninja-build python3 g\+\+\n.*conda needs no root")
+
+    def test_conda_makes_the_environment_once(self):
+        self.mock("conda", 'echo "$*" >>"$HOME/calls"; mkdir -p "$5"')
+        for _ in range(2):
+            code, said, calls = self.prepare()
+            self.assertEqual((code, len(calls)), (0, 1), said)
+            self.assertRegex(said, r"build/conda\]\n$")
+        self.assertRegex(calls[0], "--override-channels --channel conda-forge .*eigen")
+
+
+if __name__ == "__main__":
+    main()
