@@ -1,6 +1,8 @@
 #pragma once
 // A folder for the files of one test; it is gone when the object is.
 
+#include <unistd.h>
+
 #include <stdlib.h>
 
 #include <filesystem>

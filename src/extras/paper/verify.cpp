@@ -1,5 +1,7 @@
 #include "flatline/paper/verify.hpp"
 
+#include <unistd.h>
+
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>

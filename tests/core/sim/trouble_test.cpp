@@ -155,7 +155,7 @@ TEST_CASE("a false alarm by a recorded stall is blamed on who stood still") {
     random::Distribution stalls;
     stalls.family = random::Family::empirical;
     for (std::int64_t i = 0; i < 100; ++i)
-      stalls.values.push_back(std::max(0L, 100 - 10 * i) * 1'000'000);
+      stalls.values.push_back(std::max<std::int64_t>(0, 100 - 10 * i) * 1'000'000);
     world::LinkRule& link = scenario.world.default_link;
     link.stretches = world::Stretches{s(1), ms(10)};
     (is_sender ? link.stretches->sender_stalls : link.stretches->monitor_stalls) = stalls;
