@@ -6,6 +6,7 @@
 #include "flatline/base/ids.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/detect/detector.hpp"
+#include "flatline/world/link.hpp"
 
 namespace flatline::sim {
 
@@ -19,6 +20,9 @@ class Listener {
   virtual void node(const char* /*event*/, NodeId /*node*/, SimInstant /*at*/) {}
   /// A heartbeat of this number was sent; message("send") follows.
   virtual void beat(NodeId /*from*/, NodeId /*to*/, SeqNo /*seq*/) {}
+  /// What becomes of a message that is sent. For pings over TCP: of a lost packet of either end.
+  virtual void passage(NodeId /*from*/, NodeId /*to*/, const world::Passage& /*passage*/,
+                       SimInstant /*at*/) {}
   /// The monitor's process took this in.
   virtual void observed(NodeId /*monitored*/, NodeId /*monitor*/,
                         const detect::Observation& /*observation*/, SimInstant /*at*/) {}

@@ -55,7 +55,7 @@ void PingPair::run_until(SimInstant until) {
 
 void PingPair::hurry_until(SimInstant until) {
   while (next() < until) {
-    if (pings_.empty() && connection_.is_idle()) exchange_calmly(until);
+    if (listener_ == nullptr && pings_.empty() && connection_.is_idle()) exchange_calmly(until);
     if (next() < until) step();
   }
 }
@@ -141,8 +141,9 @@ void PingPair::note_setback(SimInstant now) {
   if (setback == world::Fate::delivered) [[likely]]
     return;
   account_->not_in_time(now, setback);
-  if (listener_ != nullptr && setback != world::Fate::held)
-    listener_->message("lost", node_.id, monitor_.id, now);
+  if (listener_ == nullptr || setback == world::Fate::held) return;
+  listener_->message("lost", node_.id, monitor_.id, now);
+  listener_->passage(node_.id, monitor_.id, {setback, {}, std::nullopt}, now);
 }
 
 void PingPair::turn(Host& host, SimInstant now) {

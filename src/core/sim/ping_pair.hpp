@@ -24,9 +24,10 @@ class PingPair {
   /// Does all that happens before `until`. REQUIRES: the account knows all faults before `until`,
   /// and none of them lies after next().
   void run_until(SimInstant until);
-  /// The same with the same result, but exchanges that meet no trouble take one step each. REQUIRES
-  /// also: there is no listener.
+  /// The same with the same result, but exchanges that meet no trouble take one step each, unless
+  /// there is a listener.
   void hurry_until(SimInstant until);
+  void report_to(Listener* listener) { listener_ = listener; }
   /// Adds the measured messages.
   void count_into(qos::Tally& tally) const;
 

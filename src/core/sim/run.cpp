@@ -143,6 +143,15 @@ struct WatchedNode {
   std::vector<std::unique_ptr<Pair>> pairs;
 };
 
+template <typename Pair>
+bool run_pair(Pair& pair, const Stage& stage, SimInstant until, const std::atomic<bool>* stop) {
+  if (until > stage.heard_from) [[unlikely]] {
+    if (!pair.run_until(stage.heard_from, stop)) return false;
+    pair.report_to(stage.heard_by);
+  }
+  return pair.run_until(until, stop);
+}
+
 // Runs the nodes' pairs to the end and drops them; false if `*stop` was set before.
 template <typename Pair>
 bool run_nodes(std::vector<WatchedNode<Pair>>& nodes, const Stage& stage,
@@ -151,13 +160,13 @@ bool run_nodes(std::vector<WatchedNode<Pair>>& nodes, const Stage& stage,
   std::size_t pairs = 0;
   for (const WatchedNode<Pair>& node : nodes) pairs += node.pairs.size();
   const Duration slice = stage.view_slice(pairs);
-  for (SimInstant now{}; now.ns < batches.duration().ns;) {
-    const SimInstant batch_end{batches.end_of(now.ns)};
+  for (SimInstant now{}; now < stage.end;) {
+    const SimInstant batch_end = std::min(SimInstant{batches.end_of(now.ns)}, stage.end);
     now = batch_end - now > slice ? now + slice : batch_end;
     for (const WatchedNode<Pair>& node : nodes) {
       SimInstant experiments = now;
       for (const auto& pair : node.pairs) {
-        if (!pair->run_until(now, stop)) return false;
+        if (!run_pair(*pair, stage, now, stop)) return false;
         if (node.view) experiments = std::min(experiments, pair->settle_view(now));
       }
       if (node.view) node.view->merge(now, experiments);
@@ -187,9 +196,8 @@ qos::Tally run_pairs(Stage& stage, const Block& block, const std::atomic<bool>* 
     node.view = stage.open_view(i, books);
     for (const NodeId monitor : push.monitors_of(i)) {
       if (is_set(stop)) return tally;
-      node.pairs.push_back(std::make_unique<Pair>(stage, push.from[i], monitor,
-                                                  SimInstant{world.scenario().duration.ns}, books,
-                                                  node.view.get()));
+      node.pairs.push_back(
+          std::make_unique<Pair>(stage, push.from[i], monitor, stage.end, books, node.view.get()));
     }
     pairs += node.pairs.size();
     if (pairs < kPairsTogether && i + 1 < block.last) continue;

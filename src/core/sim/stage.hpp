@@ -86,6 +86,10 @@ struct Stage {
   Panel panel;
   JudgeScratch judge_scratch;
   BlockPrograms* programs = nullptr;  ///< Null if no detector is a program.
+  /// If it is set, the stream engine goes one by one from `heard_from` on, and reports messages.
+  Listener* heard_by = nullptr;
+  SimInstant heard_from = SimInstant::never();
+  SimInstant end{world->scenario().duration.ns};  ///< Where the stream engine stops.
   RunBuffer run_buffer;
   std::int64_t passed_over = 0;  ///< Heartbeats that were counted and not simulated.
   std::int64_t in_runs = 0;      ///< Heartbeats that the stream engine has handed over in runs.

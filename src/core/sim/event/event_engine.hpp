@@ -111,7 +111,8 @@ class EventEngine final : private protocol::Context {
                     std::uint64_t number);
   void go_on_connecting(Message* message);
   void observe_hearsay(PairAccount& account, NodeId subject, detect::Observation observation);
-  void tell_of_send(NodeId from, NodeId to, std::optional<SeqNo> heartbeat, bool delivered);
+  void tell_of_send(NodeId from, NodeId to, std::optional<SeqNo> heartbeat,
+                    const world::Passage& passage);
 
   // protocol::Context, for the node whose program is running.
   [[nodiscard]] NodeId self() const override;

@@ -86,10 +86,11 @@ EventEngine::Route* EventEngine::find_route(NodeId to) {
 }
 
 void EventEngine::tell_of_send(NodeId from, NodeId to, std::optional<SeqNo> heartbeat,
-                               bool delivered) {
+                               const world::Passage& passage) {
   if (heartbeat) listener_->beat(from, to, *heartbeat);
   listener_->message("send", from, to, clock_);
-  if (!delivered) listener_->message("lost", from, to, clock_);
+  listener_->passage(from, to, passage, clock_);
+  if (passage.fate != world::Fate::delivered) listener_->message("lost", from, to, clock_);
 }
 
 [[gnu::always_inline]] void EventEngine::count_sent(std::int64_t bytes) {
@@ -118,7 +119,7 @@ void EventEngine::beat(NodeId to, std::span<const std::byte> payload, std::int64
   const world::Passage passage = route.link->transmit(clock_, index, bytes + kHeaderBytes);
   const bool delivered = passage.fate == world::Fate::delivered;
   if (listener_ != nullptr) [[unlikely]]
-    tell_of_send(route.from->id, route.to_id, heartbeat, delivered);
+    tell_of_send(route.from->id, route.to_id, heartbeat, passage);
   if (route.from->service_dead && stage_->world->scenario().push.reports_health) [[unlikely]]
     return;
   PairAccount& account = *route.account;
@@ -164,7 +165,7 @@ void EventEngine::send(NodeId id, std::span<const std::byte> payload, std::int64
       network_->transmit(clock_, from.sender, from.id, id, bytes + kHeaderBytes);
   const bool delivered = passage.fate == world::Fate::delivered;
   if (listener_ != nullptr && !hearsay_) [[unlikely]]
-    tell_of_send(from.id, id, std::nullopt, delivered);
+    tell_of_send(from.id, id, std::nullopt, passage);
   if (ledger_) {
     ledger_->sent(clock_, delivered);
   } else if (hearsay_) {

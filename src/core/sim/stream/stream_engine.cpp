@@ -130,6 +130,10 @@ void StreamPair::beat(SimInstant now, std::int64_t index) {
   const std::uint64_t address = address_of(index);
   const world::Passage passage = link_.transmit(now, address, push_->bytes + kHeaderBytes);
   if (now.ns >= 0) ++sent_;
+  if (listener_ != nullptr) [[unlikely]] {
+    listener_->beat(sender_.id, monitor_.id, seq);
+    listener_->passage(sender_.id, monitor_.id, passage, now);
+  }
   if (passage.fate != world::Fate::delivered) {
     account_->not_in_time(now, passage.fate);
     account_->sent(now, false);
@@ -187,6 +191,8 @@ void StreamPair::take_in(const Arrival& arrival) {
     observation.kind = detect::ObservationKind::heartbeat;
   }
   account_->observe(clock_, observation);
+  if (listener_ != nullptr) [[unlikely]]
+    listener_->observed(sender_.id, monitor_.id, observation, clock_);
 }
 
 void enter_node_fault(PairAccount& account, NodeFaults::Kind kind, SimInstant now, bool is_stalled,
@@ -269,7 +275,7 @@ bool StreamPair::run_until(SimInstant until, const std::atomic<bool>* stop) {
   for (;;) {
     if (is_set(stop)) return false;
     if (pause_ > 0) --pause_;
-    if (pause_ == 0 && may_run() && !run_many(last, stop)) return false;
+    if (pause_ == 0 && listener_ == nullptr && may_run() && !run_many(last, stop)) return false;
     const SimInstant fault = std::min(sender_.faults.at(), monitor_.faults.at());
     const SimInstant arrival = arrivals_.empty() ? SimInstant::never() : arrivals_.front().at;
     const SimInstant next = std::min({fault, arrival, timer_});

@@ -67,6 +67,8 @@ class StreamPair {
 
   /// Goes on to `until` or to the end, whichever comes first; false if `*stop` was set before.
   bool run_until(SimInstant until, const std::atomic<bool>* stop);
+  /// From now on, heartbeats go one by one, and the listener hears of each.
+  void report_to(Listener* listener) { listener_ = listener; }
   /// As PairAccount::settle_view().
   SimInstant settle_view(SimInstant until) { return account_->settle_view(until); }
   /// Closes the account. Called once, when the end is reached.
@@ -152,6 +154,7 @@ class StreamPair {
   const protocol::PushSettings* push_;
   SimInstant end_;
   Books* books_;
+  Listener* listener_ = nullptr;
   Process sender_, monitor_;
   world::TimelineView monitor_stalls_;
   world::Clock sender_clock_;

@@ -18,6 +18,7 @@ class StreamPings {
 
   bool run_until(SimInstant until, const std::atomic<bool>* stop);
   SimInstant settle_view(SimInstant until) { return account_->settle_view(until); }
+  void report_to(Listener* listener) { pings_.report_to(listener); }
   void finish();
 
  private:
