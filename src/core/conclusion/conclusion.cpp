@@ -15,7 +15,6 @@
 #include "flatline/report/report.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/dial.hpp"
-#include "flatline/study/episodes.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/sweep/rows.hpp"
@@ -26,6 +25,7 @@
 #include "report/text/conclusion_words.hpp"
 #include "report/text/next_step.hpp"
 #include "study/add_ons.hpp"
+#include "study/listed_alarm.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated.hpp"
@@ -225,8 +225,7 @@ Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging
 }
 
 report::WrittenPage write_report(const std::string& folder, const report::Conclusion& conclusion) {
-  return value_or_fail(report::write_report(folder, conclusion, episodes_of(folder, conclusion)),
-                       kInputOutput);
+  return value_or_fail(write_page_with_beats(folder, conclusion), kInputOutput);
 }
 
 }  // namespace flatline::study

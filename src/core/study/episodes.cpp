@@ -9,6 +9,7 @@
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "study/listed_alarm.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/axes.hpp"
 
@@ -101,13 +102,11 @@ bool has_suspicion(const Episode& episode) {
                      [](const auto& row) { return results::cell_text(row.back()) == "suspect"; });
 }
 
-}  // namespace
-
-std::vector<Episode> episodes_of(const std::string& folder, const report::Conclusion& conclusion) {
+std::vector<Episode> episodes_in(const std::optional<sweep::Plan>& plan,
+                                 const report::Conclusion& conclusion) {
   const std::vector<report::GridPoint> settings = report::episode_settings(conclusion);
   if (settings.empty() || conclusion.input.source.replayed) return {};
   // Without a plan, the page shows timeline.csv in their place.
-  const std::optional<sweep::Plan> plan = plan_in(folder);
   const auto world = plan ? world_with(*plan, conclusion.grid, settings) : std::nullopt;
   if (!world) return {};
   const double time = settings.front().time.mean,
@@ -134,6 +133,21 @@ std::vector<Episode> episodes_of(const std::string& folder, const report::Conclu
   partition.end_s = 2 * partition.at_s + partition.length_s + interval;
   simulate_episode(*world, partition);
   return {partition, crash};
+}
+
+}  // namespace
+
+std::vector<Episode> episodes_of(const std::string& folder, const report::Conclusion& conclusion) {
+  return episodes_in(plan_in(folder), conclusion);
+}
+
+Result<report::WrittenPage> write_page_with_beats(const std::string& folder,
+                                                  const report::Conclusion& conclusion) {
+  std::optional<sweep::Plan> plan = conclusion.choice.best ? plan_in(folder) : std::nullopt;
+  const std::vector<Episode> episodes = episodes_in(plan, conclusion);
+  return report::write_report(
+      folder, conclusion, episodes,
+      plan ? alarm_for_page(folder, conclusion, *std::move(plan)) : std::nullopt);
 }
 
 }  // namespace flatline::study

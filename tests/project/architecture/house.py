@@ -86,7 +86,9 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "sweep/cells_in_memory.hpp", "sweep/cores.hpp", "sweep/estimated.hpp", "sweep/estimated_plan.hpp",
           "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/output/advice_json.hpp",
           "tune/output/spare_sentences.hpp", "tune/request/set_values.hpp", "world/connection.hpp",
-          "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp"}
+          "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp",
+          "explain/alarm.hpp", "report/html/shown_alarm.hpp", "sim/retrace.hpp", "study/listed_alarm.hpp",
+          "sweep/alarm_timeline.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

@@ -1,4 +1,4 @@
-// Draws the heartbeats around one partition or one crash, and how each setting reacts.
+// Draws the heartbeats around one partition, crash or false alarm, and how each setting reacts.
 
 #include <algorithm>
 #include <cmath>
@@ -50,7 +50,52 @@ std::string caption_of_episode(const Episode& episode, const Facts& facts, bool 
   return out;
 }
 
+Timeline timeline_since(double origin, results::Table events,
+                        const std::vector<std::string>& labels) {
+  for (std::vector<results::Cell>& row : events.rows)
+    row.front() = results::cell_number(row.front()).value_or(0) - origin;
+  Result<Timeline> read = read_timeline(events, 1, labels);
+  FLATLINE_CHECK(read.ok(), "the events are those of a timeline");
+  return std::move(read).value();
+}
+
 }  // namespace
+
+std::optional<Chart> alarm_chart(const ShownAlarm& alarm, const std::string& file, double width) {
+  double start = 0, last_arrival = 0;
+  for (const std::vector<results::Cell>& row : alarm.beats.events.rows) {
+    const std::string event = results::cell_text(row.back());
+    start = results::cell_number(row.front()).value_or(0);
+    if (event == "suspect") break;
+    if (event == "arrive") last_arrival = start;
+  }
+  const bool has_arrival = last_arrival != 0;
+  Timeline t =
+      timeline_since(has_arrival ? last_arrival : start, alarm.beats.events, alarm.beats.labels);
+  if (t.lanes.empty() || t.hidden_lanes > 0 || t.labels.size() != 1 ||
+      t.lanes.front().suspicions.size() != 1)
+    return std::nullopt;
+  const Lane& lane = t.lanes.front();
+  const Span& span = lane.suspicions.front();
+  // The silence before a long alarm must stay visible.
+  constexpr double kMostSilences = 6;
+  const double first = std::min(lane.sends.front(), 0.0);
+  const double last = std::min(std::max(span.to, lane.sends.back()),
+                               span.from + kMostSilences * (span.from - first));
+  if (last <= first) return std::nullopt;
+  t.window_from = first - (last - first) / 50;
+  t.window_to = last + (last - first) / 50;
+  const std::string length =
+      readable_time(span.to - span.from) + (span.to > t.window_to ? ", beyond the chart" : "");
+  const BeatWords words{
+      has_arrival ? "time since the last arrival" : "time since the alarm began",
+      t.labels,
+      {t.labels.front() + (alarm.disconnects ? ": disconnect" : ": false alarm for " + length)}};
+  Chart chart{file, alarm.beats.heading, alarm.caption, {}};
+  chart.svg = draw_beats(t, words, chart, width);
+  chart.phone = draw_beats(t, words, chart, kPhoneWidth);
+  return chart;
+}
 
 std::vector<GridPoint> episode_settings(const Conclusion& conclusion) {
   const Grid& grid = conclusion.grid;
@@ -95,13 +140,7 @@ Chart episode_chart(const Episode& episode, const Facts& facts) {
               is_crash ? "One crash, beat by beat" : "One partition, beat by beat",
               "",
               {}};
-  // Time counts from the fault.
-  results::Table events = episode.events;
-  for (std::vector<results::Cell>& row : events.rows)
-    row.front() = results::cell_number(row.front()).value_or(0) - episode.at_s;
-  Result<Timeline> read = read_timeline(events, 1, episode.labels);
-  FLATLINE_CHECK(read.ok(), "the events are those of a timeline");
-  Timeline& timeline = read.value();
+  Timeline timeline = timeline_since(episode.at_s, episode.events, episode.labels);
   if (timeline.lanes.empty()) {
     chart.caption = "No heartbeat was sent in the simulation of one fault.";
     return chart;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
 #include "report/charts/charts.hpp"
 #include "report/drawing/scene.hpp"
@@ -102,10 +103,11 @@ class BeatPainter {
   }
 
   [[nodiscard]] std::vector<double> places_of(const std::vector<double>& times) const {
-    std::vector<double> out;
+    std::vector<double> all, out;
     for (const double time : times) {
-      if (is_visible(time) && out.size() < kMostDrawnBeats) out.push_back(x_.at(time));
+      if (is_visible(time)) all.push_back(x_.at(time));
     }
+    for (const std::size_t i : evenly(all.size(), kMostDrawnBeats)) out.push_back(all[i]);
     return out;
   }
 
@@ -178,8 +180,8 @@ std::string time_axis(const Timeline& t) {
                           : "time since " + format_duration(t.origin) + " of the measurement";
 }
 
-Chart timeline_chart(const Timeline& t, const std::vector<std::string>& series,
-                     const Facts& facts) {
+Chart timeline_chart(const Timeline& t, const std::vector<std::string>& series, const Facts& facts,
+                     const std::vector<std::string>& names) {
   Chart chart{
       "timeline.svg", t.recorded ? "The trace, beat by beat" : "One run, beat by beat", "", {}};
   if (t.lanes.empty() || t.window_to <= t.window_from) {
@@ -200,7 +202,7 @@ Chart timeline_chart(const Timeline& t, const std::vector<std::string>& series,
     chart.caption += " " + std::to_string(t.hidden_lanes) + " further pair" +
                      (t.hidden_lanes == 1 ? " is" : "s are") + " in timeline.csv.";
   }
-  const BeatWords words{time_axis(t), series, {}};
+  const BeatWords words{time_axis(t), series, names};
   chart.svg = draw_beats(t, words, chart, kWholeWidth);
   chart.phone = draw_beats(t, words, chart, kPhoneWidth);
   return chart;

@@ -115,6 +115,6 @@ struct BeatWords {
 /// REQUIRES: the window is not empty.
 Svg draw_beats(const Timeline& timeline, const BeatWords& words, const Chart& chart, double width);
 Chart timeline_chart(const Timeline& timeline, const std::vector<std::string>& series,
-                     const Facts& facts = {});
+                     const Facts& facts = {}, const std::vector<std::string>& names = {});
 
 }  // namespace flatline::report

@@ -181,6 +181,22 @@ std::vector<Chart> further_charts(const Report& report) {
   return charts;
 }
 
+// timeline.csv has the first setting of each detector, and names only its label.
+std::vector<std::string> timeline_names(const Report& report) {
+  const Grid& grid = report.conclusion.grid;
+  std::vector<std::string> names = report.timeline.labels;
+  if (grid.points.size() <= names.size() || !report.conclusion.input.source.complete) return names;
+  for (std::string& name : names) {
+    const auto first = std::find_if(
+        grid.points.begin(), grid.points.end(),
+        [&](const GridPoint& point) { return grid.detectors[point.detector].label == name; });
+    if (first == grid.points.end()) continue;
+    const std::string& condition = grid.conditions[first->condition];
+    name = setting_name(grid, *first) + (condition.empty() ? "" : ", with " + condition);
+  }
+  return names;
+}
+
 }  // namespace
 
 Chart curves_chart(const Curves& curves, const std::string& file, const std::string& heading) {
@@ -232,10 +248,18 @@ ReportPage page_of(const Report& report) {
   if (!settings.tables.empty())
     page.charts.push_back({"heat_map.svg", heading, "", grid_tables_svg(settings, heading)});
   body += shown({causes_chart(grid, report.causes)});
-  std::vector<Chart> episodes;
-  for (const Episode& episode : report.episodes) episodes.push_back(episode_chart(episode, facts));
+  // A false alarm of the run takes the place of the partition, which moves to the details.
+  std::vector<Chart> episodes, aside;
+  const auto alarm =
+      report.alarm ? alarm_chart(*report.alarm, "alarm.svg", kHalfWidth) : std::nullopt;
+  if (alarm) episodes.push_back(*alarm);
+  for (const Episode& episode : report.episodes)
+    (alarm && episode.kind == Episode::Kind::partition ? aside : episodes)
+        .push_back(episode_chart(episode, facts));
+  aside.push_back(
+      timeline_chart(report.timeline, grid.table.labels, facts, timeline_names(report)));
   body += shown(episodes);
-  std::string beats = shown({timeline_chart(report.timeline, grid.table.labels, facts)});
+  std::string beats = shown(aside);
   if (episodes.empty()) body += std::exchange(beats, "");
   if (report.reaction) body += shown({draw_line_chart(*report.reaction)});
   const std::string further = shown(further_charts(report)) + beats;

@@ -10,6 +10,7 @@
 #include "report/charts/charts.hpp"
 #include "report/charts/curves.hpp"
 #include "report/charts/trade_off.hpp"
+#include "report/html/shown_alarm.hpp"
 
 namespace flatline::report {
 
@@ -30,6 +31,7 @@ struct Report {
   Timeline timeline = {};
   std::optional<LineChart> reaction = {};
   std::vector<Chart> later_states = {};
+  std::optional<ShownAlarm> alarm = {};
 };
 
 struct ReportPage {
@@ -48,6 +50,8 @@ Chart causes_chart(const Grid& grid, const std::vector<CausesOf>& settings);
 Chart margins_chart(const Conclusion& conclusion);
 
 Chart episode_chart(const Episode& episode, const Facts& facts);
+/// Empty unless the events are those of one pair with one suspicion.
+std::optional<Chart> alarm_chart(const ShownAlarm& alarm, const std::string& file, double width);
 
 /// What was done about nodes that were held dead, of the events in timeline.csv: how many there
 /// were at a time. Nothing if nobody acted.

@@ -7,6 +7,7 @@
 #include "report/drawing/bar_chart.hpp"
 #include "report/drawing/line_chart.hpp"
 #include "report/drawing/waterfall.hpp"
+#include "report/html/page.hpp"
 #include "report/html/page_files.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/html/slider.hpp"
@@ -123,6 +124,8 @@ std::string codes(const std::vector<CodeBlock>& blocks, const std::string& id,
 }
 
 Chart beats_of(const BeatChart& beats) {
+  const ShownAlarm alarm{beats, "The bar is the false alarm, and faults are shaded."};
+  if (auto chart = alarm_chart(alarm, "timeline.svg", kWholeWidth)) return *std::move(chart);
   constexpr std::size_t kMostLanes = 2;
   const Result<Timeline> timeline = read_timeline(beats.events, kMostLanes, beats.labels);
   FLATLINE_CHECK(timeline.ok(), "the events are those of a timeline");

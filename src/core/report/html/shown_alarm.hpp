@@ -1,0 +1,22 @@
+#pragma once
+// The page of a results folder, with one of its false alarms.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/report/report.hpp"
+
+namespace flatline::report {
+
+struct ShownAlarm {
+  BeatChart beats;
+  std::string caption;
+  bool disconnects = false;  ///< Then it has no length.
+};
+
+Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
+                                 const std::vector<Episode>& episodes,
+                                 const std::optional<ShownAlarm>& alarm);
+
+}  // namespace flatline::report

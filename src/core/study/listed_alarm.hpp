@@ -1,0 +1,36 @@
+#pragma once
+// A row of mistakes.csv, simulated again.
+
+#include <optional>
+#include <string>
+
+#include "report/html/shown_alarm.hpp"
+#include "sweep/alarm_timeline.hpp"
+
+namespace flatline::study {
+
+struct ListedAlarm {
+  sweep::Plan plan;
+  sweep::World world;  ///< With the alarm's cell alone.
+  State state = State::suspected;
+  sim::RetracedAlarm retraced;
+
+  [[nodiscard]] report::BeatChart chart(const std::string& setting) const;
+  [[nodiscard]] std::string cause_in_words() const;
+};
+
+/// Rows count from 1. Throws Failure with the reason if the alarm cannot be simulated again, or
+/// does not recur.
+ListedAlarm listed_alarm(const std::string& folder, std::int64_t number);
+
+/// A false alarm with the choice's main cause, of the choice or of the nearest setting. Empty if
+/// none can be simulated again in about a second.
+std::optional<report::ShownAlarm> alarm_for_page(const std::string& folder,
+                                                 const report::Conclusion& conclusion,
+                                                 sweep::Plan plan);
+
+/// Writes the page with that alarm and the episodes.
+Result<report::WrittenPage> write_page_with_beats(const std::string& folder,
+                                                  const report::Conclusion& conclusion);
+
+}  // namespace flatline::study
