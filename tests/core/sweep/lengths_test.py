@@ -34,7 +34,7 @@ class Lengths(FleetTest):
         for text, cause in {"60s..10s": "10s..60s", "10s..": "has no end", "..60s": "has no beginning",
                             "10..60s": "unit", "10s...60s": "too many dots"}.items():
             self.refuse(3, ["run", "s.json", "--set", "pause_length=" + text], f'the range "{text}"', cause)
-        self.refuse(3, ["run", "s.json", "--set", "pause_every=1h..2h"], "one fixed time")
+        self.refuse(3, ["run", "s.json", "--set", "pause_every=1h..2h"], "one fixed time", "1h,2h")
         once = {"a": "phone", "b": "server", "at": "1h", "length": "10s..60s"}
         self.refuse(3, ["run", self.write("s.json", fleet(3, faults=[{"partition": once}]))], "at random times")
 
