@@ -59,9 +59,9 @@ constexpr std::array<std::string_view, 9> kDrawingWords{
     "plot", "chart", "graph", "draw", "curves", "show", "view", "visualize", "visualise"};
 
 /// What `explain` takes first.
-constexpr std::array<std::string_view, 10> kTopics{"system",    "detector", "detectors", "protocol",
+constexpr std::array<std::string_view, 11> kTopics{"system",    "detector", "detectors", "protocol",
                                                    "protocols", "measures", "scenario",  "load",
-                                                   "lease",     "causes"};
+                                                   "lease",     "causes",   "alarm"};
 
 bool is_topic(const std::string& word) {
   return word.starts_with("-") || std::find(kTopics.begin(), kTopics.end(), word) != kTopics.end();

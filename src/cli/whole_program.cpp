@@ -34,6 +34,7 @@ const std::vector<add_on::CommandGroup>& add_on::command_groups() {
 
 std::span<const Topic> add_on::topics_with_options() {
   static constexpr std::array kTopicsWithOptions{Topic{"causes", causes_command},
+                                                 Topic{"alarm", alarm_command},
                                                  Topic{"lease", lease_command}};
   return kTopicsWithOptions;
 }

@@ -108,7 +108,8 @@ class ProgramTest(unittest.TestCase):
     def helps(self):
         """The help of every command, and of the topics of explain that have options of their own."""
         listed = self.succeed("help").out.split("Usage: ")[1].split("A TIME is")[0]
-        commands = [*re.findall(r"^  ([a-z]+) ", listed, re.MULTILINE), "explain causes", "explain lease"]
+        commands = [*re.findall(r"^  ([a-z]+) ", listed, re.MULTILINE), "explain alarm", "explain causes",
+                    "explain lease"]
         return {command: self.succeed(*command.split(), "--help", "--all").out for command in commands}
 
     def refuse(self, code, arguments, *fragments):

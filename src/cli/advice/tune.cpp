@@ -49,7 +49,9 @@ void add_options(po::options_description& options) {
       "search", takes_many(kSearches),
       "what may change besides timeouts, thresholds and margins; between: also values that an "
       "axis does not list; separate several with commas")(
-      "false-alarm-costs", takes("TIME"), "time lost by one false alarm; with --crashes")(
+      "false-alarm-costs", takes("TIME"),
+      "time lost by one false alarm: its price, divided by the price of an undetected crash per "
+      "unit of time; with --crashes")(
       "crashes", takes("RATE"),
       "how often one node crashes (1/90d): recommends the setting that loses the least time")(
       "seen", takes("RATE"),
@@ -102,9 +104,13 @@ std::optional<study::Losses> losses_of(const po::variables_map& values) {
   if (cost.empty() || crashes.empty())
     fail(kUsage,
          "--false-alarm-costs and --crashes belong together: the cost of a false alarm is weighed "
-         "against the time that crashes go undetected");
+         "against the time that crashes go undetected. The rate is not taken from a scenario: for "
+         "crashes with a mean_time_between of 30d, give --crashes 1/30d");
   const auto time = parse_duration(cost);
-  if (!time.ok()) fail(kUsage, "--false-alarm-costs " + cost + ": " + text_of(time.problems()));
+  if (!time.ok())
+    fail(kUsage, "--false-alarm-costs " + cost + ": " + text_of(time.problems()) +
+                     "with prices, divide that of a false alarm by that of a minute of an "
+                     "undetected crash: $50 and $5 give 10m");
   const auto rate = scenario::parse_at_most(crashes);
   if (!rate.ok() || rate.value().most <= 0)
     fail(kUsage, "--crashes " + crashes + " is no rate; expected one such as 1/90d");

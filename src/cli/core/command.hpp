@@ -122,7 +122,8 @@ void catch_signals();
 
 /// `explain causes`; the arguments are those after "causes".
 int causes_command(const Arguments& arguments);
-/// The same for `explain lease`.
+/// The same for `explain alarm` and `explain lease`.
+int alarm_command(const Arguments& arguments);
 int lease_command(const Arguments& arguments);
 
 /// Topics of `explain` that take options of their own.

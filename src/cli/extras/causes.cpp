@@ -6,6 +6,7 @@
 #include "cli/core/deliver.hpp"
 #include "cli/core/down_to.hpp"
 #include "cli/core/simulation.hpp"
+#include "flatline/base/shell.hpp"
 #include "flatline/study/load.hpp"
 
 namespace flatline::cli {
@@ -45,6 +46,12 @@ int causes_command(const Arguments& arguments) {
   po::variables_map values;
   if (!parse(kCommand, arguments, options, {"scenario"}, values)) return kOk;
   const std::string scenario = required(values, "scenario", kCommand);
+  if (results::read_manifest(scenario).ok())
+    fail(kInputOutput,
+         scenario +
+             " is a results folder; expected a scenario\nfor all causes: flatline explain causes " +
+             for_shell(scenario + "/scenario.json") +
+             "\nfor one false alarm: flatline explain alarm " + for_shell(scenario) + " 1");
   const Delivery delivery = delivery_of(values);
   return deliver(answer_of(scenario, simulation_of(values), delivery.quiet), delivery);
 }

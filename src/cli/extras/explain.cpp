@@ -1,5 +1,4 @@
-// flatline explain detector(s); explain causes and explain lease are in causes.cpp and
-// lease.cpp.
+// flatline explain detector(s); the topics alarm, causes and lease have files of their own.
 
 #include "flatline/explain/explain.hpp"
 
@@ -105,7 +104,8 @@ const Command commands::explain{
     "explain",
     "explain a product, a detector or a scenario's key, or find the causes of false alarms",
     "explain system SYSTEM | detector DETECTOR | detectors | protocol PROTOCOL | protocols | "
-    "measures | scenario [OBJECT] | load | lease --ttl TIME | causes SCENARIO [options]",
+    "measures | scenario [OBJECT] | load | lease --ttl TIME | causes SCENARIO | alarm FOLDER N "
+    "[options]",
     "  flatline explain system kubernetes\n"
     "  flatline explain detector akka\n"
     "  flatline explain detector phi_normal --interval 5s --jitter 100ms --set min_deviation=0s\n"

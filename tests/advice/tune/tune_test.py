@@ -255,6 +255,7 @@ class Tune(ProgramTest):
         for arguments, said in [(["--at-most", "1/mont"], "month"), (["--within", "p98:3s"], "p99"),
                                 (["--search", "intervall"], "did you mean interval"), (["--prefer", "slow"], "quiet"),
                                 (["--seen", "3/week"], "--now"), (["--crashes", "1/90d"], "--false-alarm-costs"),
+                                (["--false-alarm-costs", "$50", "--crashes", "1/90d"], "divide"),
                                 (["--seen", "3/week", "--now", "timout=3s"], "did you mean")]:
             done = self.flatline("tune", path, *arguments)
             self.assertEqual(done.code, 2, done)

@@ -43,6 +43,7 @@ CALLS = {
     "list": [[]],
     "explain": [["system", "haproxy"], ["detector", "akka"], ["detectors"], ["protocol", "swim"], ["protocols"],
                 ["measures"], ["scenario"], ["scenario", "queue"]],
+    "explain alarm": [["done", "1"]],
     "explain causes": [["s.json"]],
     "explain lease": [["--ttl", "10s"]],
 }

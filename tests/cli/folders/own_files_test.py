@@ -29,6 +29,7 @@ CALLS = {
     "replay": (["beats.csv", "--detector", "fixed_timeout", "--set", "timeout=2s"], "beats.csv"),
     "fit": (["beats.csv"], "beats.csv"),
     "explain": (["detector", "phi_normal"], None),
+    "explain alarm": (["done", "1"], None),
     "explain causes": (["s.json"], "s.json"),
     "explain lease": (["--ttl", "10s"], None),
     "submit": (["s.json", "--to", "parallel", "--shards", "1", "--print"], "s.json"),
@@ -80,6 +81,7 @@ class Files(ProgramTest):
 class EveryOutput(Files):
     def outputs(self, kind):
         """Each command and option that its help shows with a FILE or a FOLDER to write."""
+        self.succeed("run", "s.json", "--out", "done")
         found = [(command, option) for command, text in self.helps().items()
                  for option in re.findall(rf"^ +--([a-z-]+) {kind}\b", text, re.MULTILINE) if option not in READ]
         self.assertGreater(len(found), 10)

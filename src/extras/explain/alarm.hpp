@@ -1,0 +1,14 @@
+#pragma once
+// flatline explain alarm.
+
+#include <cstdint>
+#include <string>
+
+#include "flatline/study/answer.hpp"
+
+namespace flatline::study {
+
+/// The events of this row of the folder's mistakes.csv, from 1. Throws Failure.
+Answer explain_alarm(const std::string& folder, std::int64_t number);
+
+}  // namespace flatline::study
