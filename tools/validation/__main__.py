@@ -13,6 +13,7 @@ import sys
 import textwrap
 
 import connections
+import headroom
 import lifeguard
 import lossy_link
 import outages
@@ -32,7 +33,7 @@ again and writes this page. The real times are in `tests/data`, and tests compar
 PICTURE = "validation/memberlist.svg"
 # The parts that have sections of their own, and no line in the table of times.
 PARTS = {"timeouts": stacks.timeouts, "stacks": stacks.layers, "pauses": pauses.survived, "proven": proven.compare, "outages": outages.compare,
-         "tcp": lossy_link.compare, "connections": connections.compare}
+         "tcp": lossy_link.compare, "connections": connections.compare, "headroom": headroom.compare}
 
 
 def table(head, lines):

@@ -72,6 +72,8 @@ def lines(sections: str) -> list[list[str]]:
         line("false alarms in Lifeguard's paper", "Lifeguard's tables", "**no**",
              "Lifeguard helps, but by other factors. Median times agree."),
         line("failovers of stacks", "Calibration of stacks", "not tested", "The model is fitted to these trials."),
+        line("choices with headroom", "Headroom", "not tested", "With wrongly guessed faults, they hold in "
+             f"{min(map(int, column(sections, 'Headroom', 'holds in')))} or more of 40 generated worlds."),
         line("advice from a recording", promises, "not tested",
              "In generated clusters, {} of {} verdicts `met` hold.".format(
                  *column(sections, promises, "`met` holds")[-1].split("/"))),

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -72,6 +73,8 @@ struct Asked {
   std::function<double(const Row&)> bound_without_one_offs;
   /// The pause that the setting of a cell survives: "0.8 s". Set for products only.
   std::function<std::string(std::int64_t)> survives;
+  /// The cell that headroom has chosen. It wins if it meets the targets.
+  std::optional<std::int64_t> preferred = {};
 };
 
 }  // namespace flatline::report

@@ -87,6 +87,8 @@ struct Doubts {
   std::string tune_command;  ///< Searches between the values of the grid. May be empty.
 };
 
+struct Robustness;  // Internal.
+
 struct Conclusion {
   GridInput input;
   Asked asked;
@@ -100,6 +102,7 @@ struct Conclusion {
   /// code depends on this.
   std::size_t meeting = 0;
   Doubts doubts = {};  ///< conclude() leaves them empty.
+  std::shared_ptr<const Robustness> robustness = {};  ///< May be null.
 };
 
 /// Fails as read_grid() does. To write a page later, the tables of `input` must stay readable.

@@ -104,6 +104,8 @@ struct Scenario {
   std::optional<std::int64_t> sample_nodes = {};
   /// What the simulated nodes stand for. Null if none is left out.
   std::shared_ptr<const NodeSample> node_sample = {};
+  /// The choice has to meet the targets with faults that are so much worse. Decides no row.
+  std::optional<double> headroom = {};
 };
 
 /// How many nodes it is a mistake to suspect, at any moment.

@@ -18,6 +18,10 @@
 #include "flatline/systems/layers.hpp"
 #include "flatline/tune/tune.hpp"
 
+namespace flatline::report {
+struct Robustness;  // Internal.
+}  // namespace flatline::report
+
 namespace flatline::study {
 
 /// What the rates of false alarms rest on.
@@ -167,6 +171,8 @@ struct Advice {
   std::optional<Traffic> traffic;    ///< Of the chosen setting, if its product says what it sends.
   std::vector<std::string> reasons;  ///< What is wrong with a setting, and what held the search.
   bool calls_base_broken = false;    ///< One of the reasons says that `base` is broken.
+  std::optional<Losses> losses = {};                          ///< As in TuneRequest.
+  std::shared_ptr<const report::Robustness> robustness = {};  ///< Of a scenario's choice, or null.
 
   /// REQUIRES: chosen.
   [[nodiscard]] const Candidate& choice() const { return candidates[*chosen]; }

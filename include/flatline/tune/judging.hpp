@@ -41,6 +41,7 @@ struct Judging {
   std::uint32_t replications = 1;
   bool can_estimate = false;                                ///< --down-to serves the scenario.
   std::shared_ptr<const scenario::Scenario> scenario = {};  ///< Null for a trace.
+  std::optional<double> headroom = {};                      ///< As Scenario::headroom.
 };
 /// By the targets of a scenario; `simulated`: it was, and no trace replayed.
 Judging judging_of(const scenario::Scenario& scenario, bool simulated);

@@ -19,6 +19,7 @@
 #include "tune/request/seen.hpp"
 #include "tune/search/chen.hpp"
 #include "tune/search/offer.hpp"
+#include "tune/search/robust_choice.hpp"
 #include "tune/search/space.hpp"
 #include "tune/search/swept_grid.hpp"
 #include "tune/search/tuner.hpp"
@@ -403,6 +404,7 @@ class Adviser {
     advice_.survives = request_.survives;
     advice_.prefer = question_.prefer;
     advice_.weighs_losses = request_.losses.has_value();
+    advice_.losses = request_.losses;
     advice_.is_today_told = !now_of(request_).empty();
     advice_.record = request_.record;
     advice_.seen = request_.seen;
@@ -447,6 +449,9 @@ class Adviser {
       const Step& step = evaluator_.step(*chosen_);
       if (options_.down_to.empty() && !figures.is_swept)
         figures.tripped_by = tripping_one_offs(*step.site, step.line->judged, figures.rate_state);
+      advice_.robustness = std::make_shared<const report::Robustness>(
+          robustness_for(request_, options_, {step, figures}, searched_, advice_.standing));
+      add_condition_remarks(request_, options_, searched_, advice_);
       add_scenario_remarks(request_, figures, searched_, advice_);
     }
     if (!advice_.keeps() && !outlasts_own_silence(evaluator_, *chosen_))

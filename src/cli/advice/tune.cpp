@@ -15,6 +15,7 @@
 #include "cli/core/shard.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
+#include "cli/core/view.hpp"
 #include "cli/logs/alarm_input.hpp"
 #include "cli/logs/trace_input.hpp"
 #include "flatline/base/text.hpp"
@@ -42,6 +43,7 @@ constexpr const char* kSearches = "interval|detector|window|between";
 
 void add_options(po::options_description& options) {
   add_targets(options);
+  add_headroom_option(options);
   add_advice_options(options);
   options.add_options()("prefer", takes(kPreferences),
                         "which of the suitable settings to recommend: fast (detects crashes "
@@ -361,6 +363,12 @@ int tune_command(const Command& command, const Arguments& arguments) {
   simulation.overrides.is_searched = true;
   simulation.overrides.also_named = texts_of(values, "now");
   study::TuneRequest request = request_of(values, command, simulation);
+  std::optional<double>& headroom = request.plans.front().base.headroom;
+  take_headroom(option_or(values, "headroom"), headroom);
+  if (headroom && (request.system || request.record))
+    fail(kUsage,
+         "--headroom makes the faults of a scenario worse; expected a scenario, not a product or a "
+         "recording. For these, ask for a longer pause with --survives");
   if (values.contains("preview")) return deliver(study::preview(request), delivery);
 
   if (request.system) {

@@ -125,7 +125,8 @@ double estimates_ns(const sweep::Plan& plan) {
 double share_before_margins(const sweep::Plan& plan) {
   const random::KeptLaws kept;
   const double rows = sweep::expected_ns(plan) + estimates_ns(plan);
-  return rows / std::max(1.0, rows + study::planned_margins_ns(plan));
+  return rows /
+         std::max(1.0, rows + study::planned_robustness_ns(plan) + study::planned_margins_ns(plan));
 }
 
 double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, bool with_margins) {
@@ -147,8 +148,8 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, bool wit
   }
   const auto count = static_cast<double>(samples.size());
   const random::KeptLaws kept;
-  const double further_ns =
-      estimates_ns(plan) + (with_margins ? study::planned_margins_ns(plan) : 0);
+  const double further_ns = estimates_ns(plan) + study::planned_robustness_ns(plan) +
+                            (with_margins ? study::planned_margins_ns(plan) : 0);
   return first + further_ns * seconds_per_planned_ns(plan) +
          (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
 }

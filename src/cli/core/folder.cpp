@@ -24,13 +24,14 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
   if (view.prints_rows())
     print_cells(folder.path(), plan, judging, view.format, view.quiet || view.summary);
   if (!view.summary && judging.targets.empty()) return kOk;
-  report::Conclusion conclusion = study::conclude(folder.path(), &plan, judging);
-  if (!view.summary) return finish_with(conclusion, view);
-  add_doubts(conclusion, view.origin ? *view.origin : study::origin_of(folder.path(), plan), plan,
-             judging, view);
+  const study::Effort brief{view.jobs, &interrupted(), {}, false, false};
+  const report::Conclusion conclusion =
+      view.summary ? whole_conclusion(folder.path(), &plan, judging, view)
+                   : study::conclude(folder.path(), &plan, judging, view.quiet ? nullptr : &brief);
   if (interrupted())
     fail(kInterrupted, "interrupted; the results are saved in " + folder.path() +
                            ", the same command shows them");
+  if (!view.summary) return finish_with(conclusion, view);
   const std::string page = offer_page(folder.path(), conclusion, view);
   print_conclusion(conclusion, page + (view.prints_rows() ? "" : "\nEvery row: add --all"), view);
   return finish_with(conclusion, view);

@@ -64,14 +64,6 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
   return latest;
 }
 
-report::Conclusion conclusion_of(const std::string& folder, const study::Judging& judging,
-                                 View& view) {
-  const std::optional<sweep::Plan> plan = study::plan_in(folder);
-  report::Conclusion conclusion = study::conclude(folder, plan ? &*plan : nullptr, judging);
-  if (plan) add_doubts(conclusion, study::origin_of(folder, *plan), *plan, judging, view);
-  return conclusion;
-}
-
 void print_path(const std::string& path) {
   print_as("table", printable(path) + "\n");
 }
@@ -79,6 +71,7 @@ void print_path(const std::string& path) {
 int report_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_targets(options);
+  add_headroom_option(options);
   add_margins_option(options);
   options.add_options()(
       "summary",
@@ -92,8 +85,13 @@ int report_command(const Command& command, const Arguments& arguments) {
   const bool quiet = values.contains("quiet");
   View view{"table",     quiet, values.contains("summary") || (is_terminal(Stream::out) && !quiet),
             all_cores(), {},    !values.contains("no-margins")};
+  study::Judging judging = study::judging_in(folder, targets);
+  take_headroom(option_or(values, "headroom"), judging.headroom);
+  const std::optional<sweep::Plan> plan = study::plan_in(folder);
+  if (plan && values.contains("headroom"))
+    view.origin.emplace(study::origin_of(folder, *plan)).headroom = option_or(values, "headroom");
   const report::Conclusion conclusion =
-      conclusion_of(folder, study::judging_in(folder, targets), view);
+      whole_conclusion(folder, plan ? &*plan : nullptr, judging, view);
   const report::WrittenPage written = study::write_report(folder, conclusion);
   tell_of(written.files, quiet);
   const bool wants_png = values.contains("png");

@@ -42,6 +42,7 @@ struct RunRequest {
   std::string product;  // once it is loaded
   Simulation simulation;
   std::vector<scenario::Target> targets;
+  std::string headroom;
   std::string out;
   View view;
   std::string record;
@@ -85,6 +86,7 @@ void add_options(po::options_description& options, bool sweep) {
   }
   add_down_to_option(options);
   add_targets(options);
+  add_headroom_option(options);
   add_view_options(options);
   add_margins_option(options);
   options.add_options()("quiet,q", "no progress, no messages");
@@ -101,6 +103,7 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   request.targets = targets_of(values);
   request.simulation.overrides.axes = texts_of(values, "axis");
   request.simulation.overrides.down_to = down_to_of(values);
+  request.headroom = option_or(values, "headroom");
   request.out = option_or(values, "out");
   request.record = option_or(values, "record");
   request.levels = option_or(values, "levels");
@@ -236,6 +239,7 @@ sweep::Plan with_replications(const LoadedScenario& loaded, std::uint32_t replic
   more.scenario = value_or_fail(
       scenario::read_scenario(more.document, loaded.folder, loaded.options), kInvalid);
   more.scenario.targets = loaded.scenario.targets;
+  more.scenario.headroom = loaded.scenario.headroom;
   return study::plan_of(more, false);
 }
 
@@ -386,7 +390,8 @@ int simulate(RunRequest request, LoadedScenario loaded) {
                                                                        : request.scenario;
   if (!is_piped(request.scenario))
     request.view.origin = {request.scenario, request.simulation.overrides, request.plugins,
-                           loaded.product != nullptr};
+                           loaded.product != nullptr, request.headroom};
+  take_headroom(request.headroom, loaded.scenario.headroom);
   require_programs(loaded.scenario, request.simulation.overrides);
   if (request.until_decided && loaded.scenario.down_to) {
     if (request.simulation.overrides.down_to)

@@ -10,6 +10,7 @@
 #include "cli/core/terminal.hpp"
 #include "conclusion/decision.hpp"
 #include "flatline/base/shell.hpp"
+#include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
 #include "report/text/summary_lead.hpp"
@@ -44,20 +45,43 @@ void add_margins_option(po::options_description& options) {
                         "do not search how much worse the faults may be; that saves some seconds");
 }
 
-void add_doubts(report::Conclusion& conclusion, const study::ScenarioOrigin& origin,
-                const sweep::Plan& plan, const study::Judging& judging, View& view) {
+void add_headroom_option(po::options_description& options) {
+  options.add_options()(
+      "headroom", takes("FACTOR"),
+      "choose a setting that still meets the targets if all faults are so many "
+      "times as frequent and as long: 1.5, or none (default: as the scenario says)");
+}
+
+void take_headroom(const std::string& given, std::optional<double>& headroom) {
+  constexpr double kMost = 10;
+  if (given.empty()) return;
+  if (given == "none") return headroom.reset();
+  const auto factor = parse_number(given);
+  if (!factor || !(factor.value() >= 1 && factor.value() <= kMost))
+    fail(kUsage, "--headroom " + given + ": expected a factor from 1 to 10, such as 1.5, or none");
+  headroom = factor.value();
+}
+
+report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan* plan,
+                                    const study::Judging& judging, View& view) {
+  ProgressMeter own(view.quiet);
+  ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
+  const study::Effort effort{view.jobs, &interrupted(), [&](double done) { meter.advance(done); },
+                             view.has_margins};
+  meter.enter(view.has_margins ? 0.5 : 1, "looking for headroom");
+  report::Conclusion conclusion = study::conclude(folder, plan, judging, &effort);
+  meter.finish();
+  if (plan == nullptr || interrupted()) return conclusion;
   if (!view.prints_rows() && is_terminal(Stream::out)) {
     view.width_of_choice = terminal_width(Stream::out);
     print_as("table", report::summary_lead(conclusion, *view.width_of_choice));
     std::cout.flush();
   }
-  ProgressMeter own(view.quiet);
-  ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
   meter.enter(1, "trying worse faults");
-  const auto advance = [&](double done) { meter.advance(done); };
-  conclusion.doubts = study::doubts_of(origin, conclusion, plan, judging,
-                                       {view.jobs, &interrupted(), advance, view.has_margins});
+  study::add_doubts(view.origin ? *view.origin : study::origin_of(folder, *plan), conclusion, *plan,
+                    judging, effort);
   meter.finish();
+  return conclusion;
 }
 
 void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,

@@ -34,9 +34,15 @@ View view_of(const boost::program_options::variables_map& values);
 /// Adds --no-margins.
 void add_margins_option(boost::program_options::options_description& options);
 
-/// Adds the doubts to a conclusion. They take time, so a terminal gets the choice first.
-void add_doubts(report::Conclusion& conclusion, const study::ScenarioOrigin& origin,
-                const sweep::Plan& plan, const study::Judging& judging, View& view);
+/// Adds --headroom.
+void add_headroom_option(boost::program_options::options_description& options);
+/// Lets the value of --headroom replace the scenario's, unless it is empty. Throws Failure(kUsage).
+void take_headroom(const std::string& given, std::optional<double>& headroom);
+
+/// The whole conclusion of a folder. Its margins take time, so a terminal gets the choice first.
+/// `plan` is null if it is unknown. Throws Failure.
+report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan* plan,
+                                    const study::Judging& judging, View& view);
 
 /// Prints the conclusion and `last_lines`: on stdout, or on stderr if stdout has the rows.
 void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,

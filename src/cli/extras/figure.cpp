@@ -56,7 +56,10 @@ study::FigureRequest figure_request_of(const po::variables_map& values) {
     request.time_from = study::TimeFrom::heartbeat;
   if (values.contains("columns")) request.is_wide = word_of(values, "columns", kWidths) == "2";
   request.asked_in = [](const std::string& folder) {
-    return study::asked_by(study::judging_in(folder, {}));
+    const study::Judging judging = study::judging_in(folder, {});
+    report::Asked asked = study::asked_by(judging);
+    if (judging.headroom) asked.preferred = study::conclude(folder, judging).asked.preferred;
+    return asked;
   };
   return request;
 }

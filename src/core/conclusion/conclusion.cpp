@@ -6,6 +6,7 @@
 
 #include "conclusion/conclusion_world.hpp"
 #include "conclusion/decision.hpp"
+#include "conclusion/grid_robustness.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
@@ -113,11 +114,19 @@ void prepare_proposal(const sweep::Plan& plan, report::Conclusion& c) {
 
 // Chooses, and then adds what only the world of the choice can tell.
 report::Conclusion decide(report::GridInput input, report::Asked asked, const sweep::Plan* plan,
-                          const results::Manifest& manifest) {
+                          const results::Manifest& manifest, const Judging& judging,
+                          const Effort* effort) {
   report::Conclusion c =
       value_or_fail(report::conclude(std::move(input), std::move(asked)), kInputOutput);
+  const auto is_planned = [&](const report::GridPoint& point) {
+    return static_cast<std::size_t>(point.cell) < plan->cells;
+  };
+  if (plan != nullptr &&
+      (c.grid.situation != c.input.facts || !std::ranges::all_of(c.grid.points, is_planned)))
+    plan = nullptr;
+  if (effort != nullptr) add_robustness(c, plan, judging, *effort);
   const auto cell = static_cast<std::size_t>(c.choice.best ? c.choice.best->cell : 0);
-  if (plan == nullptr || c.grid.situation != c.input.facts || cell >= plan->cells) {
+  if (plan == nullptr) {
     if (c.asked.survives) c.choice.set.reset();  // The columns lack the product's names.
     return c;
   }
@@ -186,23 +195,25 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
 }
 
 report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
-                            const Judging& judging) {
+                            const Judging& judging, const Effort* effort) {
   report::Asked asked = asked_by(judging);
   if (const auto survival = add_on::survival_in(folder)) asked.survives = survival->text;
   return decide(input_of(folder, plan), std::move(asked), plan,
-                value_or_fail(results::read_manifest(folder), kInputOutput));
+                value_or_fail(results::read_manifest(folder), kInputOutput), judging, effort);
 }
 
 report::Conclusion conclude(const std::string& folder, const Judging& judging) {
   const std::optional<sweep::Plan> plan = plan_in(folder);
-  return conclude(folder, plan ? &*plan : nullptr, judging);
+  const Effort effort;
+  return conclude(folder, plan ? &*plan : nullptr, judging, &effort);
 }
 
 report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& cells,
-                            const Judging& judging) {
+                            const Judging& judging, const Effort& effort) {
   results::Manifest manifest = manifest_for(plan, {});
   manifest.complete = true;
-  return decide(input_of(plan, manifest, cells), asked_by(judging), &plan, manifest);
+  return decide(input_of(plan, manifest, cells), asked_by(judging), &plan, manifest, judging,
+                &effort);
 }
 
 report::Conclusion conclude(const report::TableLots& cells, const results::Manifest& manifest,

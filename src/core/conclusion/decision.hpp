@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "conclusion/doubts.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "flatline/tune/conclusion.hpp"
 
@@ -10,10 +11,11 @@ namespace flatline::study {
 
 /// Of rows in memory. REQUIRES: make_plan() made the plan. Throws Failure.
 report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& cells,
-                            const Judging& judging);
-/// Of a results folder. `plan` is null if it is unknown. Throws Failure.
+                            const Judging& judging, const Effort& effort);
+/// Of a results folder. `plan` is null if it is unknown. Without `effort` nothing is simulated, so
+/// only the verdicts count, not the choice. Throws Failure.
 report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
-                            const Judging& judging);
+                            const Judging& judging, const Effort* effort);
 
 /// What stands below a table of all rows.
 Outcome outcome_of(const report::Conclusion& conclusion);

@@ -5,11 +5,15 @@
 #include <utility>
 
 #include "conclusion/examples.hpp"
+#include "conclusion/grid_robustness.hpp"
+#include "conclusion/headroom.hpp"
 #include "conclusion/margins.hpp"
+#include "conclusion/node_groups.hpp"
 #include "conclusion/prober.hpp"
 #include "conclusion/tune_command.hpp"
 #include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
+#include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
@@ -62,22 +66,61 @@ bool is_too_costly(const sweep::World& world) {
   return world.scenario.team || detect::is_program(*world.cells.front().judged.info);
 }
 
-}  // namespace
+sweep::World middle_setting(const sweep::Plan& plan) {
+  const sweep::WorldOutline& middle = plan.worlds[plan.worlds.size() / 2];
+  return sweep::world_of_cell(plan, middle.first_cell + middle.cells / 3);
+}
 
-double planned_margins_ns(const sweep::Plan& plan) {
-  constexpr double kProbesOfMargin = 1.5;
+// Of one setting under all conditions.
+double planned_probe_ns(const sweep::Plan& plan, const sweep::World& world) {
   std::size_t conditions = 1;
   for (const sweep::PlacedAxis& axis : sweep::axes_of(plan))
     conditions *= axis.is_setting ? 1 : axis.axis.values.size();
-  const sweep::WorldOutline& middle = plan.worlds[plan.worlds.size() / 2];
-  const sweep::World world = sweep::world_of_cell(plan, middle.first_cell + middle.cells / 3);
   const bool may_prove = !plan.base.targets.empty() || (plan.base.down_to && plan.cells > 1);
   if (!may_prove || conditions > kMostConditions || is_too_costly(world)) return 0;
   Judging judging;
   judging.targets = plan.base.targets;
   sweep::Cores cores(0);
-  return kProbesOfMargin * static_cast<double>(conditions * worsenings_of(world.scenario).size()) *
+  return static_cast<double>(conditions) *
          Prober({world}, judging, 1, 1, nullptr, cores).planned_ns();
+}
+
+// A tight margin or a group that misses the targets shows it without a further simulation.
+void mark_if_fragile(report::Conclusion& c, const std::vector<sweep::World>& worlds,
+                     const Judging& judging, const Effort& effort) {
+  using report::Margin;
+  report::Robustness found = robustness_of(c);
+  if (found.headroom || c.choice.settings == 1) return;
+  const std::vector<Worsening> all = worsenings_of(worlds.front().scenario);
+  const auto is_tight = [&](const Margin& margin) {
+    const auto own = std::ranges::find(all, margin.trouble, &Worsening::trouble);
+    return margin.end == Margin::End::found && margin.factor < report::kUsualHeadroom &&
+           own != all.end() && own->recurs();
+  };
+  const auto is_known = [](const Margin& margin) { return margin.end != Margin::End::unknown; };
+  found.is_fragile =
+      std::ranges::any_of(c.doubts.margins, is_tight) ||
+      (!found.groups.empty() && found.groups.front().standing == report::Standing::missed) ||
+      (std::ranges::any_of(c.doubts.margins, is_known) && is_fragile(worlds, judging, effort));
+  c.robustness = std::make_shared<const report::Robustness>(std::move(found));
+}
+
+}  // namespace
+
+double planned_margins_ns(const sweep::Plan& plan) {
+  constexpr double kProbesOfMargin = 1.5;
+  const sweep::World world = middle_setting(plan);
+  return kProbesOfMargin * static_cast<double>(worsenings_of(world.scenario).size()) *
+         planned_probe_ns(plan, world);
+}
+
+double planned_robustness_ns(const sweep::Plan& plan) {
+  constexpr std::size_t kFailures = 4, kPasses = 2;
+  const sweep::World world = middle_setting(plan);
+  std::size_t probes = unlike_groups(world.scenario).size();
+  if (plan.base.headroom)
+    probes += kFailures + kPasses * count_stresses(world, with_usual_limit({}));
+  return probes > 0 ? static_cast<double>(probes) * planned_probe_ns(plan, world) : 0;
 }
 
 ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan) {
@@ -96,6 +139,8 @@ ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan) {
       named.overrides.seed = std::to_string(then.seed);
     if (std::exchange(now.scenario.down_to, then.down_to) != then.down_to)
       named.overrides.down_to = then.down_to.value_or(std::string(scenario::kNoEstimate));
+    if (now.scenario.headroom != then.headroom)
+      named.headroom = then.headroom ? format_number(*then.headroom) : "none";
     if (then.down_to) now.scenario.duration = then.duration;  // An estimate may shorten the run.
     return resolved_without_texts(now.scenario) == resolved_without_texts(then) ? named : own;
   } catch (const Failure&) {
@@ -103,27 +148,25 @@ ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan) {
   }
 }
 
-report::Doubts doubts_of(const ScenarioOrigin& origin, const report::Conclusion& c,
-                         const sweep::Plan& plan, const Judging& judging, const Effort& effort) {
-  report::Doubts doubts;
+void add_doubts(const ScenarioOrigin& origin, report::Conclusion& c, const sweep::Plan& plan,
+                const Judging& judging, const Effort& effort) {
+  report::Doubts& doubts = c.doubts;
   const report::Source& source = c.input.source;
-  if (source.replayed || !c.choice.best) return doubts;
-  Judging asked = judging;
-  // Without targets, the choice is the fastest setting that keeps this limit.
-  if (asked.targets.empty()) asked.targets = given_targets({}, {"1/month"});
+  if (source.replayed || !c.choice.best) return;
+  const Judging asked = with_usual_limit(judging);
   const std::optional<report::GridGap> gap = report::gap_beside_choice(c);
   if (gap && !sim::has_program(plan.base))
     doubts.tune_command = tune_command(origin, plan, c, *gap, asked.targets);
-  std::vector<sweep::World> worlds = worlds_of_choice(c, plan);
-  if (worlds.empty()) return doubts;
+  const std::vector<sweep::World> worlds = worlds_of_choice(c, plan);
+  if (worlds.empty()) return;
   add_examples(worlds, doubts);
   const bool is_proved = c.choice.ground == report::Ground::met ||
                          (c.choice.ground == report::Ground::surely_quiet && c.choice.settings > 1);
   if (effort.has_margins && is_proved && source.complete && !source.earlier &&
       c.grid.conditions.size() <= kMostConditions &&
       std::none_of(worlds.begin(), worlds.end(), is_too_costly))
-    doubts.margins = margins_of(c, std::move(worlds), asked, effort);
-  return doubts;
+    doubts.margins = margins_of(c, worlds, asked, effort);
+  mark_if_fragile(c, worlds, asked, effort);
 }
 
 }  // namespace flatline::study

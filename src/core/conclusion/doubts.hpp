@@ -15,9 +15,10 @@ namespace flatline::study {
 struct Effort {
   unsigned jobs = 1;                        ///< Threads. The result does not depend on them.
   const std::atomic<bool>* stop = nullptr;  ///< Once it is set, the result is incomplete.
-  /// Gets the share of the margins that is found, from one thread at a time. May be empty.
+  /// Gets the share of the work that is done, from one thread at a time. May be empty.
   std::function<void(double)> on_progress = {};
   bool has_margins = true;
+  bool has_details = true;  ///< Otherwise only the choice and its groups are needed.
 };
 
 /// How another command can load the scenario of some results.
@@ -26,6 +27,7 @@ struct ScenarioOrigin {
   Overrides overrides = {};
   std::vector<std::string> plugins = {};
   bool is_product = false;
+  std::string headroom = {};  ///< The value of --headroom, if the input needs one.
 };
 /// What the manifest names, if that still gives the scenario of the plan. Otherwise the folder's
 /// own scenario. Throws Failure.
@@ -35,9 +37,12 @@ ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan);
 /// choice is not known yet, so a setting from the middle of the plan stands in for it.
 double planned_margins_ns(const sweep::Plan& plan);
 
-/// The doubts of a conclusion whose rows come from `plan`. Margins take further
+/// The same for its headroom and its groups.
+double planned_robustness_ns(const sweep::Plan& plan);
+
+/// Adds the doubts to a conclusion whose rows come from `plan`. Margins take further
 /// simulations of the chosen setting, for some seconds at most.
-report::Doubts doubts_of(const ScenarioOrigin& origin, const report::Conclusion& conclusion,
-                         const sweep::Plan& plan, const Judging& judging, const Effort& effort);
+void add_doubts(const ScenarioOrigin& origin, report::Conclusion& conclusion,
+                const sweep::Plan& plan, const Judging& judging, const Effort& effort);
 
 }  // namespace flatline::study

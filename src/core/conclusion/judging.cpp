@@ -90,6 +90,7 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
   if (scenario.evidence) out.rarest_per_hour = scenario.evidence->rarest_per_hour;
   if (simulated) out.simulated = scenario.duration;
   if (simulated) out.scenario = std::make_shared<const scenario::Scenario>(scenario);
+  if (simulated) out.headroom = scenario.headroom;
   out.missing = missing_crashes(scenario);
   out.replications = scenario.replications;
   out.can_estimate =

@@ -63,6 +63,8 @@ std::string options_of(const ScenarioOrigin& origin, const std::vector<scenario:
   if (given.down_to && !origin.is_product)
     out += " --set " + for_shell("down_to=" + *given.down_to);
   for (const std::string& text : given.axes) out += " --axis " + for_shell(text);
+  if (!origin.headroom.empty() && !origin.is_product)
+    out += " --headroom " + for_shell(origin.headroom);
   if (!given.seed.empty()) out += " --seed " + for_shell(given.seed);
   for (const scenario::Target& target : targets) {
     // Only a file can have two targets on one measure, and an option would replace both.

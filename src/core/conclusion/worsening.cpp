@@ -206,4 +206,20 @@ bool worsen(scenario::Scenario& scenario, const Worsening& worsening, double fac
   });
 }
 
+bool worsen_faults(scenario::Scenario& scenario, double factor) {
+  return std::ranges::all_of(knobs_of(scenario), [&](const Knob& knob) {
+    return !knob.what.recurs() || knob.turn(factor);
+  });
+}
+
+bool scale_delays(world::Model& model, double factor) {
+  const auto scale = [&](auto& delay) { return !delay || stretch(*delay, factor); };
+  bool fits = scale(model.default_link.delay);
+  for (world::LinkRule& rule : model.links) fits = fits && scale(rule.delay);
+  if (!model.zones) return fits;
+  for (Duration& delay : model.zones->one_way)
+    fits = fits && (delay == world::Zones::kNotMeasured || stretch(delay, factor));
+  return fits && scale(model.zones->jitter);
+}
+
 }  // namespace flatline::study

@@ -20,6 +20,8 @@ struct Worsening {
   std::optional<random::Distribution> silence;
   double monthly = 0;  ///< About how often it strikes one place.
 
+  /// Whether it is a fault or a burst, not steady loss or delay.
+  [[nodiscard]] bool recurs() const { return monthly > 0; }
   [[nodiscard]] bool is(const Worsening& other) const {
     return trouble == other.trouble && aspect == other.aspect;
   }
@@ -30,5 +32,9 @@ std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario);
 
 /// Makes it `factor` times as bad. Returns false if no scenario can say that.
 bool worsen(scenario::Scenario& scenario, const Worsening& worsening, double factor);
+/// The same for the rates and the lengths of all faults and bursts.
+bool worsen_faults(scenario::Scenario& scenario, double factor);
+/// The same for the delays of all links.
+bool scale_delays(world::Model& model, double factor);
 
 }  // namespace flatline::study

@@ -174,6 +174,7 @@ class PlaceFinder {
  private:
   /// A name that begins with a detector's label means a parameter of that detector.
   [[nodiscard]] std::string suggestion() const {
+    if (name_.empty()) return "";
     const std::size_t dot = name_.rfind('.');
     const bool has_dot = dot != std::string_view::npos;
     std::string label(name_.substr(0, dot));
@@ -295,7 +296,8 @@ class PlaceFinder {
   void find_in_world() {
     walk(root_, "scenario", "");
     // These have no default in resolved scenarios, so that earlier ones stay the same.
-    for (const std::string key : {"detection_times", "down_to", "name", "sample_nodes"}) {
+    for (const std::string key :
+         {"detection_times", "down_to", "headroom", "name", "sample_nodes"}) {
       if (root_.find(key) == nullptr) offer(key, "/" + key);
     }
     const Member* watch = protocol_of(root_);

@@ -224,6 +224,7 @@ std::string resolved_json(const Scenario& scenario) {
 std::string resolved_without_texts(Scenario scenario) {
   for (std::string* text : {&scenario.name, &scenario.why, &scenario.expect}) text->clear();
   scenario.targets.clear();
+  scenario.headroom.reset();
   return resolved_json(scenario);
 }
 

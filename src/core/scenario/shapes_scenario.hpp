@@ -207,6 +207,11 @@ inline constexpr auto kScenario = shape<Scenario>(
     field("targets", &Scenario::targets,
           "The targets for a setting: how soon a crash is detected, and how rare false alarms are.",
           key::optional),
+    field("headroom", &Scenario::headroom,
+          "A factor such as 1.5: choose a setting that still meets the targets if all recurring "
+          "faults and bursts of loss are so many times as frequent and as long. Absent: choose "
+          "among all settings that meet them.",
+          key::from(1.0, 10.0)),
     field("seed", &Scenario::seed,
           "Start of every random stream: the same seed gives the same results."),
     field("duration", &Scenario::duration,

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
+#include "flatline/scenario/node.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "report/input/facts.hpp"
@@ -32,7 +34,22 @@ std::optional<report::Pulling> pulling_of(const sweep::Plan& plan,
                          sweep::is_counter_idle(plan)};
 }
 
+// It equals no value of a table if the scenario has none at this place.
+report::GridValue value_at_place(const scenario::Node& root, const std::string& place) {
+  const scenario::Node* node = &root;
+  for (const std::string& name :
+       scenario::split_pointer(place).value_or(std::vector<std::string>())) {
+    const std::size_t index = scenario::index_of(name).value_or(SIZE_MAX);
+    node = index < node->members.size() ? &node->members[index].value : node->find(name);
+    if (node == nullptr) return {};
+  }
+  if (const auto time = parse_duration(node->text)) return {node->text, time.value().seconds(), ""};
+  const auto number = parse_number(node->text);
+  return {node->text, number ? number.value() : report::kAbsent, ""};
+}
+
 report::Facts facts_of(const sweep::Plan& plan) {
+  const Result<scenario::Node> written = scenario::parse_node(plan.resolved, "");
   const sweep::PlanSummary& all = sweep::summary_of(plan);
   const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
   report::Facts out;
@@ -44,6 +61,8 @@ report::Facts facts_of(const sweep::Plan& plan) {
                             axis != nullptr && !axis->is_setting},
                            key,
                            column.is_count});
+    if (written && axis != nullptr && axis->is_setting)
+      out.columns.back().today = value_at_place(written.value(), axis->places.front());
     sweeps_transport = sweeps_transport || key == "transport";
   }
   out.pull = pulling_of(plan, columns);

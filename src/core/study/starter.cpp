@@ -8,6 +8,7 @@
 
 #include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 
 namespace flatline::study {
@@ -49,7 +50,7 @@ constexpr std::string_view kPushText = R"(  "name": "my cluster",
   "sweep": {
 <intervals>
 <timeouts>
-    "threshold": [1, 1.5, 2, 3, 4, 6, 8, 12, 16],
+    "threshold": [<thresholds>],
     "where": "<where>"
   },
 
@@ -94,11 +95,12 @@ constexpr std::string_view kPingText = R"(  "name": "my service",
               "false_alarms <= 1 per node-month"],
 )";
 
-constexpr std::string_view kStarterTail = R"(
-  // One run of this length measures detection times. False alarms are
-  // estimated beyond it, down to this rate.
-  "duration": <duration>,
-  "down_to": "1/year"
+constexpr std::string_view kStarterTail =
+    R"(  // The choice must meet them with faults 1.5 times as frequent and as long.
+  "headroom": 1.5,
+
+  // The run measures detection times. Rare false alarms are estimated.
+  "duration": <duration>, "down_to": "1/year"
 }
 )";
 
@@ -168,6 +170,35 @@ Duration round_near(Duration time) {
 Duration round_above(Duration time) {
   const auto found = std::lower_bound(usual_times().begin(), usual_times().end(), time);
   return found == usual_times().end() ? usual_times().back() : *found;
+}
+
+// A time with two digits. `round` makes a whole number of them.
+template <typename Round>
+Duration in_two_digits(Duration time, Round round) {
+  std::int64_t step = 1;
+  while (time.ns / step >= 100) step *= 10;
+  return Duration{step *
+                  std::llround(round(static_cast<double>(time.ns) / static_cast<double>(step)))};
+}
+
+Duration just_below(Duration time) {
+  return in_two_digits(time, [](double steps) { return std::floor(steps); });
+}
+
+// Phi waits ln 10 intervals for each unit of its threshold. It gets the range of the timeouts.
+std::string thresholds_beside(const Times& timeouts, Duration shortest_interval) {
+  constexpr double kLn10 = 2.3;
+  constexpr std::size_t kMostThresholds = 9;
+  const double unit_s = kLn10 * shortest_interval.seconds();
+  std::vector<std::string> all;
+  for (double threshold = 1; all.size() < kMostThresholds; threshold *= 2) {
+    if (!all.empty() && threshold * unit_s > timeouts.back().seconds()) break;
+    for (const double one : {threshold, 1.5 * threshold}) {
+      if (one * unit_s >= timeouts.front().seconds() && all.size() < kMostThresholds)
+        all.push_back(format_number(one));
+    }
+  }
+  return joined(all, ", ");
 }
 
 // The values of an axis: `kept`, and the round times from `least` to `most`. While there are too
@@ -260,9 +291,10 @@ Times intervals_around(Duration interval) {
 }
 
 // The factor by which the example delays and faults are shortened. A short interval suggests a
-// fast network and calm machines.
+// fast network and calm machines, unless the timeout is long.
 std::int64_t calmer_for(const Starter& starter) {
-  const Duration interval = interval_of(starter);
+  const Duration interval =
+      std::max(interval_of(starter), starter.timeout.value_or(Duration{}) / kUsualMisses);
   const Duration usual = starter.ping ? seconds(5) : milliseconds(300);
   return interval >= usual ? 1 : interval >= usual / 10 ? 10 : 100;
 }
@@ -290,11 +322,14 @@ Blanks push_blanks(const Starter& starter) {
   const Duration within = round_above(std::max(timeout * 3, patient));
   const Times intervals = intervals_around(interval);
   // A timeout of very many heartbeats is of little use, and its false alarms take long to estimate.
-  const Duration needed = is_over_tcp(starter) ? std::max(timeout, patient) : timeout;
-  const std::int64_t beats = std::max(kMostBeatsTried, (needed.ns + interval.ns - 1) / interval.ns);
+  const Duration inside = just_below(within * 96 / 100);
+  const Duration needed =
+      std::max(timeout, is_over_tcp(starter) ? patient : std::min(patient, inside));
+  const std::int64_t beats = std::max({kMostBeatsTried, (needed.ns - 1) / interval.ns + 1,
+                                       (inside.ns - 1) / intervals.back().ns + 1});
   const Times timeouts =
       axis_between(std::max(intervals.front() * 3 / 2, timeout / 5),
-                   std::min(round_above(within * 2), intervals.back() * beats), {timeout});
+                   std::min(round_above(within * 2), intervals.back() * beats), {timeout, inside});
   std::string where =
       timeout * 2 >= interval * 3 ? "timeout >= 1.5 * interval" : "timeout > interval";
   if (timeouts.back() > intervals.front() * beats)
@@ -309,6 +344,7 @@ Blanks push_blanks(const Starter& starter) {
           {"<down>", time_down(timeouts.back())},
           {"<window>", std::to_string(window)},
           {"<timeouts>", axis_lines("timeout", timeouts)},
+          {"<thresholds>", thresholds_beside(timeouts, intervals.front())},
           {"<where>", where},
           {"<within>", format_duration(within)},
           {"<duration>", json_time(run_length(intervals, simulated, timeouts.back()))}};
@@ -321,16 +357,19 @@ Blanks ping_blanks(const Starter& starter) {
   const bool is_tcp = is_over_tcp(starter);
   // Some setting of the grid meets the targets: this wait outlasts nearly all faults, and over
   // UDP five failures in a row outlast the losses.
-  const Duration patient = round_above(std::max(seconds(90) / calmer, kSeveralResends));
-  const Duration within = round_above(
-      std::max((interval + wait) * 2, interval * (is_tcp ? 1 : 5) + patient + patient / 20));
+  const Duration patient = round_above(std::max(seconds(180) / calmer, kSeveralResends));
+  const Duration before = interval * (is_tcp ? 1 : 5);
+  const Duration within =
+      in_two_digits(std::max((interval + wait) * 2, (before + patient) * 102 / 100),
+                    [](double steps) { return std::ceil(steps); });
   const Times intervals = intervals_around(interval);
+  const Duration inside = just_below(within * 100 / 102 - before);
   Times kept{wait};
-  if (wait < patient) kept.push_back(patient);
+  if (wait < inside) kept.push_back(inside);
   // Over UDP each wait needs a simulation of its own, so there are fewer waits and pings.
   constexpr std::size_t kWaitsOverTcp = 9, kWaitsOverUdp = 4;
   constexpr double kPingsOverTcp = 4e6, kPingsOverUdp = 1e5;
-  const Times waits = axis_between(wait / 4, round_above(std::max(wait, patient) * 2), kept,
+  const Times waits = axis_between(wait / 4, round_above(std::max(wait * 2, within)), kept,
                                    is_tcp ? kWaitsOverTcp : kWaitsOverUdp);
   const Duration length =
       run_length(intervals, simulated, waits.back(), is_tcp ? kPingsOverTcp : kPingsOverUdp);

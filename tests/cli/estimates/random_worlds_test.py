@@ -19,6 +19,7 @@ OFF, SEEDS_OF_A_MISS = 1.5, 3
 
 # What no world says, and why.
 LEFT_OUT = {
+    "headroom",  # It decides no row.
     "evidence", "stretches", "load", "packet_bytes", "sfd", "gossip", "swim", "memberlist", "raft", "lease", "quorum",
     "controller", "vrrp", "totem",  # The estimate refuses them.
     "times", "recover_after", "stagger", "slow_start",  # They have no rate.

@@ -16,6 +16,7 @@ class Waiting(ProgramTest):
     def margins(self, folder):
         return json.loads((self.folder / folder / "conclusion.json").read_text())["margins"]
 
+    @slow
     def test_threads_change_no_byte_and_margins_can_be_left_out(self):
         self.write("s.json", GRID)
         for folder, option in (("a", "-j1"), ("b", "-j3"), ("c", "--no-margins")):

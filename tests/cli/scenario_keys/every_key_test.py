@@ -15,7 +15,7 @@ from tiers import slow
 
 
 # Keys that say what a scenario is, not what happens in it.
-SILENT = {"$schema", "name", "why", "expect", "targets", "evidence.heartbeats"}
+SILENT = {"$schema", "name", "why", "expect", "targets", "headroom", "evidence.heartbeats"}
 
 BASE = {
     "name": "knobs",

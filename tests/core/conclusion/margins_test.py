@@ -103,7 +103,7 @@ class Margins(ProgramTest):
     @slow
     def test_the_margins_of_init(self):
         self.succeed("init", "s.json")
-        text, conclusion = self.conclude()
+        text, conclusion = self.conclude("--headroom", "none")
         self.assertIn("This rests on the example faults of flatline init. The choice holds until", text)
         timeout, interval = re.fullmatch(r"timeout (.*), every (.*)", conclusion["choice"]["setting"]).groups()
         self.assertEqual(len(conclusion["margins"]), 8)
@@ -112,7 +112,7 @@ class Margins(ProgramTest):
     @slow
     def test_the_margins_of_pings(self):
         self.succeed("init", "s.json", "--ping")
-        _, conclusion = self.conclude()
+        _, conclusion = self.conclude("--headroom", "none")
         wait, interval = re.fullmatch(r"wait (.*), every (.*)", conclusion["choice"]["setting"]).groups()
         self.hold_against_runs(conclusion, f"timeout={wait}", f"interval={interval}")
 

@@ -19,7 +19,7 @@ class NodeKinds(ProgramTest):
                                  watch={"push": {"from": ["east", "west"], "to": "hub", "interval": "1s"}},
                                  **{key: [entry("east", 1), entry("west", value)]})
                 text = flowing(self.succeed("run", self.write("s.json", scenario), "--summary").out)
-                self.assertEqual("faults differ" in text, value != 1, scenario)
+                self.assertEqual(" group, " in text, value != 1, scenario)
 
 
 if __name__ == "__main__":

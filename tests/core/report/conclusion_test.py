@@ -6,6 +6,7 @@ import re
 
 from grids import GRIDS, grid, PAUSES, TIMEOUTS
 from program import ProgramTest, main, small
+from tiers import slow
 
 P99 = "detection_time_p99_s"
 MONTHLY = "false_alarms_per_node_month"
@@ -61,7 +62,8 @@ class GivenTables(Concluding):
         self.usual()
         text = self.summary("r")
         self.assertIn("Send every 250 ms, with a timeout of 5 s. It detects 99 % of crashes within 5 s. A healthy node "
-                      "is called dead about 6 times a year (4 to 9). All nodes together send 40 messages", text)
+                      "is called dead about 6 times a year (4 to 9).", text)
+        self.assertIn("> timeout 5 s, every 250 ms 5 s 6 a year 40 ", text)
         self.assertIn("Next best: timeout 7 s, every 1 s. It needs a quarter of the messages, but takes 7 s.", text)
 
     def test_each_target_gives_its_own_setting(self):
@@ -187,6 +189,7 @@ class GivenTables(Concluding):
 
 
 class Simulated(Concluding):
+    @slow
     def test_it_agrees_with_the_exit_code_of_sweep(self):
         self.write("s.json", GRIDS["two-conditions"])
         seen = set()
@@ -242,19 +245,18 @@ class Simulated(Concluding):
                 for part in (r"^[^.]*", r"less than [^ ]* times a day", r"> timeout .*? (met|undecided|missed)"):
                     self.assertEqual(re.search(part, without)[0], re.search(part, text)[0])
 
-    def test_a_rate_over_unlike_nodes_is_called_an_average(self):
+    def test_a_rate_over_unlike_nodes_comes_with_that_of_the_worst_group(self):
         world = {"nodes": {"near": 4, "far": 2, "monitor": 1}, "duration": "1h", "link": {"delay": "20ms"},
                  "watch": {"push": {"from": ["near", "far"], "to": "monitor", "interval": "1s"}}, "faults": []}
         stall = {"stall": {"nodes": "far", "mean_time_between": "10m", "length": "5s"}}
         for key, value in (("faults", stall), ("links", {"from": "far", "to": "monitor", "loss": "30%"})):
             self.succeed("run", self.write("s.json", grid("s", **{**world, key: [value]})), "--out", key)
             text = self.summary(key)
-            self.assertIn("the average over 6 nodes whose links or faults differ", text)
-            option = re.search(r"--set (\S+=far)\.", text)[1]
-            self.succeed("run", "s.json", "--set", option, "--out", key + "-far")
-            self.assertNotIn("average", self.summary(key + "-far"))
+            rate = re.search(r"the worst group, far, it is (about .*?) \(", text)[1]
+            self.succeed("run", "s.json", "--set", "/watch/push/from=far", "--out", key + "-far")
+            self.assertIn(f"is called dead {rate}", self.summary(key + "-far"))
         self.succeed("run", self.write("s.json", grid("s", **world)), "--out", "r")
-        self.assertNotIn("average", self.summary("r"))
+        self.assertNotIn("group", self.summary("r"))
 
     def test_the_table_of_conditions_marks_the_choice_and_says_what_it_leaves_out(self):
         self.write("s.json", grid("s", duration="20m", faults=[PAUSES], link={"delay": "20ms", "loss": 0}, sweep={
@@ -274,6 +276,7 @@ class Simulated(Concluding):
         self.assertIn("of the cluster", self.summary("r", "--at-most", "1/month per cluster"))
         self.assertIn("of one node", self.summary("r", "--at-most", "1/day per cluster"))
 
+    @slow
     def test_pairs_and_nodes_are_named(self):
         table = self.succeed("sweep", self.write("s.json", GRIDS["all-watch-all"]), "--out", "r")
         self.assertIn("adds up all such pairs", words(table.err))
@@ -281,6 +284,7 @@ class Simulated(Concluding):
         self.assertIn("of one pair", self.summary("r", "--at-most", "1/hour of suspected"))
         self.assertIn("of the cluster", self.summary("r", "--at-most", "1/hour per cluster"))
 
+    @slow
     def test_every_shape_fits_one_screen(self):
         label = "a detector with a name that somebody has made as long as may be"
         shapes = [grid("one row", duration="1h"), GRIDS["gossip"],

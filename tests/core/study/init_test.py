@@ -50,6 +50,14 @@ class Init(ProgramTest):
                 for most in re.findall(r"timeout <= (\d+)", scenario["sweep"]["where"]):
                     self.assertLessEqual(seconds(timeout), int(most) * seconds(interval) + 1e-9)
 
+    def test_a_long_timeout_keeps_the_usual_faults_and_phi_gets_its_range(self):
+        fast, usual = (parsed(self.succeed("init", "-", *more).out)
+                       for more in (("--interval", "100ms", "--timeout", "5s"), ()))
+        self.assertEqual((fast["faults"][:2], fast["link"]), (usual["faults"][:2], usual["link"]))
+        axes = fast["sweep"]
+        shortest_phi = 2.3 * axes["threshold"][0] * seconds(axes["interval"][0])
+        self.assertTrue(1 <= shortest_phi / seconds(axes["timeout"][0]) < 1.5, axes)
+
     @slow
     def test_the_next_command_finds_a_setting_that_meets_the_targets(self):
         self.succeed("init")
@@ -64,8 +72,8 @@ class Init(ProgramTest):
 
     @slow
     def test_a_setting_of_each_other_grid_meets_the_targets(self):
-        for number, (options, setting) in enumerate((("--transport tcp", {"timeout": "15s"}),
-                                                     ("--ping --interval 1s", {"timeout": "10s"}),
+        for number, (options, setting) in enumerate((("--transport tcp", {"timeout": "19s"}),
+                                                     ("--ping --interval 1s", {"timeout": "20s"}),
                                                      ("--ping --transport udp", {"timeout": "5s", "fall": 5}))):
             with self.subTest(options=options):
                 self.succeed("init", f"{number}.json", *options.split())

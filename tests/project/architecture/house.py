@@ -71,6 +71,8 @@ OWNERS = {
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_double.hpp",
           "base/time_units.hpp", "conclusion/decision.hpp",
+          "conclusion/headroom.hpp", "conclusion/incidents.hpp", "conclusion/node_groups.hpp",
+          "report/choice/choosing.hpp", "report/choice/robustness.hpp", "report/text/robustness_words.hpp",
           "conclusion/doubts.hpp", "conclusion/lot_judge.hpp", "config/switches.hpp", "config/word_kinds.hpp",
           "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp",
           "protocol/timer_jitter.hpp", "rare/scripted.hpp", "rare/vouched.hpp", "recordings/alarm_setting.hpp",

@@ -71,12 +71,10 @@ def cassandra(reader):
 
 
 def own_cluster(reader):
-    for name, three_is_enough in (("two-zones", True), ("two-zones-2", False)):
-        rows = reader.rows(name)
-        for interval, timeout, is_enough in ((0.5, 3, three_is_enough), (1, 5, True)):
-            (row,) = rows.all(interval_s=interval, **{"fixed_timeout.timeout_s": timeout})
-            alarms = float(row["false_alarms_per_node_month"])
-            yield f"{name}: {timeout} s makes {alarms} false alarms a month", (alarms <= 1) == is_enough
+    fragile = json.loads((reader.folder / "results/two-zones/conclusion.json").read_text())
+    us, eu = (group["false_alarms_per_node_month"] for group in fragile["groups"])
+    yield f"without headroom, the US has {us} a month and Europe {eu}", us > 1 > (us + 2 * eu) / 3
+    yield "the choice has the whole headroom", "It still meets the targets" in reader.text("sweep zones.json")
 
 
 def consul(reader):

@@ -9,6 +9,7 @@
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
+#include "report/text/robustness_words.hpp"
 #include "tune/output/advice_json.hpp"
 #include "tune/output/views.hpp"
 #include "tune/trials/steps.hpp"
@@ -359,6 +360,7 @@ std::string json_of(const Advice& advice, const std::vector<std::string>& senten
   out["detection_time_s"] = {{"mean", sure_number(one.detection_mean.mean)},
                              {"p99", sure_number(one.detection_p99.mean)}};
   add_rates(advice, one, out);
+  if (advice.robustness) out.update(Json::parse(report::robustness_json(*advice.robustness)));
   out["silences"] = {
       {"survived", Json::array()},
       {"next", advice.survival.next ? Json(advice.survival.next->name) : Json(nullptr)}};

@@ -8,6 +8,7 @@
 #include <numeric>
 
 #include "build_info.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/study/chain.hpp"
 #include "flatline/study/dial.hpp"
@@ -193,7 +194,12 @@ void add_record(const Advice& advice, report::ChartPage& page) {
   if (other != nullptr)
     change.push_back(describe(advice.standing == Standing::missed ? "The nearest" : "The proposal",
                               *other, now));
-  const std::vector<std::string> targets(page.facts.begin() + 1, page.facts.end());
+  std::vector<std::string> targets(page.facts.begin() + 1, page.facts.end());
+  if (advice.losses)
+    targets.push_back(
+        fmt::format("the least lost time, if a false alarm costs {} and a node crashes every {}",
+                    report::exact_time(advice.losses->false_alarm.seconds()),
+                    report::span_said(advice.losses->between_crashes.seconds())));
   const std::string asked =
       fmt::format("{}, with {}. {}", advice.title, page.facts.front(),
                   targets.empty() ? "No target was given."

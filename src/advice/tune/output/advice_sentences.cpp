@@ -10,6 +10,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "report/text/robustness_words.hpp"
 #include "tune/output/advice_writer.hpp"
 #include "tune/products/choosing.hpp"
 #include "tune/products/pace.hpp"
@@ -87,6 +88,11 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   const bool is_in_table = is_offer_from_record() ||
                            (advice_.basis == Basis::assumed && advice_.standing == Standing::met);
   say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
+  if (const auto& found = advice_.robustness) {
+    say(out_.lead, report::group_sentence(*found, advice_.standing == Standing::met));
+    say(out_.lead, report::headroom_sentence(*found, advice_.candidates.size() > 1));
+    say(out_.lead, report::incident_sentence(*found), Need::much);
+  }
   const std::string needed = assumed_need(one);
   const bool is_by_estimate =
       needed.empty() && std::ranges::all_of(advice_.targets, &scenario::Target::is_rate);

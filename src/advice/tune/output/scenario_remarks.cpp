@@ -1,14 +1,19 @@
 #include "tune/output/scenario_remarks.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "flatline/rare/estimate.hpp"
 #include "flatline/tune/advice_words.hpp"
 #include "report/adapter/one_offs.hpp"
+#include "sweep/axes.hpp"
+#include "tune/output/views.hpp"
+#include "tune/search/swept_grid.hpp"
 #include "tune/trials/estimated_trial.hpp"
 #include "tune/trials/one_offs.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -66,6 +71,43 @@ void show_states_of_targets(const TuneRequest& request, TrialOptions& options) {
   options.rate_state = request.seen ? "" : state_of_first(true);
 }
 
+void add_condition_remarks(const TuneRequest& request, const TrialOptions& options,
+                           const Selection& searched, Advice& advice) {
+  std::vector<std::string> axes;
+  for (const sweep::PlacedAxis& one : sweep::axes_of(request.plans.front())) {
+    if (!one.is_setting && one.axis.values.size() > 1)
+      axes.push_back(fmt::format("{} from {} to {}", one.axis.name, one.axis.values.front(),
+                                 one.axis.values.back()));
+  }
+  if (axes.empty()) return;
+  advice.reasons.push_back(
+      fmt::format("All figures are the worst case for {}.", fmt::join(axes, " and ")));
+  if (!request.losses || !options.grid || searched.all.empty()) return;
+  const Question question = question_of(request);
+  const auto under_each = [&](const Shown& one) {
+    return options.grid->by_condition(*one.step.site, *one.step.line);
+  };
+  // The condition under which another setting gains most.
+  std::string sentence;
+  double most_gain = 0;
+  for (const auto& [condition, chosen] : under_each(searched.all[searched.chosen])) {
+    for (const Shown& other : searched.all) {
+      const auto all = under_each(other);
+      const auto own = all.find(condition);
+      if (own == all.end() || question.standing(own->second) != Standing::met) continue;
+      const double gain = question.rank(chosen) - question.rank(own->second);
+      if (!(gain > most_gain)) continue;
+      most_gain = gain;
+      sentence = fmt::format(
+          "With {} alone, {} would lose {} a month, not {}. If that guess is wrong, it loses {}.",
+          condition, name_of(other.step.candidate, &advice.choice()),
+          lost_time_text(question.rank(own->second)), lost_time_text(question.rank(chosen)),
+          lost_time_text(question.rank(other.figures)));
+    }
+  }
+  if (!sentence.empty()) advice.cautions.push_back(sentence);
+}
+
 void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
                           const Selection& searched, Advice& advice) {
   std::vector<std::string> all{remark_on_states(request, figures),
@@ -85,6 +127,11 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
     all.emplace_back(
         "This holds only because a heartbeat that comes exactly at the deadline is in time. With "
         "any jitter the limit is missed, so wait a little longer.");
+  const world::Model& model = request.base().world;
+  if (has_tcp(model) && !model.faults.random_partitions.empty() && !request.base().headroom)
+    all.emplace_back(
+        "The timeout may lie in a lucky gap between two retries of TCP. --headroom, with a target, "
+        "also tries half and twice the round trip.");
   if (searched.unlisted) all.push_back(remark_on_unlisted(*searched.unlisted, advice));
   std::erase(all, "");
   advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());

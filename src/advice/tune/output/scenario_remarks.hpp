@@ -14,4 +14,9 @@ void show_states_of_targets(const TuneRequest& request, TrialOptions& options);
 void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
                           const Selection& searched, Advice& advice);
 
+/// Says that the figures are the worst of several conditions. With costs, it also names the best
+/// setting under each, and what a wrong guess costs.
+void add_condition_remarks(const TuneRequest& request, const TrialOptions& options,
+                           const Selection& searched, Advice& advice);
+
 }  // namespace flatline::study

@@ -8,6 +8,7 @@
 #include "flatline/study/dial.hpp"
 #include "rare/scripted.hpp"
 #include "tune/search/narrower.hpp"
+#include "tune/search/robust_choice.hpp"
 #include "tune/search/swept_grid.hpp"
 
 namespace flatline::study {
@@ -79,9 +80,11 @@ class EstimatedSearch {
     out.concluded = decision->standing;
     out.is_counted = swept.grid == options_.counted_grid;
     out.on_one_offs = decision->on_one_offs;
+    out.robustness = decision->robustness;
     if (options_.down_to.empty()) return out;
     out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
-    if (!out.is_counted) out.unlisted = unlisted_beside(narrower, place);
+    const bool has_headroom = request_.base().headroom && decision->standing == Standing::met;
+    if (!out.is_counted && !has_headroom) out.unlisted = unlisted_beside(narrower, place);
     return out;
   }
 
@@ -185,12 +188,18 @@ class EstimatedSearch {
 
   [[nodiscard]] Selection selection_of(Narrower narrower) const {
     narrower.narrow(Narrower::kAllLooks);
-    const std::optional<Place> best = narrower.best(), chosen = best ? best : narrower.nearest();
+    const std::optional<Place> best = narrower.best();
+    std::optional<Place> chosen = best ? best : narrower.nearest();
     if (!chosen) fail_as_useless();
     // Then people ask how slow a setting would have to be.
     if (!best) narrower.extend(chosen->line);
+    report::Robustness found;
+    if (best && request_.base().headroom && !request_.targets.empty() && !request_.seen)
+      found.headroom = move_to_headroom(request_, question_, options_, narrower, *chosen);
     const Place place = request_.in_detail ? narrower.add_stops(*chosen) : *chosen;
-    return around(narrower, place);
+    Selection out = around(narrower, place);
+    if (found.headroom) out.robustness = std::make_shared<const report::Robustness>(found);
+    return out;
   }
 
   [[nodiscard]] Shown shown(const Narrower& narrower, Place place,

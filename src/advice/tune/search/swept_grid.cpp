@@ -9,7 +9,9 @@
 #include "report/text/conclusion_words.hpp"
 #include "report/text/next_step.hpp"
 #include "report/text/one_off_words.hpp"
+#include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
+#include "tune/search/robust_choice.hpp"
 #include "tune/search/space.hpp"
 #include "tune/trials/estimated_trial.hpp"
 #include "tune/trials/setting.hpp"
@@ -98,6 +100,20 @@ Figures SweptGrid::figures(const Site& site, const Line& line, std::size_t i,
   return out;
 }
 
+std::map<std::string, Figures> SweptGrid::by_condition(const Site& site, const Line& line) const {
+  std::map<std::string, Figures> out;
+  const auto cells = cells_.find(setting_key(site.chosen, line.detector, line.judged));
+  if (cells == cells_.end() || figures_.empty()) return out;
+  for (const std::size_t cell : cells->second) {
+    std::string name;
+    for (const auto& [axis, value] : sweep::assignments_of(plan_, cell)) {
+      if (!axis->is_setting) name += (name.empty() ? "" : ", ") + axis->axis.name + "=" + value;
+    }
+    out[name] = figures_[cell];
+  }
+  return out;
+}
+
 std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
                                                      const Question& question, const Space& space) {
   std::map<std::size_t, Place> place_of_cell;
@@ -113,18 +129,17 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   }
   if (request.on_look) request.on_look("simulating the grid");
   measure();
-  Judging judging = judging_of(plan_.base, true);
-  judging.targets.clear();
-  for (const Asked& asked : question.asked) judging.targets.push_back(asked.target);
+  const Judging judging = judging_for(plan_.base, question);
   const auto batches = [&](const report::UseLot& use) { return use(table_); };
-  const report::Conclusion conclusion = conclude(plan_, batches, judging);
+  const report::Conclusion conclusion = conclude(plan_, batches, judging, effort_of(request));
   const std::optional<report::GridPoint>& best = conclusion.choice.best;
   if (!best) return Decision{{}, Standing::missed, report::verdict_sentences(conclusion)};
   const auto place = place_of_cell.find(static_cast<std::size_t>(best->cell));
   if (place == place_of_cell.end()) return std::nullopt;
   return Decision{
       place->second, best->apart.standing, report::outlasting_sentences(conclusion),
-      best->apart.standing == Standing::undecided || report::is_quietest_unknown(conclusion)};
+      best->apart.standing == Standing::undecided || report::is_quietest_unknown(conclusion),
+      conclusion.robustness};
 }
 
 }  // namespace flatline::study

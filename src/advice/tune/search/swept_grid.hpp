@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "flatline/results/table.hpp"
+#include "report/choice/robustness.hpp"
 #include "sweep/estimated.hpp"
 #include "tune/request/question.hpp"
 #include "tune/search/search.hpp"
@@ -38,6 +39,9 @@ class SweptGrid {
   /// If the grid is not measured yet and may be rough, only the `wanted` rates get work.
   Figures figures(const Site& site, const Line& line, std::size_t i,
                   const std::vector<sweep::WantedRate>& wanted = {});
+  /// Under each condition, with its "KEY=VALUE". REQUIRES: figures() has been called.
+  [[nodiscard]] std::map<std::string, Figures> by_condition(const Site& site,
+                                                            const Line& line) const;
   /// The scenario has no "down_to", so no sweep of it has these figures.
   void allow_rough_figures() { may_be_rough_ = true; }
 
@@ -46,6 +50,7 @@ class SweptGrid {
     Standing standing = Standing::undecided;  ///< Without one-off faults.
     std::string on_one_offs;                  ///< What the sweep says about them. May be empty.
     bool is_open = false;  ///< Rarer false alarms could change the choice or its verdict.
+    std::shared_ptr<const report::Robustness> robustness = {};
   };
   /// The choice of a sweep for the targets of the question. Nothing if the space has more than the
   /// grid. Throws Failure.

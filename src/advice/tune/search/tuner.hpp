@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "report/choice/robustness.hpp"
 #include "tune/request/question.hpp"
 #include "tune/trials/steps.hpp"
 
@@ -44,6 +45,8 @@ struct Selection {
   std::string on_one_offs;            ///< What that sweep says about one-off faults.
   bool rests_on_tie = false;      ///< With any jitter, the chosen one would miss a target.
   std::optional<Shown> unlisted;  ///< A better setting, whose value is not listed.
+  /// Null unless a conclusion or headroom has chosen.
+  std::shared_ptr<const report::Robustness> robustness;
 };
 
 /// The longest detection time that can matter.

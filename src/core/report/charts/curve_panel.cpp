@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "flatline/base/evenly.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/charts/curve_axes.hpp"
 #include "report/charts/curves.hpp"
@@ -317,14 +318,20 @@ class PanelPainter {
   }
 
   void add_curve(const ShownLine& line) {
-    for (const auto& run : runs_of(line)) {
-      for (const std::vector<Pixel>& path :
-           paths_of(run, false, [](const GridPoint& p) { return p.rate.mean; })) {
-        if (path.size() < 2) continue;
-        const std::vector<Pixel> thin = without_straights(path);
-        scene_.shapes.push_back({ShapeRole::curve, thin, line.series});
-        placer_.add_line(thin);
-      }
+    for (const auto& run : runs_of(line)) add_path(run, ShapeRole::curve, line.series);
+    if (curves_.robustness == nullptr || !holds(line.points, panel_.choice)) return;
+    std::vector<const GridPoint*> worse;
+    for (const GridPoint& point : curves_.robustness->worse_line) {
+      if (point.condition == panel_.condition && curves_.is_drawn(point)) worse.push_back(&point);
+    }
+    add_path(worse, ShapeRole::faint, line.series);
+  }
+
+  void add_path(const std::vector<const GridPoint*>& run, ShapeRole role, int series) {
+    for (const auto& path : paths_of(run, false, [](const GridPoint& p) { return p.rate.mean; })) {
+      if (path.size() < 2) continue;
+      scene_.shapes.push_back({role, without_straights(path), series});
+      placer_.add_line(scene_.shapes.back().points);
     }
   }
 

@@ -11,6 +11,7 @@
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/robustness_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -216,6 +217,8 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t mos
     out.most = kOnceAMonth;
     out.wanted = "quiet enough";
   }
+  if (&grid == &conclusion.grid && robustness_of(conclusion).worse_line.size() > 1)
+    out.robustness = conclusion.robustness.get();
   add_panels(out, evenly(grid.conditions.size(), most_conditions), most_panels, conclusion);
   set_ranges(out);
   return out;
@@ -242,6 +245,13 @@ std::string curves_caption(const Curves& curves) {
   if (std::any_of(curves.panels.begin(), curves.panels.end(),
                   [](const ShownPanel& p) { return p.choice != nullptr; }))
     out += " The ring marks the choice.";
+  if (curves.robustness != nullptr) {
+    const Headroom& headroom = *curves.robustness->headroom;
+    out += " The faint line has the rates of the choice's line if " +
+           format_worse_faults(headroom.asked) +
+           (headroom.has_groups && !grid.is_of_cluster ? ", in the hardest group" : "") +
+           (headroom.has_round_trips ? ", at the hardest round trip that was tried." : ".");
+  }
   if (std::any_of(curves.panels.begin(), curves.panels.end(),
                   [](const ShownPanel& p) { return p.survivor != nullptr; }))
     out +=

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/robustness.hpp"
 #include "report/drawing/scene.hpp"
 
 namespace flatline::report {
@@ -35,6 +35,7 @@ struct Curves {
   double within = kAbsent, most = kAbsent;
   std::string wanted;     ///< The label of the corner.
   bool is_asked = false;  ///< The corner shows the user's targets.
+  const Robustness* robustness = nullptr;  ///< Set if it has a line for a worse world.
   bool has_bands = true;
   bool is_for_print = false;  ///< Labels of rates are not folded, even in a narrow panel.
 

@@ -275,6 +275,9 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
       !(simple->messages > kSameMessages * best.messages) &&
       !(wants_quiet(grid, asked) && measured_rate(*simple) > kSameRate * measured_rate(best));
   if (simple && out.is_simpler) best = *simple;
+  for (const GridPoint* point : shortlist.settings) {
+    if (point->cell == asked.preferred) best = *point;
+  }
   out.best = best;
   out.faster = faster_than(best, finalists);
   out.cheaper =

@@ -20,6 +20,11 @@ inline bool is_met(const GridPoint& point) {
   return !point.always_suspects && point.apart.standing == Standing::met;
 }
 
+/// Whether the choice surely meets the targets, or the limit that holds without any.
+inline bool is_proved(const Choice& choice) {
+  return choice.ground == Ground::met || choice.ground == Ground::surely_quiet;
+}
+
 /// The first limit whose state no setting has, or null.
 const Limit* limit_without_state(const Grid& grid, const Asked& asked);
 

@@ -8,6 +8,7 @@
 #include "flatline/base/evenly.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/robustness.hpp"
 
 namespace flatline::report {
 namespace {
@@ -79,7 +80,8 @@ void decide_among(const std::deque<GridPoint>& settings, Conclusion& c) {
   if (c.choice.best) c.choice.set = set_in_columns(c.grid, *c.choice.best);
 }
 
-Choice choice_under(const Grid& grid, const Asked& asked, std::size_t condition) {
+Choice choice_under(const Grid& grid, Asked asked, std::size_t condition) {
+  asked.preferred.reset();
   Candidates all;
   for (const GridPoint& point : grid.points) {
     if (point.condition == condition) all.push_back(&point);
@@ -88,6 +90,10 @@ Choice choice_under(const Grid& grid, const Asked& asked, std::size_t condition)
 }
 
 }  // namespace
+
+std::deque<GridPoint> settings_of(const Grid& grid) {
+  return grid.conditions.size() == 1 ? grid.points : under_all_conditions(grid);
+}
 
 Result<Conclusion> conclude(GridInput input, Asked asked) {
   Result<Grid> read = read_grid(input, asked);

@@ -57,7 +57,22 @@ bool has_room_towards(const GridPoint& faster, const GridPoint& best, double mos
 
 }  // namespace
 
+std::vector<GridPoint> line_around(const Grid& grid, const GridPoint& point, int below, int above) {
+  std::vector<GridPoint> line{point};
+  const std::optional<std::size_t> dial = grid.detectors[point.detector].dial;
+  for (int n = 0; dial && n < below; ++n) {
+    if (const GridPoint* next = neighbours_of(grid, line.front(), *dial).below)
+      line.insert(line.begin(), *next);
+  }
+  for (int n = 0; dial && n < above; ++n) {
+    if (const GridPoint* next = neighbours_of(grid, line.back(), *dial).above)
+      line.push_back(*next);
+  }
+  return line;
+}
+
 std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
+  if (c.asked.preferred) return std::nullopt;  // The rows do not tell which values have headroom.
   const Grid& grid = c.grid;
   const Ground ground = c.choice.ground;
   if (!c.choice.best || !c.choice.best->time.has_mean()) return std::nullopt;
@@ -111,7 +126,7 @@ std::optional<GridGap> gap_beside_survivor(const Conclusion& c) {
 bool has_shortest_interval(const Conclusion& c) {
   const Grid& grid = c.grid;
   const Ground ground = c.choice.ground;
-  if (!grid.interval || !c.choice.best || std::isnan(quiet_limit(c)) ||
+  if (!grid.interval || !c.choice.best || c.asked.preferred || std::isnan(quiet_limit(c)) ||
       (ground != Ground::met && ground != Ground::surely_quiet) ||
       grid.detectors[c.choice.best->detector].dial == grid.interval ||
       (grid.detectors[c.choice.best->detector].dial &&

@@ -24,6 +24,9 @@ std::optional<GridGap> gap_beside_survivor(const Conclusion& conclusion);
 /// The gap of the choice's dial. Empty if the grid is fine enough there, or if there is no choice.
 std::optional<GridGap> gap_beside_choice(const Conclusion& conclusion);
 
+/// A setting with at most so many neighbours below and above it on its line, by the dial.
+std::vector<GridPoint> line_around(const Grid& grid, const GridPoint& point, int below, int above);
+
 /// Whether intervals vary, and the choice has the shortest, although it was chosen for its speed.
 bool has_shortest_interval(const Conclusion& conclusion);
 

@@ -50,6 +50,8 @@ void draw_shape(Svg& svg, const SceneShape& shape) {
       return svg.polyline(shape.points, "grid");
     case ShapeRole::axis:
       return svg.polyline(shape.points, "axis");
+    case ShapeRole::faint:
+      return svg.polyline(shape.points, series + " curve faint dash1");
     case ShapeRole::leader:
       return svg.polyline(shape.points, series + " leader");
     case ShapeRole::pointer:

@@ -17,6 +17,7 @@ enum class ShapeRole : std::uint8_t {
   leader,   ///< A line from a label to its point.
   pointer,  ///< A line from the choice to its label.
   curve,    ///< A line.
+  faint,    ///< A line: a curve in a worse world.
   whisker,  ///< A line: the interval of one point.
   band,     ///< An area.
   wanted,   ///< An area.

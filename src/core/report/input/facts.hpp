@@ -15,6 +15,8 @@ struct ColumnFacts {
   Parameter parameter;
   std::string key;  ///< The scenario's key that the column sets, whatever its axis is called.
   bool is_count = false;
+  /// What the scenario has where an axis sets this column. Empty if that is no setting.
+  std::optional<GridValue> today = {};
 };
 
 /// A key of `pull`.

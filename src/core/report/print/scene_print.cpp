@@ -29,6 +29,7 @@ Pen pen_of(const SceneShape& shape) {
       return {"DDDDDD", "", 0.5};
     case ShapeRole::axis:
       return {"000000", "", 0.6};
+    case ShapeRole::faint:
     case ShapeRole::leader:
       return {colour, "", 0.5};
     case ShapeRole::tag:

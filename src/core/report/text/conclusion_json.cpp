@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "report/choice/grid_gap.hpp"
+#include "report/text/robustness_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -48,10 +49,13 @@ OrderedJson choice_json(const Conclusion& c) {
 std::string conclusion_json(const Conclusion& c) {
   OrderedJson margins = OrderedJson::array();
   for (const Margin& margin : c.doubts.margins) margins.push_back(margin_json(margin));
-  const OrderedJson all{{"choice", choice_json(c)},
-                        {"example_troubles", c.doubts.examples},
-                        {"margins", margins},
-                        {"untried", gap_json(c)}};
+  OrderedJson all{{"choice", choice_json(c)},
+                  {"example_troubles", c.doubts.examples},
+                  {"margins", margins},
+                  {"untried", gap_json(c)}};
+  all.update(OrderedJson::parse(robustness_json(robustness_of(c))));
+  if (c.choice.best) all["choice"]["headroom"] = all["headroom"];
+  all.erase("headroom");
   // The file is served beside the page, so no name in it may read as markup.
   std::string out;
   for (const char letter : all.dump(2, ' ', false, OrderedJson::error_handler_t::replace))

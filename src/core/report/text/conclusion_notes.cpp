@@ -11,6 +11,7 @@
 #include "report/grid/grid_counter.hpp"
 #include "report/text/fleet_words.hpp"
 #include "report/text/one_off_words.hpp"
+#include "report/text/robustness_words.hpp"
 #include "report/text/traffic_words.hpp"
 
 namespace flatline::report {
@@ -67,7 +68,7 @@ void add_only_counted(const Conclusion& c, std::vector<Remark>& out) {
   };
   if (best->counted_because != 0)
     return out.push_back({Priority::essential, "The rate of this setting is" + because(*best)});
-  const bool is_proved = c.choice.ground == Ground::met || c.choice.ground == Ground::surely_quiet;
+  const bool is_proved = report::is_proved(c.choice);
   const auto might_win = [&](const GridPoint& point) {
     const bool is_open = c.asked.limits.empty() ? !(point.rate.lo > kOnceAMonth)
                                                 : point.apart.standing == Standing::undecided;
@@ -114,6 +115,8 @@ std::string gray_caution(const Grid& grid) {
 
 std::string average_note(const Conclusion& c) {
   const UnlikeNodes& unlike = c.asked.unlike;
+  if (!robustness_of(c).groups.empty())
+    return group_sentence(robustness_of(c), c.choice.ground == Ground::met);
   if (unlike.count == 0 || c.grid.is_of_cluster) return "";
   return "That rate is the average over " + plural(unlike.count, "node") +
          " whose links or faults differ. To see the worst, " +

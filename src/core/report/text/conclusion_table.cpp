@@ -1,16 +1,39 @@
 // The short table of settings that goes with a conclusion.
 
 #include <algorithm>
+#include <cmath>
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/grid_gap.hpp"
+#include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/conclusion_words.hpp"
 
 namespace flatline::report {
 namespace {
+
+// Whether the scenario has this setting for its first detector, apart from the axes.
+bool is_today(const Conclusion& c, const GridPoint& point) {
+  constexpr double kRounding = 1e-9;
+  const std::vector<ColumnFacts>& columns = facts_about(c.grid).columns;
+  bool has_axis = false;
+  for (std::size_t p = 0; p < columns.size(); ++p) {
+    const std::optional<GridValue>& today = columns[p].today;
+    const GridValue& own = c.grid.value_of(point, p);
+    has_axis = has_axis || today;
+    if (today && !own.text.empty() && own.text != today->text &&
+        !(std::fabs(own.number - today->number) <= kRounding * std::fabs(own.number)))
+      return false;
+  }
+  return has_axis && point.detector == 0 && !c.asked.survives;
+}
+
+std::string name_in_table(const Conclusion& c, const GridPoint& point) {
+  return setting_name(c.grid, point) + (is_today(c, point) ? ", now" : "");
+}
 
 void add_setting_row(const Conclusion& c, const std::string& name, const GridPoint& point,
                      PageTable& table) {
@@ -22,7 +45,7 @@ void add_setting_row(const Conclusion& c, const std::string& name, const GridPoi
 }
 
 // Lists all settings if there are few. Otherwise lists the trade-offs around the choice, and the
-// next best setting.
+// next best setting. Today's setting and the choice's neighbours go last.
 std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::size_t most) {
   std::vector<GridPoint> shown = c.choice.trade_offs;
   if (are_few) shown.assign(c.grid.points.begin(), c.grid.points.end());
@@ -44,6 +67,14 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::
       kept.push_back(program.index);
   }
   if (most > 0 || !kept.empty()) kept.push_back(c.choice.best->index);
+  std::vector<GridPoint> wanted = line_around(c.grid, *c.choice.best, 1, 1);
+  for (const GridPoint& point : c.grid.points) {
+    if (is_today(c, point)) wanted.insert(wanted.begin(), point);
+  }
+  for (const GridPoint& point : wanted) {
+    add(point);
+    if (kept.size() < most && !holds(kept, point.index)) kept.push_back(point.index);
+  }
   if (c.choice.survivor) add(*c.choice.survivor);
   std::stable_sort(shown.begin(), shown.end(), is_sooner);
   // The rows that are furthest from the choice go first.
@@ -71,17 +102,22 @@ void add_conditions(const Conclusion& c, std::size_t most, PageTable& table) {
   if (!is_one_setting && choice) {
     if (most < 2) return;
     table.marked = {0};
-    add_setting_row(c, "all conditions: " + setting_name(grid, *choice), *choice, table);
+    add_setting_row(c, "all conditions: " + name_in_table(c, *choice), *choice, table);
+    for (const GridPoint& point : settings_of(grid)) {
+      if (is_today(c, point) && point.index != choice->index && table.rows.size() + 2 < most)
+        add_setting_row(c, "all conditions: " + name_in_table(c, point), point, table);
+    }
   }
   if (most == 0) return;
-  for (const std::size_t i : evenly(known.size(), most - table.rows.size())) {
+  const std::size_t above = table.rows.size();
+  for (const std::size_t i : evenly(known.size(), most - above)) {
     const GridPoint& best = *known[i]->choice.best;
     add_setting_row(c,
                     grid.conditions[known[i]->condition] +
                         (is_one_setting ? "" : ": " + setting_name(grid, best)),
                     best, table);
   }
-  const std::size_t all = c.grid.conditions.size(), shown = table.rows.size() - table.marked.size();
+  const std::size_t all = c.grid.conditions.size(), shown = table.rows.size() - above;
   const std::string some = std::to_string(shown) + " of " + plural(all, "condition");
   if (is_one_setting) {
     table.columns.front() = shown == all ? "condition" : some;
@@ -96,8 +132,7 @@ PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
   const Grid& grid = c.grid;
   const bool is_single = c.choice.settings == 1, are_few = grid.points.size() <= few;
   PageTable table;
-  table.columns = {are_few ? "setting" : "best trade-offs",
-                   "detection\ntime (" + percentile_name(grid) + ")",
+  table.columns = {"setting", "detection\ntime (" + percentile_name(grid) + ")",
                    alarm_word(grid) + "s\nof " + rate_unit(grid)};
   if (has_two_states(grid)) {
     table.columns[1] = "detection (" + percentile_name(grid) + ")\nof " + grid.time_state;
@@ -110,7 +145,7 @@ PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
   if (!c.by_condition.empty() || is_single || !c.choice.best) return table;
   for (const GridPoint& point : settings_to_list(c, are_few, most)) {
     if (point.index == c.choice.best->index) table.marked = {table.rows.size()};
-    add_setting_row(c, setting_name(grid, point), point, table);
+    add_setting_row(c, name_in_table(c, point), point, table);
   }
   return table;
 }

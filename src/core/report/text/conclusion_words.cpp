@@ -13,6 +13,7 @@
 #include "report/text/fleet_words.hpp"
 #include "report/text/next_step.hpp"
 #include "report/text/one_off_words.hpp"
+#include "report/text/robustness_words.hpp"
 #include "report/text/setting_comparison.hpp"
 
 namespace flatline::report {
@@ -28,13 +29,12 @@ class ConclusionWriter {
       if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
         out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
       add_figures(*choice_.best);
-      if (std::string text = outlasting_sentences(c_); !text.empty())
-        out_.answer.push_back({Priority::essential, std::move(text)});
+      add_robustness();
       add_alternatives(*choice_.best);
       add_rule();
       if (std::string text = next_step(c_); !text.empty())
         out_.grounds.insert(out_.grounds.begin() + (has_rule() ? 1 : 0),
-                            {Priority::important, std::move(text)});
+                            {Priority::essential, std::move(text)});
     } else {
       add_nothing();
     }
@@ -50,7 +50,8 @@ class ConclusionWriter {
       add_nothing();
       parts = {out_.headline + ".", out_.answer.empty() ? "" : out_.answer.front().text};
     } else if (choice_.ground == Ground::met) {
-      parts = {format_meeting(*choice_.best), outlasting_sentences(c_)};
+      parts = {format_meeting(*choice_.best), headroom_sentence(robustness_of(c_), !is_single()),
+               failing_group(robustness_of(c_)), outlasting_sentences(c_)};
     } else {
       const GridPoint& best = *choice_.best;
       parts = {headline(best) + ".", is_single() ? "" : "The nearest is " + name(best) + ".",
@@ -220,22 +221,37 @@ class ConclusionWriter {
       text += "It survives a pause of " + c_.asked.survives(best.cell) + ". ";
     text += format_alarms(best);
     if (const std::string note = average_note(c_); !note.empty()) text += " " + note;
-    if (!is_fleet(c_) && best.messages > 0)
+    if (!is_fleet(c_) && best.messages > 0 && is_single())
       text += " All nodes together send " + messages_cell(best) +
               (messages_cell(best) == "1" ? " message" : " messages") + " a second.";
     if (is_fleet(c_)) text += fleet_figures(c_, best);
     out_.answer.push_back({Priority::essential, text});
     if (has_conditions())
-      out_.answer.push_back({Priority::important, "These are its worst figures under " +
-                                                      plural(grid_.conditions.size(), "condition") +
-                                                      "."});
+      out_.answer.back().text += " These are its worst figures under " +
+                                 plural(grid_.conditions.size(), "condition") + ".";
+  }
+
+  void add_robustness() {
+    const Robustness& found = robustness_of(c_);
+    const auto add = [&](Priority priority, std::string text) {
+      if (!text.empty()) out_.answer.push_back({priority, std::move(text)});
+    };
+    const std::string headroom = headroom_sentence(found, !is_single());
+    if (found.headroom) add(Priority::essential, headroom);
+    add(Priority::essential, outlasting_sentences(c_));
+    // Only the margins show that a choice is fragile, and a terminal has printed the rest by then.
+    if (!found.headroom) add(Priority::important, headroom);
+    add(Priority::important, incident_sentence(found));
+    add(Priority::important, tie_sentence(found));
+    if (const auto& other = found.without_headroom)
+      add(Priority::useful, "Without headroom, the choice is " + name(*other) + ".");
   }
 
   void add_alternatives(const GridPoint& best) {
-    // On a short screen, the table of conditions has priority over the alternatives.
-    const Priority priority = has_conditions() ? Priority::useful : Priority::important;
-    const bool is_acceptable =
-        choice_.ground != Ground::nearest && choice_.ground != Ground::too_noisy;
+    const Priority priority = Priority::useful;
+    // With headroom, other settings that only meet the targets are no alternative.
+    const bool is_acceptable = choice_.ground != Ground::nearest &&
+                               choice_.ground != Ground::too_noisy && !c_.asked.preferred;
     if (const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
         next && is_acceptable && best.time.has_mean()) {
       out_.answer.push_back(
@@ -300,6 +316,15 @@ class ConclusionWriter {
   }
 
   void add_rule() {
+    if (c_.asked.preferred) {
+      out_.grounds.insert(
+          out_.grounds.begin(),
+          {Priority::essential, c_.asked.limits.empty()
+                                    ? "Without --within and --at-most, the target is one " +
+                                          alarm_word(grid_) + " per node per month."
+                                    : asked_words()});
+      return;
+    }
     const std::string simpler =
         choice_.is_simpler ? " No other detector is more than 10 % faster." : "";
     const std::string tie = format_tie(c_);

@@ -87,7 +87,11 @@ std::vector<Remark> format_doubts(const Conclusion& c) {
   };
   const bool has_news =
       !examples.empty() || std::any_of(c.doubts.margins.begin(), c.doubts.margins.end(), is_known);
-  if (!examples.empty() || !margins.empty())
+  if (c.asked.preferred) {
+    // The headroom has told what most readers need.
+    if (!examples.empty()) out.push_back({Priority::important, examples});
+    if (!margins.empty()) out.push_back({Priority::page_only, margins});
+  } else if (!examples.empty() || !margins.empty())
     out.push_back({has_news ? Priority::important : Priority::useful,
                    examples + (examples.empty() || margins.empty() ? "" : " ") + margins});
   if (has_shortest_interval(c))

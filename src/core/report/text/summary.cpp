@@ -12,12 +12,27 @@ namespace flatline::report {
 namespace {
 
 constexpr std::size_t kSummaryLines = 20, kSummaryWidth = 80;
-constexpr std::size_t kFewSettings = 6, kUsualRows = 5, kRowsBesideDoubts = 3;
+constexpr std::size_t kFewSettings = 6;
+constexpr std::size_t kUsualRows = 4;  // the choice, its two neighbours, and today's setting
 
 std::string summary_lines(const std::string& text, std::size_t width) {
   std::string out;
   for (const std::string& line : lines_within(printable(text), width)) out += line + "\n";
   return out;
+}
+
+// Makes one paragraph of all that stands below the table. Only the last remark can have a command.
+ConclusionWords run_together(ConclusionWords words) {
+  Remark all;
+  for (const std::vector<Remark>* remarks : {&words.grounds, &words.doubts}) {
+    for (const Remark& remark : *remarks) {
+      all.text += (all.text.empty() ? "" : " ") + remark.text;
+      all.command = remark.command;
+    }
+  }
+  words.grounds.clear();
+  words.doubts.assign(all.text.empty() ? 0 : 1, all);
+  return words;
 }
 
 std::string laid_out(const ConclusionWords& words, const PageTable& rows, std::size_t width) {
@@ -51,7 +66,9 @@ std::string question_of(const Source& source) {
 }
 
 bool drop_remark(ConclusionWords& words, Priority priority) {
-  for (std::vector<Remark>* remarks : {&words.grounds, &words.answer, &words.doubts}) {
+  std::vector order{&words.grounds, &words.answer, &words.doubts};
+  if (priority == Priority::important) order = {&words.doubts, &words.grounds, &words.answer};
+  for (std::vector<Remark>* remarks : order) {
     const auto last = std::find_if(remarks->rbegin(), remarks->rend(), [&](const Remark& remark) {
       return remark.priority == priority;
     });
@@ -88,22 +105,25 @@ std::string summary_text(const Conclusion& conclusion, std::size_t width) {
                                                  joined(words.facts, ", ") + "."});
   while (drop_remark(words, Priority::page_only)) {
   }
-  PageTable table = short_table(conclusion, kFewSettings);
+  PageTable table =
+      short_table(conclusion, kFewSettings, conclusion.asked.preferred ? kUsualRows : SIZE_MAX);
   std::size_t rows = table.rows.size();
   const auto drop_row = [&](std::size_t keep) {
     if (rows <= keep) return false;
     table = short_table(conclusion, kFewSettings, --rows);
     return true;
   };
-  const auto fits = [&] {
-    const std::string text = laid_out(words, table, std::max(width, kSummaryWidth));
+  const auto fits = [&](const ConclusionWords& some) {
+    const std::string text = laid_out(some, table, std::max(width, kSummaryWidth));
     return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) <= kSummaryLines;
   };
-  const std::size_t usual_rows = words.doubts.empty() ? kUsualRows : kRowsBesideDoubts;
-  while (!fits() && (drop_row(usual_rows) || drop_remark(words, Priority::useful) || drop_row(0) ||
-                     drop_remark(words, Priority::important))) {
+  while (!fits(words) && drop_row(kUsualRows)) {
   }
-  return laid_out(words, table, width);
+  if (!fits(words) || conclusion.asked.preferred) words.grounds.pop_back();  // The size of the run.
+  while (!fits(run_together(words)) && (drop_remark(words, Priority::useful) ||
+                                        drop_remark(words, Priority::important) || drop_row(0))) {
+  }
+  return laid_out(fits(words) ? words : run_together(words), table, width);
 }
 
 }  // namespace flatline::report

@@ -1,0 +1,118 @@
+#include "tune/search/robust_choice.hpp"
+
+#include <algorithm>
+
+#include "conclusion/headroom.hpp"
+#include "conclusion/incidents.hpp"
+#include "conclusion/node_groups.hpp"
+#include "flatline/study/failure.hpp"
+
+namespace flatline::study {
+namespace {
+
+// One for each condition. An empty `down_to` lets them count.
+std::vector<sweep::World> worlds_at(const Site& site,
+                                    const std::vector<scenario::JudgedSetting>& settings,
+                                    const std::string& down_to) {
+  std::vector<sweep::World> worlds;
+  for (const Met& met : site.worlds) {
+    sweep::World world{{}, met.world.scenario, {}, {}};
+    scenario::Scenario& scenario = world.scenario;
+    scenario.down_to = down_to.empty() ? std::nullopt : std::optional(down_to);
+    std::int64_t samples = 0;
+    for (const scenario::JudgedSetting& judged : settings) {
+      world.cells.push_back({0, judged});
+      samples = std::max(samples, detect::samples_wanted(*judged.info, judged.setting));
+    }
+    world.warm_up =
+        scenario.warm_up.value_or(sim::automatic_warm_up(samples, scenario.push.interval));
+    worlds.push_back(std::move(world));
+  }
+  return worlds;
+}
+
+std::string why_no_headroom(const TuneRequest& request, Standing standing) {
+  if (request.targets.empty()) return "it needs --within or --at-most";
+  if (standing != Standing::met) return "it needs a setting that surely meets the targets";
+  if (request.seen || !request.survives.empty()) return "--seen and --survives choose without it";
+  return "this scenario needs a grid for it, and flatline sweep";
+}
+
+}  // namespace
+
+Judging judging_for(const scenario::Scenario& scenario, const Question& question) {
+  Judging judging = judging_of(scenario, true);
+  judging.targets.clear();
+  for (const Asked& asked : question.asked) judging.targets.push_back(asked.target);
+  return judging;
+}
+
+Effort effort_of(const TuneRequest& request) {
+  return {request.execute.jobs, request.execute.stop, {}, false, false};
+}
+
+report::Headroom move_to_headroom(const TuneRequest& request, const Question& question,
+                                  const TrialOptions& options, const Narrower& narrower,
+                                  Place& chosen) {
+  if (request.on_look) request.on_look("looking for headroom");
+  const Found& found = narrower.found();
+  Contest contest;
+  std::vector<Place> places;
+  const auto add = [&](Place place) {
+    const Figures& own = found.at(place);
+    places.push_back(place);
+    contest.settings.push_back({place.line, detection_p99_s(own), 1 / own.interval.seconds(),
+                                own.monthly.mean.value_or(0)});
+  };
+  add(chosen);
+  for (std::size_t l = 0; l < found.lines.size(); ++l) {
+    for (std::size_t i = 0; i < found.lines[l].size(); ++i) {
+      const Figures& own = found.at({l, i});
+      if (&own != &found.at(chosen) && narrower.is_coarse({l, i}) && !own.always_suspects &&
+          question.standing(own) == Standing::met)
+        add({l, i});
+    }
+  }
+  contest.worlds_of = [&](const Contest::Numbers& some) {
+    std::vector<scenario::JudgedSetting> settings;
+    settings.reserve(some.size());
+    for (const std::size_t s : some)
+      settings.push_back(found.lines[places[s].line].setting(places[s].value));
+    return worlds_at(narrower.site_of(places[some.front()].line), settings, options.down_to);
+  };
+  contest.best_of = [&](const Contest::Numbers& some) {
+    return Contest::Numbers{*std::ranges::min_element(some, {}, [&](std::size_t s) {
+      return std::pair(s != 0, question.rank(found.at(places[s])));
+    })};
+  };
+  const HeadroomChoice choice = choose_with_headroom(
+      contest, *request.base().headroom, judging_for(request.base(), question), effort_of(request));
+  chosen = places[choice.setting];
+  return choice.headroom;
+}
+
+report::Robustness robustness_for(const TuneRequest& request, const TrialOptions& options,
+                                  const Shown& chosen, const Selection& searched,
+                                  Standing standing) {
+  report::Robustness out = searched.robustness ? *searched.robustness : report::Robustness{};
+  if (request.base().headroom && !out.headroom)
+    out.headroom = {*request.base().headroom, why_no_headroom(request, standing)};
+  // The user's count has changed the faults, and the hosts of a recording are no conditions.
+  if (request.seen || request.evidence() || request.base().team) return out;
+  const Figures& figures = chosen.figures;
+  const Judging judging = judging_for(request.base(), question_of(request));
+  const Effort effort = effort_of(request);
+  const std::vector<sweep::World> worlds =
+      worlds_at(*chosen.step.site, {chosen.step.line->judged}, options.down_to);
+  if (!searched.concluded) out.groups = group_rates(worlds, judging, figures.rate_state, effort);
+  if (figures.monthly.mean && figures.detection_p99.mean && worlds.size() == 1)
+    out.incident = incident_in(worlds.front(), figures.rate_state, *figures.detection_p99.mean,
+                               *figures.monthly.mean);
+  if (!out.headroom && standing == Standing::met && searched.all.size() > 1 &&
+      !options.down_to.empty() && std::ranges::any_of(judging.targets, &scenario::Target::is_rate))
+    out.is_fragile = is_fragile(worlds, judging, effort);
+  if (effort.stop != nullptr && *effort.stop) fail(kInterrupted, "interrupted; nothing was saved");
+  return out;
+}
+
+}  // namespace flatline::study

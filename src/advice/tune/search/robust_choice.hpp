@@ -1,0 +1,24 @@
+#pragma once
+// Headroom, groups and incidents for the setting that `tune` finds in a scenario.
+
+#include "conclusion/doubts.hpp"
+#include "tune/search/narrower.hpp"
+#include "tune/search/tuner.hpp"
+
+namespace flatline::study {
+
+Judging judging_for(const scenario::Scenario& scenario, const Question& question);
+Effort effort_of(const TuneRequest& request);
+
+/// Chooses again, among the settings that the search has tried. REQUIRES: the scenario asks for
+/// headroom, and `chosen` meets the targets.
+report::Headroom move_to_headroom(const TuneRequest& request, const Question& question,
+                                  const TrialOptions& options, const Narrower& narrower,
+                                  Place& chosen);
+
+/// Completes what the search knows of its choice. `searched` may be empty. Throws Failure.
+report::Robustness robustness_for(const TuneRequest& request, const TrialOptions& options,
+                                  const Shown& chosen, const Selection& searched,
+                                  Standing standing);
+
+}  // namespace flatline::study

@@ -1,0 +1,205 @@
+#include "conclusion/grid_robustness.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <memory>
+
+#include "conclusion/headroom.hpp"
+#include "conclusion/incidents.hpp"
+#include "conclusion/node_groups.hpp"
+#include "conclusion/rerun.hpp"
+#include "detect/program.hpp"
+#include "flatline/random/kept_laws.hpp"
+#include "flatline/report/rates.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/choice/grid_gap.hpp"
+#include "sweep/axes.hpp"
+
+namespace flatline::study {
+namespace {
+
+using report::GridPoint;
+
+// One for each condition.
+std::vector<std::size_t> cells_of_setting(const report::Grid& grid, const GridPoint& setting) {
+  if (grid.conditions.size() == 1) return {static_cast<std::size_t>(setting.cell)};
+  std::vector<std::size_t> cells(grid.conditions.size());
+  for (const GridPoint& point : grid.points) {
+    if (is_same_setting(grid, point, setting))
+      cells[point.condition] = static_cast<std::size_t>(point.cell);
+  }
+  return cells;
+}
+
+// REQUIRES: the cells have one world.
+sweep::World world_of_cells(const sweep::Plan& plan, const std::vector<std::size_t>& cells) {
+  sweep::World world = plan.how(plan, sweep::outline_of_cell(plan, cells.front()));
+  const std::vector<sweep::Cell> all = std::exchange(world.cells, {});
+  for (const std::size_t cell : cells) world.cells.push_back(all[cell - world.first_cell]);
+  return world;
+}
+
+// The choice and its neighbours along the dial, in the world that is hardest for the choice.
+std::vector<GridPoint> worse_line(const report::Conclusion& c, const sweep::Plan& plan,
+                                  const HeadroomChoice& found, const Effort& effort) {
+  const report::Grid& grid = c.grid;
+  GridPoint middle = *c.choice.best;
+  for (const GridPoint& point : grid.points) {
+    if (point.condition == found.hardest.condition && is_same_setting(grid, point, middle))
+      middle = point;
+  }
+  std::map<std::size_t, std::vector<GridPoint>> by_world;
+  for (const GridPoint& point : report::line_around(grid, middle, 2, 1))
+    by_world[sweep::outline_of_cell(plan, static_cast<std::size_t>(point.cell)).first_cell]
+        .push_back(point);
+  std::vector<GridPoint> line;
+  for (const auto& [first, points] : by_world) {
+    std::vector<std::size_t> cells;
+    cells.reserve(points.size());
+    for (const GridPoint& point : points) cells.push_back(static_cast<std::size_t>(point.cell));
+    sweep::World world = world_of_cells(plan, cells);
+    Stress stress = found.hardest;
+    if (grid.is_of_cluster) stress.group.reset();
+    if (!apply_stress(world, stress, found.headroom.asked, {})) return {};
+    const auto rows = rerun(world, {{grid.state, 0, true}}, budget_of(effort));
+    for (std::size_t i = 0; rows && i < points.size(); ++i) {
+      const report::Row& row = row_in_state((*rows)[i], grid.state);
+      GridPoint point = points[i];
+      point.rate.mean = grid.is_of_cluster
+                            ? row.of(report::Measure::alarms_of_cluster).mean * report::kOnceAWeek
+                            : row.of(report::Measure::alarms_of_node).mean * report::kOnceAMonth;
+      if (point.rate.has_mean()) line.push_back(point);
+    }
+  }
+  std::stable_sort(line.begin(), line.end(), report::is_sooner);
+  return line;
+}
+
+void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
+                  const Effort& effort, report::Robustness& out) {
+  const std::deque<GridPoint> settings = settings_of(c.grid);
+  report::Candidates all, meeting;
+  std::vector<std::vector<std::size_t>> cells;
+  std::map<std::vector<std::size_t>, std::size_t> families;
+  Contest contest;
+  for (const GridPoint& point : settings) {
+    all.push_back(&point);
+    if (!is_met(point) || (c.asked.limits.empty() && !surely_keeps(point, report::kOnceAMonth)))
+      continue;
+    meeting.push_back(&point);
+    std::vector<std::size_t> family{point.detector};
+    for (const std::size_t cell : cells.emplace_back(cells_of_setting(c.grid, point)))
+      family.push_back(sweep::outline_of_cell(plan, cell).first_cell);
+    contest.settings.push_back({families.emplace(family, families.size()).first->second,
+                                point.time.mean, point.messages, measured_rate(point)});
+  }
+  contest.worlds_of = [&](const Contest::Numbers& some) {
+    std::vector<sweep::World> worlds;
+    for (std::size_t condition = 0; condition < c.grid.conditions.size(); ++condition) {
+      std::vector<std::size_t> own;
+      own.reserve(some.size());
+      for (const std::size_t s : some) own.push_back(cells[s][condition]);
+      worlds.push_back(world_of_cells(plan, own));
+    }
+    return worlds;
+  };
+  contest.best_of = [&](const Contest::Numbers& some) {
+    report::Candidates left;
+    left.reserve(some.size());
+    for (const std::size_t s : some) left.push_back(meeting[s]);
+    const report::Choice choice = choose(c.grid, c.asked, left);
+    Contest::Numbers best;
+    for (const std::size_t s : some) {
+      if (meeting[s]->cell == choice.best->cell) best.insert(best.begin(), s);
+      if (choice.faster && meeting[s]->cell == choice.faster->cell) best.push_back(s);
+    }
+    return best;
+  };
+  const HeadroomChoice found =
+      choose_with_headroom(contest, *judging.headroom, with_usual_limit(judging), effort);
+  out.headroom = found.headroom;
+  if (!found.headroom.obstacle.empty()) return;
+  c.asked.preferred = meeting[found.setting]->cell;
+  if (c.choice.best->cell != c.asked.preferred) out.without_headroom = c.choice.best;
+  c.choice = choose(c.grid, c.asked, all);
+  if (effort.has_details && found.headroom.has_faults && found.headroom.asked > 1)
+    out.worse_line = worse_line(c, plan, found, effort);
+}
+
+// Whether a heartbeat that is due at the deadline comes in time is decided by its delay.
+std::optional<report::TimeoutTie> tie_in(sweep::World world, const std::string& state,
+                                         const Effort& effort) {
+  const sweep::Cell own = world.cells.front();
+  const protocol::PushSettings& push = world.scenario.push;
+  if (own.judged.info->name != "fixed_timeout" || push.asks ||
+      !are_pairs_independent(world.scenario))
+    return std::nullopt;
+  const Duration timeout = std::get<Duration>(own.judged.setting.front().value());
+  if (timeout.ns % push.interval.ns != 0) return std::nullopt;
+  const std::vector<Duration> steps{push.interval / 20, push.interval / 4};
+  for (const Duration step : steps)
+    world.cells.emplace_back(own).judged.setting.front() = timeout + step;
+  prepare_rerun(world, {});
+  constexpr double kMostNs = 5e8, kNearlyAsGood = 0.9;
+  if (ordinary_ns(world) > kMostNs) return std::nullopt;
+  const auto rows = rerun(world, {{state, 0, true}}, budget_of(effort));
+  std::optional<report::TimeoutTie> out;
+  for (std::size_t i = 0; rows && i < steps.size(); ++i) {
+    const report::Estimate &now = row_in_state((*rows)[0], state).of(report::Measure::mistake_rate),
+                           &then = row_in_state((*rows)[i + 1], state)
+                                       .of(report::Measure::mistake_rate);
+    const double spared = 1 - std::fmax(then.mean, 0) / now.mean;
+    if (then.hi < now.lo && 3 * spared > 2 && (!out || out->spared < kNearlyAsGood * spared))
+      out = {steps[i].seconds(), spared};
+  }
+  return out;
+}
+
+void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
+                 const Effort& effort, report::Robustness& out) {
+  constexpr std::size_t kMostWorlds = 4;
+  const GridPoint& best = *c.choice.best;
+  const sweep::World worst = sweep::world_of_cell(plan, static_cast<std::size_t>(best.cell));
+  if (detect::is_program(*worst.cells.front().judged.info)) return;
+  std::vector<sweep::World> worlds;
+  for (const std::size_t cell : cells_of_setting(c.grid, best)) {
+    if (c.grid.conditions.size() <= kMostWorlds) worlds.push_back(sweep::world_of_cell(plan, cell));
+  }
+  out.groups = group_rates(worlds, judging, c.grid.state, effort);
+  if (!effort.has_details || !best.rate.has_mean()) return;
+  out.incident = incident_in(worst, c.grid.state, best.time.mean,
+                             best.cluster_rate.mean / best.watched / report::kOnceAMonth);
+  if (!is_proved(c.choice) && !c.asked.survives) out.tie = tie_in(worst, c.grid.state, effort);
+}
+
+}  // namespace
+
+Judging with_usual_limit(Judging judging) {
+  if (judging.targets.empty()) judging.targets = given_targets({}, {"1/month"});
+  return judging;
+}
+
+void add_robustness(report::Conclusion& c, const sweep::Plan* plan, const Judging& judging,
+                    const Effort& effort) {
+  if (!c.choice.best) return;
+  const random::KeptLaws kept;
+  const report::Source& source = c.input.source;
+  const std::string obstacle = source.replayed    ? "a recording has no faults to make worse"
+                               : source.earlier   ? "an earlier flatline made these results"
+                               : !source.complete ? "these results are incomplete"
+                               : plan == nullptr  ? "the folder's scenario cannot be run again"
+                                                  : "";
+  report::Robustness out;
+  if (judging.headroom && !obstacle.empty()) {
+    out.headroom = {*judging.headroom, obstacle};
+  } else if (judging.headroom && !is_proved(c.choice)) {
+    out.headroom = {*judging.headroom, "it needs a setting that surely meets the targets"};
+  } else if (judging.headroom && plan != nullptr) {
+    choose_again(c, *plan, judging, effort, out);
+  }
+  if (obstacle.empty() && plan != nullptr) add_details(c, *plan, judging, effort, out);
+  c.robustness = std::make_shared<const report::Robustness>(std::move(out));
+}
+
+}  // namespace flatline::study

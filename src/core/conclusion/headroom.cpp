@@ -1,0 +1,243 @@
+#include "conclusion/headroom.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <utility>
+
+#include "conclusion/lot_judge.hpp"
+#include "conclusion/node_groups.hpp"
+#include "conclusion/rerun.hpp"
+#include "conclusion/worsening.hpp"
+#include "detect/program.hpp"
+#include "flatline/random/kept_laws.hpp"
+#include "world/link_rules.hpp"
+
+namespace flatline::study {
+namespace {
+
+using Numbers = Contest::Numbers;
+
+std::vector<Stress> stresses_in(const std::vector<sweep::World>& worlds, const Judging& judging) {
+  const bool judges_cluster = std::ranges::any_of(judging.targets, &scenario::Target::of_cluster);
+  const bool judges_nodes = !for_each_node(judging).targets.empty();
+  std::vector<Stress> out;
+  for (std::size_t c = 0; c < worlds.size(); ++c) {
+    const std::size_t groups = judges_nodes ? unlike_groups(worlds[c].scenario).size() : 0;
+    for (const double round_trip : {2.0, 1.0, 0.5}) {
+      if (round_trip != 1 && !has_tcp(worlds[c].scenario.world)) continue;
+      if (groups == 0 || judges_cluster) out.push_back({c, std::nullopt, round_trip});
+      for (std::size_t g = 0; g < groups; ++g) out.push_back({c, g, round_trip});
+    }
+  }
+  return out;
+}
+
+std::string obstacle_to_headroom(const std::vector<sweep::World>& worlds) {
+  for (const sweep::World& world : worlds) {
+    if (detect::is_program(*world.cells.front().judged.info))
+      return "a program is not run in further worlds";
+    if (std::string why = obstacle_to_groups(world.scenario); !why.empty()) return why;
+  }
+  return "";
+}
+
+// Tries settings at one factor after the other. A setting leaves at the first world that it fails.
+class HeadroomSearch {
+ public:
+  struct Tried {
+    bool is_done = false, holds = true;
+    bool is_known = true;  // otherwise a world could not be simulated
+    double load = 0;       // its most false alarms in any world, over their limit
+    Stress hardest;
+  };
+
+  HeadroomSearch(const Contest& contest, const Judging& judging, const Effort& effort)
+      : contest_(contest), judging_(judging), effort_(effort), all_(contest.settings.size()) {
+    std::iota(all_.begin(), all_.end(), 0);
+  }
+
+  [[nodiscard]] const Numbers& all() const { return all_; }
+  [[nodiscard]] const std::vector<Tried>& tried() const { return tried_; }
+
+  // Only settings that might win are simulated.
+  std::optional<std::size_t> best_at(double factor) {
+    tried_.assign(all_.size(), {});
+    for (Numbers left = all_; !left.empty(); left = holding()) {
+      const Numbers best = contest_.best_of(left);
+      const auto open = std::ranges::find_if(best, [&](auto s) { return !tried_[s].is_done; });
+      if (open == best.end()) return best.front();
+      try_around(*open, factor);
+    }
+    return std::nullopt;
+  }
+
+  std::optional<std::size_t> quietest_at(double factor) {
+    tried_.assign(all_.size(), {});
+    Numbers order = all_;
+    std::ranges::stable_sort(order, {}, [&](std::size_t s) { return place_in_tie(s); });
+    std::optional<std::size_t> best;
+    for (const std::size_t s : order) {
+      const double to_beat = best ? tried_[*best].load / kNoise : HUGE_VAL;
+      if (!tried_[s].is_done && to_beat > 0) try_around(s, factor, to_beat);
+      if (tried_[s].holds && tried_[s].load < to_beat) best = s;
+    }
+    return best;
+  }
+
+  [[nodiscard]] std::size_t quietest_as_given() const {
+    const double least =
+        std::ranges::min_element(contest_.settings, {}, &Contest::Setting::rate)->rate;
+    return *std::ranges::min_element(all_, {}, [&](std::size_t s) {
+      return std::pair(contest_.settings[s].rate > kNoise * least, place_in_tie(s));
+    });
+  }
+
+ private:
+  static constexpr double kNoise = 1.2;  // Estimates that are closer than this tie.
+
+  // Fewer messages win, and then the longer wait.
+  [[nodiscard]] std::pair<double, double> place_in_tie(std::size_t s) const {
+    return {report::in_digits(contest_.settings[s].messages, 2), -contest_.settings[s].time_s};
+  }
+
+  [[nodiscard]] Numbers holding() const {
+    Numbers out = all_;
+    std::erase_if(out, [&](std::size_t s) { return !tried_[s].holds; });
+    return out;
+  }
+
+  // Settings with similar waits share their episodes, so they cost little more than one.
+  [[nodiscard]] Numbers batch_around(std::size_t first) const {
+    constexpr std::size_t kMostAtOnce = 32;
+    constexpr double kSimilar = 3;
+    const Contest::Setting& own = contest_.settings[first];
+    Numbers batch{first};
+    for (const std::size_t s : all_) {
+      const Contest::Setting& other = contest_.settings[s];
+      if (s != first && !tried_[s].is_done && other.family == own.family &&
+          other.time_s <= kSimilar * own.time_s && own.time_s <= kSimilar * other.time_s &&
+          batch.size() < kMostAtOnce)
+        batch.push_back(s);
+    }
+    return batch;
+  }
+
+  void try_around(std::size_t first, double factor, double most_load = HUGE_VAL) {
+    constexpr double kShareOfRest = 0.15;
+    Numbers batch = batch_around(first);
+    std::vector<sweep::World> worlds = contest_.worlds_of(batch);
+    const bool is_possible = obstacle_to_headroom(worlds).empty();
+    for (const std::size_t s : batch) tried_[s] = {true, is_possible, is_possible, 0, {}};
+    if (!is_possible) return;
+    std::vector<Stress> stresses = stresses_in(worlds, judging_);
+    if (factor == 1 && stresses.size() == worlds.size()) {
+      // These are the scenario's own worlds, which have shown it already.
+      for (const std::size_t s : batch) tried_[s].load = contest_.settings[s].rate;
+      return;
+    }
+    std::stable_partition(stresses.begin(), stresses.end(),
+                          [&](const Stress& one) { return one == last_failed_; });
+    for (const Stress& stress : stresses) {
+      judge(worlds[stress.condition], batch, stress, factor);
+      for (const std::size_t s : batch) tried_[s].holds &= tried_[s].load < most_load;
+      if (effort_.on_progress) effort_.on_progress(done_ += kShareOfRest * (1 - done_));
+      if (std::erase_if(batch, [&](std::size_t s) { return !tried_[s].holds; }) == 0) continue;
+      last_failed_ = stress;
+      if (batch.empty()) return;
+      worlds = contest_.worlds_of(batch);
+    }
+  }
+
+  void judge(sweep::World world, const Numbers& batch, const Stress& stress, double factor) {
+    const Judging judging = stress.group ? for_each_node(judging_) : judging_;
+    std::optional<RowsOfCells> found;
+    constexpr double kMostNs = 6e10;  // A report must not repeat the work of many machines.
+    if (apply_stress(world, stress, factor, judging) && ordinary_ns(world) <= kMostNs)
+      found = rerun(world, wanted_for(judging, world.scenario), budget_of(effort_));
+    for (std::size_t i = 0; i < batch.size(); ++i) {
+      Tried& own = tried_[batch[i]];
+      own.holds = own.is_known = found.has_value();
+      for (std::size_t t = 0; found && t < judging.targets.size(); ++t) {
+        const std::vector<report::Row>& rows = (*found)[i];
+        const TargetJudged judged = LotJudge(rows, judging).judge({0, rows.size()}, t);
+        const scenario::Target& target = judging.targets[t];
+        const double load = target.is_rate() ? judged.measured.mean.value_or(0) / target.most : 0;
+        own.holds = own.holds && judged.standing == Standing::met;
+        if (load > own.load || !own.holds) own.hardest = stress;
+        own.load = std::max(own.load, load);
+      }
+    }
+  }
+
+  const Contest& contest_;
+  const Judging& judging_;
+  const Effort& effort_;
+  Numbers all_;
+  std::vector<Tried> tried_;           // by setting, at the latest factor
+  std::optional<Stress> last_failed_;  // is tried first, because a failure ends the work
+  double done_ = 0;
+};
+
+void describe_stresses(const std::vector<sweep::World>& worlds, const Judging& judging,
+                       report::Headroom& headroom) {
+  for (const Stress& stress : stresses_in(worlds, judging)) {
+    headroom.has_groups = headroom.has_groups || stress.group;
+    headroom.has_round_trips = headroom.has_round_trips || stress.round_trip != 1;
+  }
+  for (const sweep::World& world : worlds)
+    headroom.has_faults = headroom.has_faults ||
+                          std::ranges::any_of(worsenings_of(world.scenario), &Worsening::recurs);
+}
+
+}  // namespace
+
+bool apply_stress(sweep::World& world, const Stress& stress, double factor,
+                  const Judging& judging) {
+  scenario::Scenario& scenario = world.scenario;
+  if (stress.group) watch_only(scenario, unlike_groups(scenario)[*stress.group]);
+  prepare_rerun(world, judging);
+  return worsen_faults(scenario, factor) && scale_delays(scenario.world, stress.round_trip);
+}
+
+HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const Judging& judging,
+                                    const Effort& effort) {
+  const random::KeptLaws kept;
+  HeadroomSearch search(contest, judging, effort);
+  HeadroomChoice out{{asked}, contest.best_of(search.all()).front()};
+  const std::vector<sweep::World> worlds = contest.worlds_of({out.setting});
+  out.headroom.obstacle = obstacle_to_headroom(worlds);
+  if (!out.headroom.obstacle.empty()) return out;
+  describe_stresses(worlds, judging, out.headroom);
+  double factor = asked;
+  std::optional<std::size_t> found = search.best_at(out.headroom.has_faults ? asked : 1);
+  const std::vector<HeadroomSearch::Tried> as_asked = search.tried();
+  if (std::ranges::none_of(as_asked, &HeadroomSearch::Tried::is_known)) {
+    out.headroom.obstacle = "the worse world takes too long to simulate, or its faults overlap";
+    return out;
+  }
+  for (const double less : {report::kUsualHeadroom, 1.25, 1.1, 1.0}) {
+    if (!found && less < asked && out.headroom.has_faults)
+      found = search.quietest_at(factor = less);
+  }
+  if (found) out.headroom.factor = factor;
+  out.setting = found.value_or(search.quietest_as_given());
+  out.hardest = as_asked[out.setting].hardest;
+  return out;
+}
+
+bool is_fragile(const std::vector<sweep::World>& worlds, const Judging& judging,
+                const Effort& effort) {
+  const Contest alone{{Contest::Setting{}},
+                      [&](const Numbers&) { return worlds; },
+                      [](const Numbers& left) { return left; }};
+  const Effort silent{effort.jobs, effort.stop};
+  HeadroomSearch search(alone, judging, silent);
+  return !search.best_at(report::kUsualHeadroom) && search.tried().front().load > 1;
+}
+
+std::size_t count_stresses(const sweep::World& world, const Judging& judging) {
+  return stresses_in({world}, judging).size();
+}
+
+}  // namespace flatline::study

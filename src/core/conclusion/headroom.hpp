@@ -1,0 +1,60 @@
+#pragma once
+// Chooses among the settings that still meet their targets in worse worlds.
+// docs/reference/RESULTS.md defines headroom.
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "conclusion/doubts.hpp"
+#include "report/choice/robustness.hpp"
+
+namespace flatline::study {
+
+/// The settings that meet the targets in the scenario itself.
+struct Contest {
+  struct Setting {
+    std::size_t family = 0;  ///< The settings of one family can share their worlds.
+    double time_s = 0, messages = 0;
+    double rate = 0;  ///< Of false alarms, in any unit.
+  };
+  using Numbers = std::vector<std::size_t>;
+
+  std::vector<Setting> settings;  ///< Not empty.
+  /// A world for each condition, with these settings of one family as its cells.
+  std::function<std::vector<sweep::World>(const Numbers&)> worlds_of;
+  /// The best of these settings, and after it any other on which that choice depends.
+  std::function<Numbers(const Numbers&)> best_of;
+};
+
+/// One of the worlds in which a setting has to meet the targets.
+struct Stress {
+  std::size_t condition = 0;
+  std::optional<std::size_t> group;  ///< In unlike_groups(). Empty: all watched nodes.
+  double round_trip = 1;             ///< A factor.
+
+  bool operator==(const Stress&) const = default;
+};
+
+/// Makes the faults `factor` times as frequent and as long. Returns false if no scenario can say
+/// that.
+bool apply_stress(sweep::World& world, const Stress& stress, double factor, const Judging& judging);
+
+struct HeadroomChoice {
+  report::Headroom headroom;
+  std::size_t setting = 0;
+  Stress hardest = {};  ///< For that setting, at the factor that was asked for.
+};
+
+/// REQUIRES: `judging` has targets.
+HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const Judging& judging,
+                                    const Effort& effort);
+
+/// Whether the only cell of these worlds is found to lack report::kUsualHeadroom.
+bool is_fragile(const std::vector<sweep::World>& worlds, const Judging& judging,
+                const Effort& effort);
+
+/// The number of worlds that a setting has to pass under one condition.
+std::size_t count_stresses(const sweep::World& world, const Judging& judging);
+
+}  // namespace flatline::study

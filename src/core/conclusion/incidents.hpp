@@ -1,0 +1,18 @@
+#pragma once
+// How often one fault makes false alarms of many nodes at once.
+
+#include <optional>
+#include <string>
+
+#include "flatline/sweep/plan.hpp"
+#include "report/choice/robustness.hpp"
+
+namespace flatline::study {
+
+/// For the only cell of the world, in `state`: the incidents that make the most false alarms.
+/// `monthly` is the setting's rate per node. Empty if incidents make only a small part of that, or
+/// are too rare to be counted.
+std::optional<report::Incident> incident_in(const sweep::World& world, const std::string& state,
+                                            double detection_s, double monthly);
+
+}  // namespace flatline::study

@@ -1,0 +1,116 @@
+#include "conclusion/node_groups.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "conclusion/lot_judge.hpp"
+#include "conclusion/rerun.hpp"
+#include "flatline/rare/node_kinds.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "scenario/node_sample.hpp"
+#include "world/link_rules.hpp"
+
+namespace flatline::study {
+namespace {
+
+// A name for each group of the file that has some of these nodes: "eu", or "us/2 with 4 others".
+std::vector<std::string> names_of_group(const scenario::Scenario& scenario,
+                                        const std::vector<NodeId>& nodes) {
+  const world::Cluster& cluster = scenario.world.cluster;
+  std::map<std::string, std::vector<NodeId>> parts;
+  for (const NodeId node : nodes) {
+    const std::string name = cluster.name(node);
+    parts[name.substr(0, name.find('/'))].push_back(node);
+  }
+  std::vector<std::string> names;
+  for (const auto& [group, part] : parts) {
+    double in_fleet = 0;
+    for (const NodeId node : part) in_fleet += weight_of(scenario, node);
+    const auto others = static_cast<std::uint64_t>(std::llround(in_fleet)) - 1;
+    names.push_back(part.size() == cluster.find(group).size()
+                        ? group
+                        : cluster.name(part.front()) +
+                              (others > 0 ? " with " + report::plural(others, "other") : ""));
+  }
+  return names;
+}
+
+bool has_more_alarms(const report::GroupRate& a, const report::GroupRate& b) {
+  return std::pair(std::fmax(a.monthly.mean, 0), std::fmax(a.monthly.hi, 0)) >
+         std::pair(std::fmax(b.monthly.mean, 0), std::fmax(b.monthly.hi, 0));
+}
+
+}  // namespace
+
+std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenario) {
+  std::vector<std::vector<NodeId>> groups = rare::kinds_of_watched(rare::steady_part(scenario));
+  if (groups.size() < 2) groups.clear();
+  return groups;
+}
+
+bool are_pairs_independent(const scenario::Scenario& scenario) {
+  return !scenario.team && !scenario.push.gossips && !world::has_shared_queue(scenario.world);
+}
+
+std::string obstacle_to_groups(const scenario::Scenario& scenario) {
+  constexpr std::size_t kMostGroups = 12;
+  const std::size_t groups = unlike_groups(scenario).size();
+  if (groups > 0 && !are_pairs_independent(scenario))
+    return "the nodes differ, and influence each other";
+  if (groups > kMostGroups)
+    return "more than " + std::to_string(kMostGroups) + " groups of nodes differ";
+  return "";
+}
+
+void watch_only(scenario::Scenario& scenario, const std::vector<NodeId>& nodes) {
+  const std::set<NodeId> kept(nodes.begin(), nodes.end());
+  protocol::PushSettings& push = scenario.push;
+  const std::vector<NodeId> from = std::exchange(push.from, {});
+  const std::vector<std::vector<NodeId>> hearers = std::exchange(push.hearers, {});
+  for (std::size_t sender = 0; sender < from.size(); ++sender) {
+    if (!kept.contains(from[sender])) continue;
+    push.from.push_back(from[sender]);
+    if (!hearers.empty()) push.hearers.push_back(hearers[sender]);
+  }
+  scenario.node_sample = nullptr;
+}
+
+Judging for_each_node(Judging judging) {
+  std::erase_if(judging.targets, [](const scenario::Target& one) { return one.of_cluster(); });
+  return judging;
+}
+
+std::vector<report::GroupRate> group_rates(const std::vector<sweep::World>& worlds,
+                                           const Judging& judging, const std::string& state,
+                                           const Effort& effort) {
+  const Judging of_node = for_each_node(judging);
+  std::vector<report::GroupRate> out;
+  for (const sweep::World& whole : worlds) {
+    if (!obstacle_to_groups(whole.scenario).empty()) return {};
+    for (const std::vector<NodeId>& group : unlike_groups(whole.scenario)) {
+      sweep::World world = whole;
+      watch_only(world.scenario, group);
+      prepare_rerun(world, judging);
+      if (constexpr double kMostNs = 3e9; ordinary_ns(world) > kMostNs) return {};
+      const std::optional<RowsOfCells> found = rerun(world, {{state}}, budget_of(effort));
+      if (!found) return {};
+      const std::vector<report::Row>& rows = found->front();
+      report::GroupRate own{names_of_group(whole.scenario, group),
+                            row_in_state(rows, state).of(report::Measure::alarms_of_node)};
+      if (!own.monthly.has_mean() && !own.monthly.has_hi()) return {};
+      if (!of_node.targets.empty())
+        own.standing = LotJudge(rows, of_node).worst({0, rows.size()}).standing;
+      auto known = std::ranges::find(out, own.names, &report::GroupRate::names);
+      if (known == out.end()) known = out.insert(known, own);
+      if (has_more_alarms(own, *known)) known->monthly = own.monthly;
+      known->standing = std::max(known->standing, own.standing);
+    }
+  }
+  std::stable_sort(out.begin(), out.end(), has_more_alarms);
+  return out;
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,32 @@
+#pragma once
+// Watched nodes whose links or faults differ, group by group.
+
+#include <string>
+#include <vector>
+
+#include "conclusion/doubts.hpp"
+#include "report/choice/robustness.hpp"
+
+namespace flatline::study {
+
+/// The watched nodes, sorted into groups of alike ones. Empty if all are alike.
+std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenario);
+
+/// Whether a node fares the same if the others are not watched.
+bool are_pairs_independent(const scenario::Scenario& scenario);
+/// Why the groups cannot be judged one by one, as a clause. Empty if they can, or are alike.
+std::string obstacle_to_groups(const scenario::Scenario& scenario);
+
+/// REQUIRES: are_pairs_independent().
+void watch_only(scenario::Scenario& scenario, const std::vector<NodeId>& nodes);
+
+/// Without the targets of the whole cluster.
+Judging for_each_node(Judging judging);
+
+/// The rates of one setting in `state`, with the worst group first. `worlds` has one for each
+/// condition, and each group counts with its worst. Empty if they are alike, or if one is unknown.
+std::vector<report::GroupRate> group_rates(const std::vector<sweep::World>& worlds,
+                                           const Judging& judging, const std::string& state,
+                                           const Effort& effort);
+
+}  // namespace flatline::study

@@ -1,0 +1,143 @@
+#include "conclusion/rerun.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+#include <utility>
+
+#include "flatline/qos/measures.hpp"
+#include "flatline/rare/estimate.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "flatline/results/judged_state.hpp"
+#include "flatline/sim/knowledge.hpp"
+#include "flatline/study/months.hpp"
+#include "flatline/sweep/execute.hpp"
+#include "flatline/world/fault_list.hpp"
+#include "rare/scripted.hpp"
+#include "scenario/node_sample.hpp"
+#include "sweep/estimated.hpp"
+#include "sweep/world_measurer.hpp"
+
+namespace flatline::study {
+namespace {
+
+constexpr double kPingNs = 300;  // of a ping, or of any heartbeat on the event engine
+// So many heartbeats give the detection time of a plain setting.
+constexpr double kHeartbeatsForTimes = 1e5;
+
+// Where rates are estimated, the ordinary run only has to give the detection time.
+void shorten(sweep::World& world) {
+  scenario::Scenario& scenario = world.scenario;
+  if (!scenario.down_to || rare::last_set_time(scenario).ns > 0) return;
+  constexpr std::int64_t kFewestIntervals = 1000;
+  const auto heartbeats = static_cast<double>(sim::heartbeats_of(scenario, scenario.duration));
+  const double part = std::min(1.0, kHeartbeatsForTimes / heartbeats);
+  const Duration enough{std::llround(part * static_cast<double>(scenario.duration.ns))};
+  scenario.duration =
+      std::min(scenario.duration, std::max(enough, scenario.push.interval * kFewestIntervals));
+}
+
+RowsOfCells measured_rows(const sweep::World& world, const qos::Tally& tally,
+                          const std::optional<sweep::Estimated>& estimated) {
+  const sweep::WorldMeasurer measurer(world, tally);
+  RowsOfCells rows(world.cells.size());
+  for (const sim::JudgedRow& judged : sweep::judged_rows(world)) {
+    const std::vector<qos::Estimate> all = measurer.measure(judged.tallied, 0, estimated).measures;
+    report::Row& row = rows[judged.setting].emplace_back();
+    row.state = name_of(judged.state);
+    for (std::size_t m = 0; m < row.measures.size(); ++m) {
+      const qos::Estimate& one = all[qos::measure_index(report::kMeasureColumns[m])];
+      row.measures[m] = {one.mean.value_or(report::kAbsent), one.lo.value_or(report::kAbsent),
+                         one.hi.value_or(report::kAbsent)};
+    }
+  }
+  return rows;
+}
+
+}  // namespace
+
+bool is_plain_in(const sweep::World& world) {
+  const auto remembers = [&](const sweep::Cell& cell) {
+    return sim::knowledge_of(world.scenario, {cell.judged}).windows_s.front() > 0;
+  };
+  if (world.scenario.team || std::ranges::any_of(world.cells, remembers)) return false;
+  const std::vector<NodeId>& monitors = world.scenario.push.to;
+  const auto has_monitor = [&](const std::vector<NodeId>& nodes) {
+    return std::find_first_of(nodes.begin(), nodes.end(), monitors.begin(), monitors.end()) !=
+           nodes.end();
+  };
+  for (const auto& fault : list_of(world.scenario.world.faults)) {
+    if (fault.kind == world::FaultKind::crash || fault.kind == world::FaultKind::gray_failure)
+      continue;
+    if (fault.together != nullptr && has_monitor(*fault.together)) return false;
+    if (fault.target == nullptr) continue;
+    const auto is_hit = [&](const world::Place& place) { return has_monitor(place.nodes); };
+    if (has_monitor(fault.target->nodes) ||
+        std::any_of(fault.target->places.begin(), fault.target->places.end(), is_hit))
+      return false;
+  }
+  return true;
+}
+
+double ordinary_ns(const sweep::World& world) {
+  const sweep::WorldOutline outline = sweep::plan_of({world}).worlds.front();
+  return outline.coupled || world.scenario.push.asks ? kPingNs * outline.heartbeats
+                                                     : sweep::expected_ns(outline);
+}
+
+void prepare_rerun(sweep::World& world, const Judging& judging) {
+  // Nearly all crashes, or all, need the whole run.
+  const bool needs_tail =
+      std::any_of(judging.targets.begin(), judging.targets.end(), [](const auto& target) {
+        return target.measure == "detection_time_p999_s" ||
+               target.measure == "detection_time_max_s";
+      });
+  world.scenario = rare::without_one_offs(std::move(world.scenario));
+  if (!needs_tail && is_plain_in(world)) shorten(world);
+}
+
+std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
+                                          const scenario::Scenario& scenario, double share) {
+  std::vector<sweep::WantedRate> wanted;
+  for (const scenario::Target& target : judging.targets) {
+    if (target.is_rate())
+      wanted.push_back(
+          {target.state, target.most * monthly_per(target, watched_in_all(scenario)) * share});
+  }
+  return wanted;
+}
+
+std::optional<RowsOfCells> rerun(const sweep::World& world,
+                                 const std::vector<sweep::WantedRate>& wanted, RerunBudget budget) {
+  const bool estimates = world.scenario.down_to && !wanted.empty();
+  if (estimates && !rare::obstacle_in(world.scenario).empty()) return std::nullopt;
+  const sweep::Plan plan = sweep::plan_of({world});
+  sweep::ExecuteOptions options;
+  options.engine = sweep::suitable_engine(plan);
+  options.stop = budget.stop;
+  options.jobs = budget.jobs;
+  std::optional<qos::Tally> tally;
+  const auto keep = [&](std::size_t, const sweep::World&, const qos::Tally& sum) { tally = sum; };
+  if (sweep::execute_in_memory(std::span(&plan, 1), keep, options).outcome !=
+          sweep::Outcome::finished ||
+      !tally)
+    return std::nullopt;
+  if (!estimates) return measured_rows(world, *tally, std::nullopt);
+  const auto go_on = [&](double) {
+    return --budget.steps > 0 && (budget.stop == nullptr || !*budget.stop);
+  };
+  sweep::Cores own(budget.jobs - 1);
+  const std::optional<sweep::Estimated> estimated =
+      sweep::Estimated::of(world, go_on, budget.cores != nullptr ? budget.cores : &own, wanted);
+  if (!estimated) return std::nullopt;
+  return measured_rows(world, *tally, estimated);
+}
+
+const report::Row& row_in_state(const std::vector<report::Row>& rows, const std::string& state) {
+  std::vector<std::string> states;
+  states.reserve(rows.size());
+  for (const report::Row& row : rows) states.push_back(row.state);
+  return rows[results::judged_state(states, state).value_or(0)];
+}
+
+}  // namespace flatline::study

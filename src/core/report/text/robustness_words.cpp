@@ -1,0 +1,125 @@
+#include "report/text/robustness_words.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <nlohmann/json.hpp>
+
+#include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/report/rates.hpp"
+
+namespace flatline::report {
+namespace {
+
+// "in each group and at half and twice the round trip"
+std::string format_scope(const Headroom& headroom) {
+  std::vector<std::string> parts;
+  if (headroom.has_groups) parts.emplace_back("in each group");
+  if (headroom.has_round_trips) parts.emplace_back("at half and twice the round trip");
+  return joined(parts, " and ");
+}
+
+std::string format_group(const GroupRate& group) {
+  constexpr std::size_t kMostNames = 3;
+  if (group.names.size() <= kMostNames) return joined(group.names, " and ");
+  return group.names.front() + " and " + std::to_string(group.names.size() - 1) + " others";
+}
+
+}  // namespace
+
+std::string format_worse_faults(double factor) {
+  return "all faults are " + (factor == 2 ? "twice" : format_number(factor) + " times") +
+         " as frequent and as long";
+}
+
+std::string headroom_sentence(const Robustness& found, bool has_others) {
+  if (!found.headroom)
+    return found.is_fragile ? "This choice is fragile. To allow for worse faults, add --headroom " +
+                                  format_number(kUsualHeadroom) + "."
+                            : "";
+  const Headroom& headroom = *found.headroom;
+  if (!headroom.obstacle.empty()) return "Headroom is not known: " + headroom.obstacle + ".";
+  const std::string scope = format_scope(headroom), tail = scope.empty() ? "." : ", " + scope + ".";
+  if (!headroom.factor)
+    return std::string("It has no headroom: ") + (has_others ? "no setting is" : "it is not") +
+           " shown to meet the targets " + scope + ".";
+  if (!headroom.has_faults)
+    return "Headroom finds no recurring fault or burst of loss to make worse." +
+           (scope.empty() ? "" : " It meets the targets " + scope + ".");
+  const std::string holds = *headroom.factor > 1
+                                ? "meets the targets if " + format_worse_faults(*headroom.factor)
+                                : "meets the targets with the faults as given";
+  if (*headroom.factor >= headroom.asked)
+    return (headroom.asked > 1 ? "It still " : "It ") + holds + tail;
+  return "It has less headroom than the " + format_number(headroom.asked) + " you asked for" +
+         (has_others ? ", and no setting shows more" : "") + ". It " + holds + tail;
+}
+
+std::string group_sentence(const Robustness& found, bool is_met) {
+  if (found.groups.empty()) return "";
+  const GroupRate& worst = found.groups.front();
+  const Estimate rate{worst.monthly.mean * kOnceAMonth, worst.monthly.lo * kOnceAMonth,
+                      worst.monthly.hi * kOnceAMonth};
+  const std::string failing = is_met ? failing_group(found) : "";
+  return (rate.has_mean() ? "For a node of the worst group, " + format_group(worst) + ", it is "
+                          : "For a node of any group, it is ") +
+         times_said(rate) + (failing.empty() ? "." : ". " + failing);
+}
+
+std::string failing_group(const Robustness& found) {
+  const auto worst = std::ranges::max_element(found.groups, {}, &GroupRate::standing);
+  if (worst == found.groups.end() || worst->standing == Standing::met) return "";
+  return "Group " + format_group(*worst) +
+         (worst->standing == Standing::missed ? " misses" : " may miss") +
+         " a target that the average meets.";
+}
+
+std::string incident_sentence(const Robustness& found) {
+  if (!found.incident) return "";
+  const Incident& incident = *found.incident;
+  const double days = kOnceADay / incident.per_second;
+  constexpr double kFewestDays = 3, kMostDays = 60;
+  return "About " +
+         (days >= kFewestDays && days <= kMostDays
+              ? "every " + plain_number(std::round(days)) + " days"
+              : times_said(incident.per_second)) +
+         ", " + incident.faults + " make it give up " +
+         (incident.has_all_nodes
+              ? "all " + plain_number(std::round(incident.nodes))
+              : "some " + plain_number(in_digits(std::round(incident.nodes), 2))) +
+         " nodes at once.";
+}
+
+std::string tie_sentence(const Robustness& found) {
+  if (!found.tie) return "";
+  constexpr double kSteps = 20, kNearlyAll = 0.95;
+  return "The timeout ends just when a heartbeat is due. " + exact_time(found.tie->longer_s) +
+         " more removes about " +
+         readable_percent(std::min(kNearlyAll, std::round(kSteps * found.tie->spared) / kSteps)) +
+         " of the false alarms.";
+}
+
+std::string robustness_json(const Robustness& found) {
+  // The library writes NaN as null.
+  nlohmann::ordered_json out{
+      {"headroom", found.headroom ? found.headroom->factor.value_or(kAbsent) : kAbsent},
+      {"groups", nlohmann::ordered_json::array()},
+      {"incidents", nullptr}};
+  const auto rounded = [](double value) {
+    return std::isfinite(value) ? parse_number(format_number(value, 4)).value() : kAbsent;
+  };
+  for (const GroupRate& group : found.groups) {
+    for (const std::string& name : group.names)
+      out["groups"].push_back({{"name", name},
+                               {"false_alarms_per_node_month", rounded(group.monthly.mean)},
+                               {"false_alarms_per_node_month_lo", rounded(group.monthly.lo)},
+                               {"false_alarms_per_node_month_hi", rounded(group.monthly.hi)}});
+  }
+  if (found.incident)
+    out["incidents"] = {{"faults", found.incident->faults},
+                        {"per_month", rounded(found.incident->per_second / kOnceAMonth)},
+                        {"nodes", std::llround(found.incident->nodes)}};
+  return out.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,26 @@
+#pragma once
+// Headroom, groups and incidents in sentences, for `sweep` and `tune` alike. Each is empty if there
+// is nothing to say.
+
+#include <string>
+
+#include "report/choice/robustness.hpp"
+
+namespace flatline::report {
+
+/// `has_others`: the setting was chosen among several.
+std::string headroom_sentence(const Robustness& found, bool has_others);
+/// `is_met`: the average over all nodes meets the targets.
+std::string group_sentence(const Robustness& found, bool is_met);
+/// Its last sentence, for an average that meets them.
+std::string failing_group(const Robustness& found);
+std::string incident_sentence(const Robustness& found);
+std::string tie_sentence(const Robustness& found);
+
+/// "all faults are 1.5 times as frequent and as long"
+std::string format_worse_faults(double factor);
+
+/// A JSON object with "headroom", "groups" and "incidents".
+std::string robustness_json(const Robustness& found);
+
+}  // namespace flatline::report

@@ -1,0 +1,98 @@
+#!/usr/bin/env python3
+"""Headroom, groups and incidents, against formulas for pauses and partitions of exponential length."""
+
+import json
+import math
+
+import program
+from decisions import PAUSES, Deciding, timeout, world
+from guessed_worlds import STARTERS, worlds_met
+from program import main
+from tiers import exhaustive, slow
+
+TIMEOUTS = (14, 18, 22, 27, 60)
+GRID = {"sweep": {"timeout": [f"{one}s" for one in TIMEOUTS]}, "down_to": "1/month"}
+TWO_GROUPS = {"nodes": {"db": 2, "web": 18, "boss": 1},
+              "watch": {"push": {"from": ["db", "web"], "to": "boss", "interval": "5s"}}}
+DAILY = 30
+
+
+def monthly(timeout_s, factor=1):
+    """False alarms by PAUSES: one begins anywhere between two heartbeats, and has to outlast the timeout."""
+    mean = 3 * factor
+    return 720 * factor * mean / 5 * (math.exp(-(timeout_s - 5) / mean) - math.exp(-timeout_s / mean))
+
+
+class Headroom(Deciding):
+    def ask(self, scenario, *options, within="30s", most="1/day"):
+        found = self.decide(scenario, "--no-margins", *options, targets=("--within", within, "--at-most", most))
+        found.json = json.loads((found.folder / "conclusion.json").read_text())
+        return found
+
+    @slow
+    def test_the_fastest_setting_with_headroom_wins_and_no_row_changes(self):
+        fastest = next(one for one in TIMEOUTS if monthly(one, 1.5) < DAILY)
+        asked, plain = (self.ask(world(**GRID, headroom=1.5), *more) for more in ((), ("--headroom", "none")))
+        self.assertEqual((asked.choice["set"], asked.choice["headroom"]), ([f"timeout={fastest}s"], 1.5))
+        self.assertEqual((plain.choice["set"], plain.choice["headroom"]), (["timeout=14s"], None))
+        self.assertEqual((asked.rows, asked.code), (plain.rows, plain.code))
+        self.assertIn(f"The choice is timeout {fastest} s", asked.verdict)
+        self.assertIn("curve faint", (asked.folder / "latency_mistakes.svg").read_text())
+        for folder, more in ((asked.folder, ()), (plain.folder, ("--headroom", "1.5"))):
+            self.assertIn(asked.headline, self.succeed("report", folder, "--summary", "--no-margins", *more).out)
+
+    def test_less_headroom_is_admitted(self):
+        found = self.ask(world(**GRID), "--headroom", "1.5", within="20s")
+        self.assertTrue(monthly(18, 1.25) < DAILY < monthly(18, 1.5))
+        self.assertEqual((found.choice["set"], found.choice["headroom"], found.code), (["timeout=18s"], 1.25, 0))
+        self.assertIn("less headroom than the 1.5", found.text)
+
+    def test_unknown_headroom_has_a_reason(self):
+        found = self.ask(world(**GRID), "--headroom", "1.5", within="5s")
+        self.assertEqual((found.choice["headroom"], found.code), (None, 10))
+        self.assertIn("Headroom is not known: it needs a setting", found.text)
+        for value in ("0.9", "11", "nan", "much"):
+            self.refuse(2, ["sweep", "s.json", "--headroom", value], "from 1 to 10")
+
+    @slow
+    def test_only_a_fragile_choice_names_the_option(self):
+        for most, is_fragile in (("1/day", True), ("1/h", False)):
+            found = self.decide(world(**GRID), targets=("--at-most", most))
+            self.assertEqual("--headroom 1.5" in found.text, is_fragile, found.text)
+
+    @slow
+    def test_the_worst_group_is_named_and_decides_the_headroom(self):
+        found = self.ask(world(**GRID, **TWO_GROUPS), most="10/month")
+        worst, other = found.json["groups"]
+        self.assertEqual((worst["name"], other["name"], other["false_alarms_per_node_month"]), ("db", "web", None))
+        self.assertAlmostEqual(worst["false_alarms_per_node_month"] / monthly(14), 1, delta=0.15)
+        for text in (found.text, found.verdict):
+            self.assertIn("Group db misses a target that the average meets", text)
+        each = self.ask(world(**GRID, **TWO_GROUPS), "--headroom", "1", most="10/month")
+        self.assertEqual(each.choice["set"], ["timeout=18s"])
+
+    def test_only_a_shared_fault_makes_incidents(self):
+        cut = {"a": "db", "b": "boss", "mean_time_between": "5d", "length": {"exponential": {"mean": "60s"}}}
+        shared, own = (self.ask(world(**GRID, nodes={"db": 500, "boss": 1}, sample_nodes=10,
+                                      faults=[{"partition": {**cut, "each": each}}])) for each in (False, True))
+        self.assertIn("all 500 nodes at once", shared.text)
+        # Half of the nodes lose two heartbeats in a cut of 7.5 s.
+        self.assertAlmostEqual(shared.json["incidents"]["per_month"] / (6 * math.exp(-7.5 / 60)), 1, delta=0.1)
+        self.assertIsNone(own.json["incidents"])
+
+    def test_the_table_has_today_and_the_neighbours(self):
+        found = self.ask(world(**GRID, detectors=[timeout("60s")], faults=[PAUSES], headroom=1.5))
+        self.assertRegex(found.text, r"\n  timeout 18 s .*\n> timeout 22 s .*\n  timeout 27 s .*\n  timeout 60 s, now")
+
+    def test_a_timeout_that_ties_with_a_heartbeat(self):
+        lossy = world(link={"delay": "20ms..40ms", "loss": 0.05}, faults=[], sweep=None, duration="10d")
+        self.assertRegex(self.ask(lossy).text, "250 ms more removes about 90 %")  # 1 - p / (1 / 2 + p / 2)
+
+    @exhaustive
+    def test_the_choices_of_init_hold_in_nine_of_ten_worlds(self):
+        for starter in STARTERS:
+            self.assertGreaterEqual(worlds_met(program.FLATLINE, starter, "1.5")[1], 36, starter)
+
+
+if __name__ == "__main__":
+    main()
