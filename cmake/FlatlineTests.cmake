@@ -67,7 +67,7 @@ function(flatline_unit_tests folder)
   flatline_tiers_in(tiers "TEST_CASE" "\\[TIER\\]" ${sources})
   foreach(tier IN LISTS tiers)
     string(REPLACE "[quick]" "~[slow]~[exhaustive]" filter "[${tier}]")
-    flatline_add_test(unit ${tier} test_${subject} "${filter}")
+    flatline_add_test(unit ${tier} test_${subject} "${filter}" --order decl)  # Catch2 3 would shuffle.
   endforeach()
 endfunction()
 

@@ -47,7 +47,7 @@ foreach(group IN LISTS groups)
   flatline_test_group(${group})
 endforeach()
 
-set_tests_properties(sweep.cost_estimate PROPERTIES RUN_SERIAL ON)  # It compares times.
+set_tests_properties(sweep.cost_estimate.slow PROPERTIES RUN_SERIAL ON)  # It compares times.
 if(TARGET test_web_library)
   target_include_directories(test_web_library PRIVATE ${PROJECT_SOURCE_DIR}/cmake)
 endif()

@@ -92,6 +92,7 @@ class Changes(TreeTest):
                       {**self.ROLE, "env": "db_wait=2\ndb_wait=1\n"})
         self.compared(CANNOT_TELL, {"a.j2": BRANCH}, {"a.j2": BRANCH.replace("if wan", "if not wan")})
 
+    @slow
     def test_a_value_that_becomes_known_is_judged(self):
         self.compared(HELD, self.ROLE, {"t/patroni.yml.j2": patroni()})
         self.compared(HELD, self.ROLE, {**self.ROLE, "v/a.yml": "db_wait: 600\n"}, "--set", "ttl=30")
@@ -237,6 +238,7 @@ class OddFiles(TreeTest):
         self.write("a.json", '{"nodes": {"a": 2}, "watch": {"push": {"interval": "1s"}}}')
         self.assertIn("flatline run a.json", self.flatline("check", "a.json", "--system", "heartbeat", *SOON).err)
 
+    @slow
     def test_a_mention_alone_is_not_held(self):
         self.files("d", compose_yaml="environment:\n  KAFKA_PROCESS_ROLES: broker\n  KAFKA_NODE_ID: 1\n")
         self.assertIn("only mentions", self.judged(CANNOT_TELL, "d", *SOON)["sentence"])
@@ -244,6 +246,7 @@ class OddFiles(TreeTest):
         self.judged(HELD, "d", *SOON, "--against", "d")
         self.judged(HELD, self.files("e", etcd_yml=etcd(None)), *SOON)
 
+    @slow
     def test_what_keeps_a_product_from_starting_is_not_held(self):
         key = "cluster.fault_detection.follower_check.timeout: 10s\n"
         for name, text, reason in (("elasticsearch.yml", key + "a: 1\na: 2\n", "twice"),
@@ -257,6 +260,7 @@ class OddFiles(TreeTest):
 
 
 class Spellings(TreeTest):
+    @slow
     def test_another_spelling_is_never_absent(self):
         for name, text, setting in (
                 ("a.conf", "kafka {\n  consumer {\n    session-timeout-ms = 240000\n  }\n}\n", "session.timeout.ms"),
@@ -288,6 +292,7 @@ class LeftOut(TreeTest):
         self.assertIsNone(self.judged(CANNOT_TELL, self.write("c.yaml", self.OFF), *SOON)["system"])
         self.judged(HELD, "c.yaml", "--against", "c.yaml", *SOON)
 
+    @slow
     def test_what_may_be_switched_on_counts(self):
         self.compared(BROKEN, {"a.yaml": self.OFF}, {"a.yaml": self.OFF.replace("false", "true")})
         self.files("d", values_yaml=self.OFF + probe(10, 3), prod_yaml="sentinel:\n  enabled: true\n")
@@ -319,6 +324,7 @@ class LeftOut(TreeTest):
         self.compared(HELD, files, {**files, "a/tests/etcd.yml": etcd("later")}, "--exclude", "new1/a")
         self.refuse(3, ["check", "d", *SOON, "--exclude", "*"], "--exclude")
 
+    @slow
     def test_an_annotation_of_a_pipe_names_no_file(self):
         done = subprocess.run([program.FLATLINE, "check", "-", *SOON, "--annotate"], input=sentinel(90000), text=True,
                               capture_output=True, cwd=self.folder, env=self.environment, check=False)

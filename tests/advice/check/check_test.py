@@ -32,6 +32,7 @@ class Changes(CheckTest):
             with self.subTest(before=before, now=now):
                 self.judged(code, self.sentinel(now), "--against", self.sentinel(before), *TARGETS)
 
+    @slow
     def test_a_new_file_is_judged_by_itself(self):
         self.judged(BROKEN, self.sentinel(60000), "--against", "/dev/null", *TARGETS)
 
@@ -41,6 +42,7 @@ class Changes(CheckTest):
         answer = self.judged(BROKEN, self.write("now.conf", "port 7000\n"), "--against", "before.conf", "--within=15s")
         self.assertEqual(answer["settings"]["cluster-node-timeout"], "15000")
 
+    @slow
     def test_a_broken_backend_does_not_hide_a_change_of_another(self):
         before = HAPROXY.format("200ms")
         self.write("before.cfg", before)
@@ -138,6 +140,7 @@ class Screen(CheckTest):
         self.succeed(*shlex.split(command)[1:])
         self.assertIn("survives a pause", flowing(self.screen(self.sentinel(30000))))
 
+    @slow
     def test_many_blocks_leave_the_weakest_on_the_screen(self):
         self.write("haproxy.cfg", "".join(f"backend b{i}\n  server a 10.0.0.1:80 check inter {9 if i == 77 else 2}s\n"
                                           for i in range(300)))
@@ -146,6 +149,7 @@ class Screen(CheckTest):
         rows = self.flatline("check", "haproxy.cfg", "--within", "20s", "--format", "csv").out.splitlines()
         self.assertEqual((rows[0], len(rows)), ("system,block,file,line,verdict,survives_s", 301))
 
+    @slow
     def test_a_doubt_stays_on_the_screen(self):
         self.write("a.log", haproxy_log(spread(2)))
         self.write("b.log", "words that nobody knows\n" * 20)
@@ -162,6 +166,7 @@ class Evidence(CheckTest):
     def month(self, code, log, *options, limit="1/month"):
         return self.judged(code, "haproxy.cfg", "--evidence", self.write("log", log), "--at-most", limit, *options)
 
+    @slow
     def test_the_three_verdicts(self):
         # Ten are allowed. Garwood's 95 % interval of 17 begins at 9.90, and that of 18 at 10.67.
         for count, code in ((3, HELD), (10, HELD), (11, CANNOT_TELL), (17, CANNOT_TELL), (18, BROKEN)):
@@ -173,6 +178,7 @@ class Evidence(CheckTest):
         answer = self.month(CANNOT_TELL, haproxy_log(spread(1), days=30), "--on", "10", limit="0.05/month")
         self.assertIn("to tell", answer["sentence"])
 
+    @slow
     def test_a_log_without_an_alarm(self):
         for log in ("", haproxy_log([])):
             self.month(HELD, log, "--in", "30d", "--on", "10")
@@ -186,6 +192,7 @@ class Evidence(CheckTest):
     def test_alarms_that_come_together_are_one_piece_of_evidence(self):
         self.month(CANNOT_TELL, haproxy_log([(day * DAY, server) for day in (3, 9) for server in range(10)]))
 
+    @slow
     def test_the_proposed_command_counts_the_same_alarms(self):
         answer = self.month(BROKEN, haproxy_log(spread(40)), "--on", "10")
         tuned = self.proposal(answer)
@@ -196,6 +203,7 @@ class Evidence(CheckTest):
         self.judged(HELD, "new.cfg", "--system", "haproxy", "--against", "haproxy.cfg", "--evidence", "log",
                     "--on", "10", "--at-most", "1/month")
 
+    @slow
     def test_a_shorter_wait_is_worse_though_the_evidence_shows_no_difference(self):
         self.write("new.cfg", "backend shop\n  server s0 10.0.0.1:80 check inter 1s\n")
         for log, limit in ((haproxy_log(spread(3)), "1/month"), (pause_log(100, days=5), "1/year")):

@@ -45,6 +45,7 @@ class Products(GateTest):
                             (["e"], "e/prod/etcd.yml")):
             self.assertEqual(self.judged(BROKEN, *given, "--survives", "3s")["file"], file)
 
+    @slow
     def test_parts_of_one_configuration_add_up(self):
         self.files("d", cassandra_yaml="phi_convict_threshold: 12\n",
                    jvm_options="-Dcassandra.fd_max_interval_ms=3000\n")
@@ -70,6 +71,7 @@ class Products(GateTest):
                          {"etcd": "5", "redis-sentinel": None})
         self.refuse(2, ["check", "d", *SOON, "--set", "no-such-thing=1"], "no-such-thing")
 
+    @slow
     def test_a_log_counts_for_the_product_that_wrote_it(self):
         self.files("d", sentinel_conf=sentinel(30000), haproxy_cfg=haproxy())
         self.write("lb.log", haproxy_log(spread(200)))
@@ -77,6 +79,7 @@ class Products(GateTest):
         self.assertEqual({one["system"]: "evidence" in one for one in answer["systems"]},
                          {"haproxy": True, "redis-sentinel": False})
 
+    @slow
     def test_github_is_told_every_line(self):
         self.files("d", sentinel_conf=sentinel(90000), pod_yaml=probe(60, 5))
         told = self.flatline("check", "d", *SOON, "--annotate").out
@@ -96,6 +99,7 @@ class Folders(GateTest):
         self.succeed("check", "d", *SOON, "--out", "d/report")
         self.assertEqual(verdicts(self.judged(HELD, "d", *SOON)), {"redis-sentinel": "held"})
 
+    @slow
     def test_a_file_that_cannot_be_read_is_not_green(self):
         self.files("d", sentinel_conf=sentinel(), large_conf="a b\n" * 1_100_000 + sentinel(90000))
         self.assertIn("d/large.conf", self.judged(CANNOT_TELL, "d", *SOON)["sentence"])
@@ -116,12 +120,14 @@ class Folders(GateTest):
         (self.folder / "none").mkdir()
         self.judged(BROKEN, "old", "--against", "none", *SOON)
 
+    @slow
     def test_a_new_product_is_judged_by_itself(self):
         self.files("old", sentinel_conf=sentinel(90000))
         self.files("new", sentinel_conf=sentinel(90000), pod_yaml=probe(60, 5))
         self.assertEqual(verdicts(self.judged(BROKEN, "new", "--against", "old", *SOON)),
                          {"redis-sentinel": "held", "kubernetes-probes": "broken"})
 
+    @slow
     def test_a_line_that_is_taken_out_brings_the_default(self):
         self.files("old", redis_conf="port 7000\ncluster-node-timeout 5000\n", etcd_yml=etcd())
         self.files("new", redis_conf="port 7000\n", etcd_yml=etcd())

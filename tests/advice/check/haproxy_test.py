@@ -20,6 +20,7 @@ class Haproxy(GateTest):
     def settings(self, text):
         return [block["settings"] for block in self.answer(self.write("haproxy.cfg", text), *LOOSE)["blocks"]]
 
+    @slow
     def test_the_slower_failure_is_noticed_when_real_haproxy_noticed_it(self):
         seen = collections.defaultdict(lambda: collections.defaultdict(list))
         for trial in trials("haproxy-timeouts"):
@@ -80,6 +81,7 @@ class Haproxy(GateTest):
                     read = self.settings("\n".join(["backend b", *lines, ""]))
                     self.assertEqual([one["inter"] for one in read], inters)
 
+    @slow
     def test_what_a_template_inserts_may_set_anything(self):
         head = "# {{ note }}\nbackend b\n timeout connect {{ t }}\n{% for h in hosts %}\n server {{ h }} {{ h }}:80 "
         for rest, code in (("check port {{ p }} inter 3s", HELD), ("check {{ options }}", CANNOT_TELL),

@@ -78,6 +78,7 @@ class Stacks(GateTest):
         self.judged(HELD, folder, "--within", "p50:35s")
         self.assertIn(",broken,", self.flatline("check", folder, "--within", "35s", "--format", "csv").out)
 
+    @slow
     def test_the_slower_of_a_hang_and_a_lost_host_counts(self):
         for timeout_check, old_down in ((5, 1.5 + 3 * 5 + 2 * 3), (1, 1.5 + 3 * 3 + 2 * 3)):
             answer = self.answer(self.stack("r-usual", timeout_check=timeout_check), *LOOSE)
@@ -99,6 +100,7 @@ class Stacks(GateTest):
         self.assertIsNone(answer["end_to_end_s"])
         self.judged(HELD, self.stack("a-usual", rise="{{ rise }}"), *LOOSE, "--set", "rise=2")
 
+    @slow
     def test_a_backend_that_does_not_follow_the_primary_is_no_stack(self):
         answer = self.answer(self.stack("a-usual", check="option httpchk GET replica"), *LOOSE)
         self.assertIsNone(answer["end_to_end_s"])

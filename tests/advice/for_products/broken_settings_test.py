@@ -39,6 +39,7 @@ class BrokenSettings(Asking):
         answer = self.data("heartbeat", *TOO_SHORT, "--within", "22s")
         self.assertEqual((answer["verdict"], answer["broken"], answer["snippet"]), ("missed", True, None))
 
+    @slow
     def test_pauses_of_the_users_own_are_outlasted(self):
         told = self.told("heartbeat", "--set", "pause_length=5s..90s")
         self.assertTrue(told.startswith("Set timeout to 100 s. With timeout 15 s, the default is broken"), told)

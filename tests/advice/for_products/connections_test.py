@@ -36,6 +36,7 @@ class Products(ConnectionTest):
         self.assertEqual({name for name in NAMES if self.resolved(name)["link"]["transport"] != "tcp"}, WITHOUT_RETRIES)
         self.assertEqual(self.resolved("haproxy", "transport=udp")["link"]["transport"], "udp")
 
+    @slow
     def test_tcp_sends_lost_heartbeats_again(self):
         answer = self.tuned("zookeeper", *sets("loss=0.05"), "--at-most", "1/month")
         self.assertEqual(answer["setting"], {"sessionTimeout": "30000"})
@@ -54,11 +55,13 @@ class Products(ConnectionTest):
                 self.assertAlmostEqual(answer["survives_s"] / survived, 1, delta=0.04)
                 self.assertAlmostEqual(answer["detection_time_s"]["p99"] / noticed, 1, delta=0.03)
 
+    @slow
     def test_the_lines_to_paste_are_those_of_the_library(self):
         answer = self.tuned("uvicorn", *FEW, "--survives", "38s")
         self.assertIn("--ws-ping-interval 20 --ws-ping-timeout 40", answer["snippet"])
         self.assertIn("ServerAliveCountMax 6", self.tuned("ssh", *FEW, "--survives", "80s")["snippet"])
 
+    @slow
     def test_the_scenario_of_an_answer_has_its_wait(self):
         self.succeed("tune", "websocket", *FEW, "--survives", "38s", "--out", "page", "-q")
         scenario = json.loads((self.folder / "page" / "scenario.json").read_text())
@@ -76,6 +79,7 @@ class Products(ConnectionTest):
         for settings, most in ((["keepalive=5"], 7 + 1), (["keepalive=5", "version=2.0.20"], 7 + 6)):
             self.assertAlmostEqual(self.explained("mqtt", *settings)["detection_time_s"]["max"], most, delta=0.3)
 
+    @slow
     def test_a_ping_that_is_lost_is_no_disconnect(self):
         self.write("ping.txt", "".join(f"[{1700000000 + i}.02] 64 bytes from a: icmp_seq={i} ttl=64 time=20 ms\n"
                                        for i in range(1, 3001) if i % 97))
@@ -88,6 +92,7 @@ class Products(ConnectionTest):
 
 
 class OwnService(ConnectionTest):
+    @slow
     def test_the_transport_is_named_where_it_matters(self):
         self.assertNotIn("UDP", self.tuned("heartbeat", "--survives", "20s")["text"])
         udp, tcp = (self.tuned("heartbeat", "--survives", "lacp", *more) for more in ([], sets("transport=tcp")))
@@ -114,6 +119,7 @@ class OwnService(ConnectionTest):
             self.assertEqual(self.tuned("heartbeat", option, "interval=5s", "--within", "2s", code=10)["setting"]
                              .get("interval", "5s"), "5s")
 
+    @slow
     def test_the_traffic_is_that_of_a_simulation(self):
         for name in ("heartbeat", "websocket"):
             traffic = self.tuned(name, *FEW, "--within", "10m")["traffic"]
@@ -128,6 +134,7 @@ class OwnService(ConnectionTest):
 
 
 class Silences(ConnectionTest):
+    @slow
     def test_a_hidden_tab_delays_timers_and_answers_pings(self):
         for name in ("websocket", "socket.io"):
             self.assertRegex(self.tuned(name, *FEW, "--survives", "hidden-tab")["text"], "^Keep .*still answers pings")
@@ -144,6 +151,7 @@ class Silences(ConnectionTest):
 
 
 class Logs(ConnectionTest):
+    @slow
     def test_mosquitto_s_log_names_the_keepalive_and_the_release(self):
         lines = [(0, "mosquitto version 2.0.18 starting"), (1, CONNECTS.format(30))]
         for hour in range(1, 7):
@@ -162,6 +170,7 @@ class Proxies(GateTest, ConnectionTest):
             answer = self.judged(code, self.files(f"f{number}", **texts), "--within", "10m")
             self.assertEqual([one["verdict"] for one in answer["conflicts"]], verdicts)
 
+    @slow
     def test_tune_warns_of_an_interval_that_proxies_do_not_wait_for(self):
         self.assertEqual(self.tuned("websocket", *FEW, "--within", "10m")["conflicts"], [])
         self.assertIn("Heroku", self.tuned("websocket", *FEW, *sets("interval=60s"), "--within", "10m")["text"])

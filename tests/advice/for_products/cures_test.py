@@ -36,6 +36,7 @@ class Cures(ProductTest):
                 for words in cure:
                     self.assertIn(words, first)
 
+    @slow
     def test_every_product_says_how_to_see_its_trouble_and_what_a_false_alarm_does(self):
         for name in NAMES:
             with self.subTest(system=name):

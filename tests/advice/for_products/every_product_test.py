@@ -68,6 +68,7 @@ class EveryProduct(ProductTest):
                 self.assert_one_screen(told, BEGINNINGS["none"])
                 self.assertIn(", now", told)
 
+    @slow
     def test_tune_with_todays_setting(self):
         self.check_tune_with_todays_setting(is_full=False)
 

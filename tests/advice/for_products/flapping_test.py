@@ -4,6 +4,7 @@
 import json
 
 from program import ProgramTest, main
+from tiers import slow
 
 GRACE = "node-monitor-grace-period"
 NODES = ["tune", "kubernetes", "--set", "nodes=120", "--quiet"]
@@ -23,6 +24,7 @@ class Flapping(ProgramTest):
         found = self.known[asked]
         return float(found["setting"][GRACE].removesuffix("s")), " ".join(found["sentences"]), found
 
+    @slow
     def test_a_wish_that_does_not_bind_changes_nothing(self):
         grace, told, found = self.answer(*SEEN, *WISH)
         # A count at 40 s proves nothing of another setting.
@@ -35,6 +37,7 @@ class Flapping(ProgramTest):
         # One false alarm in years is no number to divide by.
         self.assertNotRegex(told, r"00 times as many|[\d,]{4,} years")
 
+    @slow
     def test_the_answer_says_that_it_rests_on_how_long_false_alarms_last(self):
         told = self.answer(*SEEN, *WISH)[1]
         self.assertIn("the estimates assume how long your faults last", told)
@@ -49,6 +52,7 @@ class Flapping(ProgramTest):
         self.assertTrue(100 <= grace <= 120, grace)
         self.assertIn("rest on the lengths that you gave", told)
 
+    @slow
     def test_who_upgrades_is_told_of_the_new_default(self):
         self.assertIn("50 s, default", self.succeed(*NODES, "--set", "version=1.33", *SEEN).out)
         self.assertNotIn("50 s, default", self.succeed(*NODES, "--set", "version=1.30", *SEEN).out)

@@ -90,6 +90,7 @@ class Shipped(KnownTest):
     def test_the_slow_products_need_no_such_value_either(self):
         self.check_one_false_alarm_a_month_needs_no_value_that_nobody_ships(is_full=True)
 
+    @slow
     def test_a_value_beyond_what_makers_ship_is_said_first_and_not_pasted(self):
         question = ["kafka-broker", "--set", "machines=rough", "--at-most", "1/month"]
         told = flowing(self.read(*question))
@@ -98,6 +99,7 @@ class Shipped(KnownTest):
         answer = self.tuned(*question)
         self.assertEqual((answer["shipped"], answer["snippet"], answer["snippets"]), ("above", None, []))
 
+    @slow
     def test_a_miss_has_nothing_to_paste_and_names_both_ends(self):
         question = ["kubernetes", "--within", "30s", "--at-most", "1/year"]
         told = flowing(self.read(*question, code=10))
@@ -108,6 +110,7 @@ class Shipped(KnownTest):
 
 
 class Survives(KnownTest):
+    @slow
     def test_a_pause_is_a_target_by_its_length_or_its_name(self):
         by_time, by_name = (self.tuned("heartbeat", "--survives", silence) for silence in ("20s", "full-gc"))
         # A pause may begin just before a heartbeat is due, 5 s after the last one.
@@ -120,6 +123,7 @@ class Survives(KnownTest):
         quicker = [one["survives_s"] for one in by_name["neighbours"] if one["survives_s"] < by_name["survives_s"]]
         self.assertLess(max(quicker), 20)
 
+    @slow
     def test_a_cut_of_the_network_costs_the_heartbeats_that_it_swallows(self):
         # After a stop the node sends at once. After a cut its next heartbeat is due up to an interval later.
         stop, cut = (self.tuned("heartbeat", "--survives", silence) for silence in ("50s", "spanning-tree"))
@@ -128,10 +132,12 @@ class Survives(KnownTest):
         self.assertGreaterEqual(cut["survives_s"], stop["survives_s"])
         self.assertIn("It survives a cut of the network of ", " ".join(cut["sentences"]))
 
+    @slow
     def test_a_pause_that_is_longer_than_the_time_for_a_crash_is_a_miss(self):
         answer = self.tuned("heartbeat", "--survives", "30s", "--within", "20s", code=10)
         self.assertEqual((answer["verdict"], answer["binds"], answer["snippet"]), ("missed", "survives >= 30s", None))
 
+    @slow
     def test_a_scenario_is_asked_too(self):
         self.write("s.json", self.resolved("heartbeat"))
         self.assertTrue(20 <= self.tuned("s.json", "--survives", "full-gc")["survives_s"] <= 25.1)
@@ -154,6 +160,7 @@ class Assumed(KnownTest):
                 self.assertAlmostEqual(row[f"false_alarms_per_node_month_{kind}"], expected, delta=expected / 10,
                                        msg=(kind, timeout))
 
+    @slow
     def test_a_limit_is_judged_on_the_machines_that_are_set(self):
         for kind in ("usual", "rough"):
             answer = self.tuned(*self.OWN, *sets(f"machines={kind}"), "--at-most", "1/month")
@@ -161,6 +168,7 @@ class Assumed(KnownTest):
             self.assertEqual(answer["targets"][0]["value"], answer["on_machines"][kind])
             self.assertLessEqual(answer["on_machines"][kind], 1)
 
+    @slow
     def test_rates_have_one_digit_and_no_interval(self):
         for question in (["kafka-consumer"], ["haproxy", "--at-most", "0.03/month"]):
             told = self.read(*question)
@@ -181,6 +189,7 @@ class Assumed(KnownTest):
                 self.assertEqual(waits, sorted(waits))
                 self.assertLess(waits[0], waits[-1])
 
+    @slow
     def test_a_count_proves_nothing_far_from_the_setting_that_was_counted(self):
         seen = ["kafka-broker", *sets("nodes=24"), "--seen", "181/30d per cluster", "--now",
                 "broker.session.timeout.ms=7200"]
@@ -193,6 +202,7 @@ class Assumed(KnownTest):
 
 
 class Advice(KnownTest):
+    @slow
     def test_pasted_lines_give_the_same_figures_in_check(self):
         for name, pause in (("haproxy", "15s"), ("kubernetes-probes", "40s"), ("kubernetes", "50s"),
                             ("heartbeat", "20s")):
@@ -206,11 +216,13 @@ class Advice(KnownTest):
                 for there, here in zip(checked["targets"], answer["targets"]):
                     self.assertAlmostEqual(there["value"], here["value"], delta=here["value"] / 100, msg=here)
 
+    @slow
     def test_the_lines_to_paste_set_what_operators_turn_first(self):
         done = self.flatline("tune", "kubernetes-probes", "--now", "failureThreshold=1", "--seen", "1/day", "--within",
                              "100s", "--at-most", "1/month")
         self.assertRegex(done.out, r"Paste this(.|\n)*failureThreshold: [2-9]")
 
+    @slow
     def test_a_log_of_pauses_cannot_show_that_connections_never_hang(self):
         self.write("calm.csv", "time,pause_ms\n2026-01-01T00:00:00Z,50\n2026-04-01T00:00:00Z,60\n"
                                "2026-07-20T00:00:00Z,70\n")
@@ -230,6 +242,7 @@ class Advice(KnownTest):
         self.assertEqual((answer["verdict"], answer["setting"][timeout]), ("met", "9000"))
         self.assertIn("You count 20 a week", " ".join(answer["sentences"]))
 
+    @slow
     def test_targets_hold_under_all_values_of_an_axis_that_is_no_setting(self):
         limit = ["--at-most", "1/month per cluster"]
         both, large = (self.tuned("kafka-broker", *limit, *nodes)["setting"]["broker.session.timeout.ms"]
@@ -252,12 +265,14 @@ class Advice(KnownTest):
                             "30d", "--at-most", "1/month")
         self.assertEqual((answer["verdict"], answer["setting"][GRACE]), ("met", "50s"))
 
+    @slow
     def test_today_stands_beside_the_proposal(self):
         question = ["kubernetes", "--now", f"{GRACE}=20s", "--survives", "30s"]
         self.assertRegex(self.read(*question), rf"(?s)^Set {GRACE} to .*\n  20 s, now .*\n> \d+ s")
         answer = self.tuned(*question)
         self.assertTrue(answer["now"]["survives_s"] < 30 <= answer["survives_s"], answer)
 
+    @slow
     def test_a_service_of_ones_own(self):
         own = ["heartbeat", *sets("interval=5s", "misses=3", "nodes=300")]
         told = flowing(self.read(*own))

@@ -21,6 +21,7 @@ def pod(program, *flags):
 
 
 class Configurations(GateTest):
+    @slow
     def test_each_form_is_read(self):
         pairs = [flag[2:].split("=") for flag in FLAGS]
         for name, text in {
@@ -38,6 +39,7 @@ class Configurations(GateTest):
                 self.assertEqual([one["settings"] for one in answer["systems"] if one["system"] == PRODUCT],
                                  [dict(pairs)])
 
+    @slow
     def test_defaults_and_code_are_judged_only_on_demand(self):
         code = ('package main\nimport "time"\nfunc f() {\n\tc := leaderelection.LeaderElectionConfig{\n'
                 "\t\tLeaseDuration: 60 * time.Second,\n\t\tRenewDeadline: 40 * time.Second,\n"
@@ -46,6 +48,7 @@ class Configurations(GateTest):
             self.refuse(3, ["check", self.write(name, text), *LOOSE], "none was found")
             self.assertEqual(self.judged(HELD, name, *LOOSE, "--system", PRODUCT)["settings"][LEASE], lease)
 
+    @slow
     def test_two_programs_in_one_file_are_judged_apart(self):
         text = KUBEADM + (f"controllerManager:\n  extraArgs:\n    {LEASE}: 60s\n"
                           f"scheduler:\n  extraArgs:\n    {RETRY}: 1s\n")
@@ -81,6 +84,7 @@ class Configurations(GateTest):
                              "--survives", "20s", "--system", PRODUCT)
         self.assertEqual((answer["block"], answer["line"]), ("kube-scheduler of all.yaml", 6))
 
+    @slow
     def test_the_files_of_kubernetes_stay_its_own(self):
         for without, added in ((pod("kube-controller-manager", "--node-monitor-period=4s"), f"    - --{LEASE}=20s\n"),
                                (KUBEADM, f"scheduler:\n  extraArgs:\n    {LEASE}: 20s\n")):
@@ -90,6 +94,7 @@ class Configurations(GateTest):
             self.assertEqual([one["system"] for one in now["systems"]], ["kubernetes", PRODUCT])
             self.assertEqual((now["system"], now["settings"]), (before["system"], before["settings"]))
 
+    @slow
     def test_its_long_names_fit_the_table_of_products(self):
         self.write("a.yaml", pod("kube-controller-manager", "--node-monitor-period=4s", *FLAGS))
         self.assertRegex(self.succeed("check", "a.yaml", *LOOSE, COLUMNS="80").out,
@@ -101,12 +106,14 @@ class Configurations(GateTest):
         for times in (("10s", "10s", "2s"), ("15s", "6s", "5s")):
             self.refuse(3, ["check", self.write("s.yaml", scheduler(*times)), *LOOSE], DEADLINE)
 
+    @slow
     def test_the_defaults_and_units_of_an_operator_are_unknown(self):
         for text in ("renewDeadline: 40s", "leaseDuration: 60\n  renewDeadline: 40\n  retryPeriod: 5"):
             self.judged(CANNOT_TELL, self.write("values.yaml", f"leaderElection:\n  {text}\n"), *LOOSE)
         self.write("values.yaml", "leaderElection:\n  leaseDuration: 60s\n  renewDeadline: 40s\n")
         self.judged(HELD, "values.yaml", *LOOSE, "--set", f"{RETRY}=15s")
 
+    @slow
     def test_the_defaults_of_kube_vip_go_by_its_image(self):
         for code, text in ((BROKEN, kube_vip(image="kube-vip:v0.8.9")), (BROKEN, kube_vip(image="kube-vip:v1.0.4")),
                            (HELD, kube_vip(image="kube-vip:v1.1.0")), (CANNOT_TELL, kube_vip()),
@@ -119,27 +126,32 @@ class Configurations(GateTest):
         both = "---\n".join(kube_vip(image=f"kube-vip:v{release}") for release in ("0.8.9", "1.1.0"))
         self.judged(CANNOT_TELL, self.write("vip.yaml", both), "--survives", "10s")
 
+    @slow
     def test_an_operator_is_judged_beside_the_scheduler_in_its_file(self):
         operator = pod("/manager", *(f"--leader-election-{word}" for word in (
             "lease-duration=10s", "renew-deadline=5s", "retry-period=1s")))
         self.judged(BROKEN, self.write("all.yaml", pod("kube-scheduler", *FLAGS) + "---\n" + operator),
                     "--survives", "20s")
 
+    @slow
     def test_an_election_that_is_switched_off_is_not_judged(self):
         self.judged(CANNOT_TELL, self.write("a.yaml", pod("kube-scheduler", "--leader-elect=false", *FLAGS)), *LOOSE)
         for switch in ("--leader-elect=true", "--leader-elect"):
             self.judged(HELD, self.write("a.yaml", pod("kube-scheduler", switch, *FLAGS)), *LOOSE)
 
+    @slow
     def test_what_makers_ship_has_the_unit_of_the_setting(self):
         done = self.succeed("check", self.write("vip.yaml", kube_vip(60, 40, 2)), *LOOSE)
         self.assertIn("makers ship (5 s to 15 s)", flowing(done.out))
 
+    @slow
     def test_flags_and_other_elections_of_kube_vip(self):
         manifest = kube_vip(image="kube-vip:v1.1.0") + "    args:\n    - manager\n"
         flags = "    - --leaseDuration=5\n    - --leaseRenewDuration=3\n    - --leaseRetry=1\n"
         self.judged(BROKEN, self.write("vip.yaml", manifest + flags), "--survives", "10s")
         self.judged(CANNOT_TELL, self.write("vip.yaml", manifest + "    - --leaderElectionType=etcd\n"), *LOOSE)
 
+    @slow
     def test_tune_calls_the_default_of_a_later_release_new(self):
         done = self.succeed("tune", "kube-vip", "--set", "version=0.8", "--survives", "4s")
         self.assertIn("15, new default", done.out)
@@ -209,6 +221,7 @@ class Logs(GateTest):
         done = self.succeed("inspect", "a.log", "--system", PRODUCT)
         self.assertIn("at a clean stop too", flowing(done.out + done.err))
 
+    @slow
     def test_one_log_is_evidence_for_both_products(self):
         manager = self.write("m.yaml", pod("kube-controller-manager", "--node-monitor-period=4s", f"--{LEASE}=15s"))
         losses = [self.LINES[1].replace(" 10:", f" {hour}:") for hour in range(10, 24)]

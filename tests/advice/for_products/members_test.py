@@ -15,6 +15,7 @@ class Members(ProgramTest):
         told = json.loads(self.succeed("explain", "system", "etcd", *options, "--format", "json").out)
         return told["detection_time_s"]["p50"]
 
+    @slow
     def test_the_fastest_setting_that_keeps_the_rate_is_named(self):
         answer = json.loads(self.succeed("tune", "etcd", *HOURLY, "--at-most", "20/month", "--format", "json").out)
         self.assertEqual(answer["verdict"], "met")
@@ -22,6 +23,7 @@ class Members(ProgramTest):
         # 3.5 s, 13 times at 5 s; to prove it, less than 20 have to be sure.
         self.assertTrue(3500 <= int(answer["setting"]["election-timeout"]) <= 5500, answer["setting"])
 
+    @slow
     def test_each_offer_is_quieter_than_the_one_before(self):
         rows = json.loads(self.succeed("tune", "etcd", "--format", "json", "-q").out)
         rates = [row["false_alarms_per_node_month"] for row in rows]
@@ -39,6 +41,7 @@ class Members(ProgramTest):
         self.assertTrue(done.out.startswith("Of these values, election-timeout 3000 "), done)
         self.assertIn("With election-timeout 1000 (1 s) no crash is detected: that cannot work.", flowing(done.out))
 
+    @slow
     def test_the_values_that_were_asked_about_are_answered_first(self):
         done = self.succeed("tune", "redis-sentinel", "--set", "machines=rough", "--axis",
                             "down-after-milliseconds=5000,10000", "--html", "p", "-q")
@@ -46,6 +49,7 @@ class Members(ProgramTest):
                                                      "the fewest false alarms."), done)
         self.assertIn("The rates are assumed, not measured. If you see more, ", flowing(done.out))
 
+    @slow
     def test_a_crash_outlasts_a_long_timeout(self):
         # Between one and two timeouts, and some for a vote that is split: 16 to 32 s.
         told = json.loads(self.succeed("explain", "system", "etcd", "--set", "election-timeout=16000", "--format",
@@ -54,6 +58,7 @@ class Members(ProgramTest):
         # No crash waits for another member that is down.
         self.assertLess(told["chain"][0]["over_p99_s"], 32)
 
+    @slow
     def test_an_answer_has_the_same_figures_when_it_is_stored(self):
         asked = ["tune", "keepalived", "--at-most", "1/month", "--format", "json", "-q"]
         self.assertEqual(self.succeed(*asked, "--out", "kept").out, self.succeed(*asked).out)
@@ -64,6 +69,7 @@ class Members(ProgramTest):
         for chart in ("trade_off.svg", "causes.svg"):
             self.assertTrue((self.folder / "kept" / chart).exists(), chart)
 
+    @slow
     def test_a_round_trip_is_twice_the_delay(self):
         usual, far, same = self.noticed(), self.noticed("round_trip=80ms"), self.noticed("delay=40ms")
         self.assertEqual(far, same)
@@ -78,6 +84,7 @@ class Members(ProgramTest):
         self.refuse(2, ["explain", "system", "etcd", "--set", "electiontimeout=1000"],
                     "expected one of election-timeout, nodes, ", 'did you mean "election-timeout"?')
 
+    @slow
     def test_the_cure_is_told_beside_the_setting(self):
         self.assertIn("Give the agents enough CPU", flowing(self.succeed("explain", "system", "consul").out)[:900])
         told = flowing(self.succeed("tune", "serf", "--axis", "suspicion_mult=4", "--why").out)

@@ -99,6 +99,7 @@ class EveryProduct(ProductTest):
                     with self.subTest(system=name, today=today, targets=targets):
                         self.assert_sound(name, nodes, today, targets)
 
+    @slow
     def test_borderline_values_of_some(self):
         self.check_products(QUICK, skipped=1)
 

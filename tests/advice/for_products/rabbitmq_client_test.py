@@ -9,6 +9,7 @@ import program
 from products import ProductTest
 from program import flowing, main
 from proofs import ARCHIVES, Proof
+from tiers import slow
 
 NAME = "rabbitmq-client"
 TOLD = ("--system", NAME)
@@ -193,6 +194,7 @@ def blocks(count, address="10.0.0.5", new=True):
 
 
 class Agreement(ProductTest):
+    @slow
     def test_the_lower_value_holds(self):
         for server, client, agreed in ((60, 0, 60), (60, 10, 10), (60, 120, 60), (120, 60, 60), (120, 0, 120)):
             with self.subTest(server=server, client=client):
@@ -203,6 +205,7 @@ class Agreement(ProductTest):
     def test_no_heartbeat_is_not_taken_for_a_short_one(self):
         self.refuse(2, ["explain", "system", NAME, "--set", "heartbeat=0"], "heartbeat 0")
 
+    @slow
     def test_a_longer_timeout_is_pasted_on_both_sides(self):
         told = self.flatline("tune", NAME, "--now", "heartbeat=10", "--set", "requested_heartbeat=10", "--survives",
                              "10s")
@@ -232,12 +235,14 @@ class Configurations(ProductTest):
         self.assertEqual(answer["system"], NAME)
         self.assertAlmostEqual(answer["targets"][0]["value"] / timeout, 2.25, delta=0.05)
 
+    @slow
     def test_each_form(self):
         for name, text, timeout, is_known in CONFIGURATIONS:
             for options in (TOLD, ())[:1 + is_known]:
                 with self.subTest(text, options=options):
                     self.assert_holds(timeout, self.write(name, text), *options)
 
+    @slow
     def test_server_and_client_are_read_together(self):
         for server, client in ((120, 300), (120, 90), (10, 30)):
             files = (self.write("rabbitmq.conf", SERVER.format(server)),
@@ -254,6 +259,7 @@ class Configurations(ProductTest):
         self.assert_holds(20, self.write("application.yml", SPRING.format(20)),
                           self.write("a.yml", "log: {console: true}\nheartbeat: 5\n"))
 
+    @slow
     def test_each_connection_is_judged_once(self):
         java = "class A {\n  A() {\n    a.setRequestedHeartbeat(5);\n    b.setRequestedHeartbeat(60);\n  }\n}\n"
         for files, blocks in (({"a.py": PIKA.format(5) + PIKA.format(600)}, [("a.py", 2), ("a.py", 4)]),
@@ -272,6 +278,7 @@ class Configurations(ProductTest):
                              "--survives", "20s", "--format", "json")
         self.assertEqual(sorted(one["verdict"] for one in json.loads(done.out)["blocks"]), ["broken", "held"])
 
+    @slow
     def test_no_connection_hides_another(self):
         call = "pika.ConnectionParameters('mq', heartbeat={})"
         renewed = "F f = new F();\nf.setRequestedHeartbeat({});\n"
@@ -311,6 +318,7 @@ class Configurations(ProductTest):
                 self.assertIn(reason, self.checked(CANNOT_TELL, client, *TOLD)["sentence"])
         self.succeed("check", self.write("a.py", f"import pika\npika.URLParameters({uri})\n"), "--within", "10m")
 
+    @slow
     def test_a_uri_that_the_code_may_pass_over_is_unknown(self):
         for name, code in OPTIONAL_URIS:
             with self.subTest(code):
@@ -318,11 +326,13 @@ class Configurations(ProductTest):
                 self.assertRegex(self.checked(CANNOT_TELL, client, *TOLD)["sentence"],
                                  "the one in use|may be added|may stand in the URI")
 
+    @slow
     def test_a_uri_is_sure_as_the_whole_argument_of_a_known_function(self):
         for name, code in SURE_URIS:
             with self.subTest(code):
                 self.succeed("check", self.write(name, code.replace("URI", URI)), "--within", "10m")
 
+    @slow
     def test_the_client_that_breaks_the_target_is_named(self):
         done = self.flatline("check", self.write("rabbitmq.conf", "heartbeat = 120\n"),
                              self.write("a.yml", SPRING.format(5)), self.write("b.py", "broker_heartbeat = 90\n"),
@@ -336,6 +346,7 @@ class Configurations(ProductTest):
             self.assertEqual((answer["file"], answer["line"]), place)
             self.assertIn("({}:{})".format(*place), answer["sentence"])
 
+    @slow
     def test_what_cannot_be_judged_is_unknown(self):
         for name, text, reason in UNKNOWN:
             with self.subTest(text):
@@ -363,6 +374,7 @@ class Logs(ProductTest):
     def doubts(self, text):
         return " ".join(self.read(text)["doubts"])
 
+    @slow
     def test_only_missed_heartbeats_are_alarms(self):
         others = [(100, closed("10.0.0.6", "client unexpectedly closed TCP connection")), (200, closed("10.0.0.7", "")),
                   (3599, closed("10.0.0.8", "{inet_error,econnreset}"))]
@@ -399,6 +411,7 @@ class Logs(ProductTest):
     def test_a_client_that_stays_away_is_no_sure_crash(self):
         self.assertIn("no need", self.doubts(log([(0, closed("10.0.0.9"))] + blocks(5))))
 
+    @slow
     def test_tune_takes_the_timeout_that_the_lines_name(self):
         def now(text, *options):
             done = self.flatline("tune", self.write("rabbit.log", text), *TOLD, *options, "--format", "json")
@@ -410,6 +423,7 @@ class Logs(ProductTest):
         for unclear in (text.replace("60s", "10s", 1), text.replace("60s", "0s")):
             self.assertIsNone(now(unclear))
 
+    @slow
     def test_lines_that_name_another_timeout_are_doubted(self):
         text = log(blocks(5))
         mixed = self.flatline("tune", self.write("rabbit.log", text.replace("60s", "10s", 1)), *TOLD)
@@ -419,6 +433,7 @@ class Logs(ProductTest):
                                  self.write("rabbit.log", text), "--at-most", "100/day")
             self.assertEqual(done.code, CANNOT_TELL if is_doubted else HELD, done)
 
+    @slow
     def test_alarms_are_not_charged_to_a_client_with_another_timeout(self):
         files = [self.write(f"{name}.yml", SPRING.format(value)) for name, value in (("a", 10), ("b", 60))]
         for logged, limit, verdicts in (("60s", "1/month", ["cannot_tell", "broken"]),
@@ -434,6 +449,7 @@ class Logs(ProductTest):
         read = self.read(log([(0, accepted("10.0.0.5")), (9000, closed("10.0.0.5", ""))]))
         self.assertEqual((read["alarms"], read["doubts"]), (0, []))
 
+    @slow
     def test_the_log_stays_that_of_the_nodes_and_points_to_the_clients(self):
         for form in FORMS:
             with self.subTest(form):

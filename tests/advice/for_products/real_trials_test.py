@@ -7,6 +7,7 @@ import statistics
 import program
 from program import ProgramTest, main
 from proofs import ARCHIVES, Proof
+from tiers import slow
 
 
 class Proven(ProgramTest):
@@ -27,6 +28,7 @@ class Proven(ProgramTest):
                 # Else a prediction of no change would pass.
                 self.assertGreater(abs(runs["A"]["false_alarm_count"] - runs["B"]["false_alarm_count"]), 3)
 
+    @slow
     def test_detection_time(self):
         """The means differ by at most 3 %, plus three standard errors of the real one."""
         for proof in self.proofs:
@@ -37,6 +39,7 @@ class Proven(ProgramTest):
                     error = statistics.stdev(real) / math.sqrt(len(real))
                     self.assertAlmostEqual(statistics.mean(real), said, delta=0.03 * said + 3 * error)
 
+    @slow
     def test_the_pause_that_is_survived(self):
         """Up to survives_s, one pause in 50 makes an alarm at most, plus one. Alarms begin within 25 % above it."""
         for proof in self.proofs:
@@ -49,6 +52,7 @@ class Proven(ProgramTest):
                         self.assertLessEqual(alarms, 1 + tried / 50, f"{length} s, below {said} s")
                     self.assertLessEqual(min(length for length, _, alarms in case["freezes"] if alarms), 1.25 * said)
 
+    @slow
     def test_counts_from_the_logs(self):
         """Each verdict is an alarm. A crash is told from a pause, or flatline says that it may not be."""
         for proof in self.proofs:
@@ -59,6 +63,7 @@ class Proven(ProgramTest):
                     if read["false_alarms"] is not None and not read["doubts"]:
                         self.assertEqual((read["false_alarms"], read["crashes"]), real)
 
+    @slow
     def test_prediction_from_one_run_for_the_other(self):
         """Within 3 false alarms: the phases of the timers alone move a run by about two."""
         for proof in self.proofs:

@@ -4,6 +4,7 @@ import json
 
 from alarm_samples import PRODUCTS, TRUTH, answer, event, iso, log_of
 from program import ProgramTest, main
+from tiers import slow
 
 GRACE = "node-monitor-grace-period"
 LENGTHS = sorted(length for *_, length, what in TRUTH if what == "false")
@@ -27,6 +28,7 @@ class TuneWithAlarms(ProgramTest):
         self.assertEqual(done.code, code, done)
         return json.loads(done.out)
 
+    @slow
     def test_each_setting_is_held_against_the_log(self):
         self.write("events.json", events_of(TRUTH))
         found = self.tune("events.json")
@@ -44,6 +46,7 @@ class TuneWithAlarms(ProgramTest):
         self.assertIn(f"--{GRACE}={found['setting'][GRACE]}", found["snippet"])
         self.assertGreater(found["detection_time_s"]["mean"], 50)
 
+    @slow
     def test_the_setting_that_ran_counts(self):
         self.write("events.json", events_of(TRUTH))
         found = self.tune("events.json", "--now", f"{GRACE}=40s")
@@ -53,6 +56,7 @@ class TuneWithAlarms(ProgramTest):
         self.refuse(2, ["tune", "events.json", "--now", "grace=40s"], "no setting")
         self.refuse(2, ["tune", "events.json", "--seen", "3/week", "--now", f"{GRACE}=40s"], "--seen is of no use")
 
+    @slow
     def test_targets(self):
         self.write("events.json", events_of([(n, b * 6, length, what) for n, b, length, what in TRUTH]))
         # Thirty days: five of the six may stay.
@@ -68,6 +72,7 @@ class TuneWithAlarms(ProgramTest):
         found = self.tune("events.json", "--at-most", "1/month per cluster", "--within", "60s", code=10)
         self.assertEqual((found["verdict"], found["snippet"]), ("missed", None))
 
+    @slow
     def test_a_limit_for_each_node_counts_all_nodes_of_the_cluster(self):
         self.write("events.json", events_of([(n, b * 6, length, what) for n, b, length, what in TRUTH]))
         named = self.flatline("tune", "events.json", "--at-most", "0.5/month", "-q")
@@ -76,6 +81,7 @@ class TuneWithAlarms(ProgramTest):
         found = self.tune("events.json", "--at-most", "0.5/month", "--set", "nodes=100")
         self.assertEqual(found["setting"][GRACE], "50s")
 
+    @slow
     def test_what_a_change_spares_is_worth_its_price(self):
         def told(*lengths, apart=200_000):
             truth = [(n, apart * n, length, "false") for n, length in enumerate(lengths, 1)]
@@ -98,6 +104,7 @@ class TuneWithAlarms(ProgramTest):
         self.assertEqual(grace, 50, text)
         self.assertIn("So few alarms are no reason to change it", text)
 
+    @slow
     def test_the_wrong_product_is_told(self):
         self.write("system.log", log_of(PRODUCTS["cassandra 3.11"]))
         self.assertIn("The log is one of cassandra, but it is held against kubernetes, as --system says.",
@@ -110,10 +117,12 @@ class TuneWithAlarms(ProgramTest):
         self.refuse(3, ["tune", "events.json"], "none was given up while it was recorded",
                     "kube_node_status_condition")
 
+    @slow
     def test_an_hour_promises_nothing_for_a_month(self):
         self.write("events.json", events_of([(1, 0, 20, "false"), (2, 1800, 40, "false"), (3, 3000, 5, "false")]))
         self.assertIn("which promises nothing for a month", " ".join(self.tune("events.json")["sentences"]))
 
+    @slow
     def test_what_to_mend_comes_first(self):
         nightly = [(day % 9 + 1, 86400 * day + day * 60, 20 + day, "false") for day in range(12)]
         self.write("events.json", events_of(nightly))
@@ -124,6 +133,7 @@ class TuneWithAlarms(ProgramTest):
         self.write("one.json", events_of(of_one))
         self.assertIn("are of node-7. Mend or replace that node first", self.tune("one.json")["sentences"][0])
 
+    @slow
     def test_other_products(self):
         self.write("system.log", log_of(PRODUCTS["cassandra 3.11"]))
         found = self.tune("system.log")
@@ -135,6 +145,7 @@ class TuneWithAlarms(ProgramTest):
         self.assertEqual((found["alarms"]["seen"], found["alarms"]["remaining"]), (20, []))
         self.assertIn("The log has 20 changes of the leader in 19 hours", " ".join(found["sentences"]))
 
+    @slow
     def test_who_judges_must_be_known(self):
         self.write("outages.csv", "node,down,up\na,2026-03-01 10:00,2026-03-01 10:01\n")
         self.refuse(2, ["tune", "outages.csv"], "--system")

@@ -10,6 +10,7 @@ from datetime import timedelta
 import program
 from checking import BEGIN, BROKEN, CANNOT_TELL, DAY, HELD, CheckTest, haproxy_log, spread
 from program import WIDE, main
+from tiers import slow
 
 HAPROXY = "backend shop\n  server s0 10.0.0.1:80 check inter {}\n"
 USUAL = {"inter": "2s", "fall": "3"}  # HAProxy's defaults
@@ -65,6 +66,7 @@ class Kinds(EvidenceTest):
         self.refuse(2, ["inspect", "system.log", "--kind", "pause"], "pauses")
         self.refuse(3, ["inspect", "system.log", "--kind", "heartbeats"], "heartbeats")
 
+    @slow
     def test_each_command_names_what_it_leaves_aside(self):
         check = ["check", "cassandra.yaml", "--evidence", "system.log", "--at-most", "1/month"]
         self.assertIn("also holds 40 pauses", " ".join(self.judged(BROKEN, *check[1:])["sentences"]))
@@ -129,6 +131,7 @@ class Tune(EvidenceTest):
         found = self.ask("tune", *arguments)["alarms"]["remaining"]
         return [(one["setting"], one["false_alarms"]) for one in found]
 
+    @slow
     def test_the_values_of_an_axis_come_last(self):
         self.write("log", haproxy_log(spread(6), length=20))
         # With inter 2s, a server is UP 3 s after its return, and each second more makes DOWN come 5.5 s later.
@@ -140,6 +143,7 @@ class Tune(EvidenceTest):
                          [({"inter": "2s", "fall": fall}, left) for fall, left in (("7", 6), ("8", 0), ("2", None))])
         self.refuse(2, ["tune", "log", "--axis", "intre=3s"], "inter")
 
+    @slow
     def test_check_counts_as_tune_does(self):
         self.write("log", haproxy_log(spread(6), length=20))
         self.write("before.cfg", HAPROXY.format("2s"))
@@ -156,6 +160,7 @@ class Tune(EvidenceTest):
         self.refuse(2, ["tune", "log", "--in", "1d"], "3 days")
         self.refuse(2, ["tune", "log", "--on", "1"], "2 nodes")
 
+    @slow
     def test_a_quiet_log_has_an_answer(self):
         for log in ("", haproxy_log([])):
             found = self.ask("tune", self.write("log", log), "--system", "haproxy", "--in", "30d", "--on", "10",
@@ -192,6 +197,7 @@ class Check(EvidenceTest):
         self.assertIn("flatline tune a.log b.log syslog --system haproxy --now inter=2s", found["sentences"][-1])
         self.refuse(2, ["check", "--evidence", "a.log", "syslog", "--at-most", "1/month"], "syslog is a log")
 
+    @slow
     def test_a_doubt_stops_held_and_met(self):
         asked = [self.write("a.log", haproxy_log(spread(2))), "--on", "100", "--at-most", "1/month"]
         self.judged(HELD, "haproxy.cfg", "--evidence", *asked)
@@ -208,6 +214,7 @@ class Check(EvidenceTest):
                             "--at-most", "1/month")
         self.assertEqual((found["evidence"]["false_alarms"], found["evidence"]["at_most"]), (10, 11))
 
+    @slow
     def test_sessions_are_no_nodes(self):
         lines = ["%s [myid:1] - INFO  [SessionTracker:ZooKeeperServer@610] - %s\n" % (
                  f"{BEGIN + timedelta(days=day, seconds=later):%Y-%m-%d %H:%M:%S},000", text)

@@ -76,6 +76,7 @@ class OneRule(ProgramTest):
         row = json.loads(done.stdout.splitlines()[-1])["candidates"][0]
         return row["false_alarms"], row["false_alarms_per_node_month_hi"]
 
+    @slow
     def test_heartbeats(self):
         for seed, come_alone in ((0, True), (3, False)):
             cluster = Cluster(seed, 6)
@@ -96,6 +97,7 @@ class OneRule(ProgramTest):
         name = self.write("beats.csv", "time,host\n" + "".join(rows))
         self.assertAlmostEqual(self.watched(name, "6s")[1] / self.interval([name], 6000)[1], 1, delta=1e-4)
 
+    @slow
     def test_alarms(self):
         month = ["--in", "30d", "--on", "24"]
         even = self.write("even.csv", alarm_table((i * MONTH / 40, f"n{i % 24}", 3) for i in range(40)))

@@ -38,6 +38,7 @@ class Workers(RecordTest):
                 at += 10 + (draws.randrange(5, 90) if draws.random() < 0.003 else 0)
         self.write("beats.csv", "\n".join(lines) + "\n")
 
+    @slow
     def test_the_estimate_that_decided_is_shown(self):
         asked = ("beats.csv", "--at-most", "1/week per cluster")
         told = self.told(*asked, code=10)
@@ -91,6 +92,7 @@ class Bursts(RecordTest):
     def test_a_time_limit_alone_is_used_in_full(self):
         self.assertEqual(self.data("ping.txt", "--within", "200ms")["setting"]["timeout"], "190ms")
 
+    @slow
     def test_a_rare_limit_gets_an_assumed_timeout(self):
         told = self.told("ping.txt", "--within", "120ms", "--at-most", "1/1000h", code=10)
         self.assertRegex(told, r"in 1,?000 hours \([\d,]+ to [\d,]+\); your limit is 1\.")

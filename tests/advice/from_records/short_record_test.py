@@ -32,6 +32,7 @@ class ShortRecord(ProgramTest):
     def answer(self, *arguments):
         return json.loads(self.flatline("tune", "ping.txt", *arguments, "--quiet", "--format", "json").out)
 
+    @slow
     def test_the_setting_comes_first_and_then_what_it_probably_costs(self):
         told = self.told(*ASKED)
         self.assertTrue(told.startswith("Set timeout to 10 min. That is an estimate, and may not be enough: "), told)
@@ -40,6 +41,7 @@ class ShortRecord(ProgramTest):
         self.assertIn("The longest silence was 8 min, and this setting outlasts it.", told)
         self.assertIn("To prove your limit, watch 1 node for 120 days without a false alarm.", told)
 
+    @slow
     def test_without_a_time_the_estimate_outlasts_the_record(self):
         answer = self.answer("--at-most", "1/month")
         self.assertEqual(answer["verdict"], "beyond_evidence")
@@ -47,6 +49,7 @@ class ShortRecord(ProgramTest):
         self.assertAlmostEqual(answer["evidence"]["wanted_record_s"] / (30 * 86400), 3.69, places=2)
         self.assertAlmostEqual(answer["simulated_node_seconds"], 40 * 3600, delta=120)
 
+    @slow
     def test_silences_that_are_all_alike_are_not_longer_than_themselves(self):
         self.write_ping({first: 1 for first in OUTAGES})
         self.assertIn("The longest silence was 2 min,", self.told(*ASKED, "--why"))
@@ -54,6 +57,7 @@ class ShortRecord(ProgramTest):
         self.assertAlmostEqual(rows[0]["false_alarms_per_node_month"], 5 * 720 / 40, delta=0.1)
         self.assertEqual(rows[1]["none_seen"], ["false_alarms_per_node_month"])
 
+    @slow
     def test_what_the_record_refutes_is_not_called_unknown(self):
         answer = self.answer("--within", "5m", "--at-most", "1/month")
         self.assertEqual((answer["verdict"], answer["targets"][1]["standing"]), ("missed", "missed"))
@@ -63,6 +67,7 @@ class ShortRecord(ProgramTest):
         self.assertIn("Allow more time, or mend the cause of the silences.", told)
         self.assertNotIn("To prove", told)
 
+    @slow
     def test_nobody_is_sent_to_a_noisier_setting_than_his_own(self):
         seen = ("--seen", "2/month", "--now", "timeout=10m")
         self.assertRegex(self.told(*ASKED, *seen), r"^Keep timeout at 10 min\. .* You count 2 a month;")
@@ -70,6 +75,7 @@ class ShortRecord(ProgramTest):
         self.assertEqual(answer["sentences"][0], "Set timeout to 5 min. That is probably not enough.")
         self.assertIn("Today's timeout 10 min makes fewer false alarms, but it is too slow.", answer["sentences"])
 
+    @slow
     def test_one_value_is_judged_too(self):
         self.assertIn("timeout 7 min", self.told("--axis", "timeout=7m", code=0))
         told = self.told("--axis", "timeout=7m", *ASKED)
@@ -77,6 +83,7 @@ class ShortRecord(ProgramTest):
         self.assertIn("False alarms in 40 hours of ping to one host: 1.", told)
         self.assertIn("The longest silence was 8 min,", told)
 
+    @slow
     def test_hosts_whose_clocks_differ_are_taken_together(self):
         text = (self.folder / "ping.txt").read_text()
         for host, interval in (("a", 59.99999999), ("b", 60), ("c", 60.003)):

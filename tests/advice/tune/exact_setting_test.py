@@ -28,6 +28,7 @@ class ExactSetting(ProgramTest):
         self.assertIn(done.code, (0, 10), done)
         return json.loads(done.out)
 
+    @slow
     def test_a_ping_keeps_its_fall_and_has_the_times_that_an_operator_sets(self):
         scenario = pings({"timeout": ["1s", "4s"]}, next="after_reply")
         answer = self.tuned(scenario, "--search", "between", "--now", "timeout=7s")
@@ -54,6 +55,7 @@ class ExactSetting(ProgramTest):
             scenario = world(detectors=[{**TIMEOUT, "label": "mine"}], sweep={name: ["9s"]})
             self.assertEqual(self.tuned(scenario)["setting"]["timeout"], "9s", name)
 
+    @slow
     def test_a_search_between_the_values_keeps_to_where(self):
         axes = {"timeout": ["2s", "9s"], "interval": ["1s"], "where": "timeout >= 4 * interval"}
         for more in ([], ["--survives", "1s"]):

@@ -121,6 +121,7 @@ class OneAnswer(ProgramTest):
             with self.subTest(name):
                 self.compare(number, *case)
 
+    @slow
     def test_tune_on_a_grid_agrees_with_sweep(self):
         self.compare_all(QUICK)
 

@@ -34,6 +34,7 @@ class Rare(ProgramTest):
             timeout = seconds(answer["setting"]["timeout"])
             self.assertTrue(0.25 < 1.5 * math.exp(-(timeout - 0.5) / 40) <= 0.3, timeout)
 
+    @slow
     def test_a_count_of_short_alarms_leaves_long_troubles_as_they_are(self):
         answer = self.tuned([PAUSES, CUTS], "--at-most", "1/month", "--seen", "6/month: 1s", "--now", "timeout=5s")
         # The cuts alone make one a month at 16.7 s.
@@ -42,10 +43,12 @@ class Rare(ProgramTest):
         self.assertAlmostEqual(answer["false_alarms_per_node_month"]["value"], 1.5 * math.exp(-(timeout - 0.5) / 40),
                                delta=0.15)
 
+    @slow
     def test_the_nearest_setting_meets_what_can_be_met(self):
         answer = self.tuned([BACKUPS], "--within", "10s", "--at-most", "2/month")
         self.assertEqual([target["met"] for target in answer["targets"]], [True, False])
 
+    @slow
     def test_runs_that_end_before_the_first_trouble_prove_nothing(self):
         # 30 days have 4.3 backups, and each is a false alarm.
         self.write("s.json", small(link=CALM, faults=[BACKUPS], duration="1d", replications=60))
@@ -57,9 +60,11 @@ class Rare(ProgramTest):
         self.assertEqual(row["targets"], "missed")
         self.assertAlmostEqual(row["false_alarms_per_node_month"], 30 / 7, delta=0.01)
 
+    @slow
     def test_a_loose_target_gets_a_setting(self):
         self.succeed("tune", "corosync", "--at-most", "100/month", "-q")
 
+    @slow
     def test_akka_is_no_slower_than_it_has_to_be(self):
         answer = json.loads(self.succeed("tune", "akka", "--at-most", "0.15/month", "--format", "json", "-q").out)
         self.assertEqual(answer["verdict"], "met")

@@ -27,6 +27,7 @@ class Tune(ProgramTest):
         self.assertEqual(done.code, code, done)
         return json.loads(done.out)
 
+    @slow
     def test_the_answer_has_the_promised_shape(self):
         answer = self.tuned(lossy(), "--within", "30s", "--at-most", "300/month")
         self.assertEqual(list(answer)[:6], ["verdict", "setting", "targets", "binds", "neighbours", "snippet"])
@@ -49,6 +50,7 @@ class Tune(ProgramTest):
         answers = {self.succeed("tune", path, "--at-most", "3000/month", "--jobs", jobs).out for jobs in "123"}
         self.assertEqual(len(answers), 1)
 
+    @slow
     def test_a_person_reads_what_to_set_and_what_it_costs(self):
         done = self.succeed("tune", self.write("s.json", lossy()), "--within", "30s", "--at-most", "300/month",
                             "--quiet")
@@ -57,6 +59,7 @@ class Tune(ProgramTest):
         self.assertRegex(done.out, r"\nFalse alarms: \d+ a month \(\d+ to \d+\); your limit is 300\.\n")
         self.assertEqual(done.err, "")
 
+    @slow
     def test_what_cannot_be_met_is_missed_and_the_nearest_is_named(self):
         answer = self.tuned(lossy(), "--within", "2s", "--at-most", "300/month", code=10)
         self.assertEqual(answer["verdict"], "missed")
@@ -106,6 +109,7 @@ class Tune(ProgramTest):
         self.assertAlmostEqual(both["evidence"]["rarest_per_node_month"], 3.69 * MONTH / (2 * 2000 * 60), delta=0.1)
         self.assertIn("watch 2 nodes for 56 days", " ".join(both["sentences"]))
 
+    @slow
     def test_pauses_that_no_model_expects_count_as_they_were_recorded(self):
         # Of twenty nodes seven stopped once for 30 s, beside short pauses: once a month and node.
         logs = []
@@ -153,6 +157,7 @@ class Tune(ProgramTest):
         self.assertEqual(answer["setting"]["timeout"], "6.5s")
         self.assertEqual([n["setting"]["timeout"] for n in answer["neighbours"]], ["2.5s", "4.5s", "8.5s"])
 
+    @slow
     def test_a_count_of_today_measures_the_troubles(self):
         scenario = lossy(link={"delay": "1ms"}, faults=[STALLS])
         # 4320 exp(-10 / 5) = 585 are expected with 10 s. A user who counts a tenth has a tenth of the pauses.
@@ -165,6 +170,7 @@ class Tune(ProgramTest):
         self.assertTrue(7 < expected <= 20, timeout)
         self.assertAlmostEqual(stricter["false_alarms_per_node_month"]["value"], expected, delta=expected / 4)
 
+    @slow
     def test_a_count_that_is_no_whole_number_keeps_its_rate(self):
         for count, monthly in (("0.5/month", 0.5), ("2.5/month", 2.5)):
             answer = self.tuned(lossy(link={"delay": "1ms"}, faults=[STALLS]), "--at-most", "100/month", "--seen",

@@ -28,6 +28,7 @@ class Told(ProgramTest):
         self.assertEqual(done.code, code, done)
         return json.loads(done.out)
 
+    @slow
     def test_what_may_do_is_named_before_what_surely_does_not(self):
         # 6 e^(-(t - 10 s) / 5 s) a day: 0.67 at 21 s. But where 6 were counted, 13 may come another time.
         answer = self.tuned("--seen", "6/day", "--now", "timeout=10s", "--within", "21s", "--at-most", "1/day",
@@ -68,6 +69,7 @@ class Told(ProgramTest):
             answer = self.tuned("--seen", count, "--now", "timeout=10s", "--at-most", "100000/month")
             self.assertEqual("may have other causes" in " ".join(answer["sentences"]), is_strange, count)
 
+    @slow
     def test_a_count_that_is_far_from_a_recording_is_told(self):
         # Of 1000 heartbeats every hundredth is lost: 1.5 s takes each for a crash, 26,000 times a month.
         lines = [f"[{1700000000 + i}.02] 64 bytes from h: icmp_seq={i} ttl=60 time=2{i % 7} ms\n"
@@ -81,6 +83,7 @@ class Told(ProgramTest):
         self.assertRegex(told, r"You count [\d,]+ times fewer false alarms than the recording makes, so yours may have "
                                r"other causes")
 
+    @slow
     def test_a_page_keeps_units_with_their_numbers_and_names_the_members(self):
         self.succeed("tune", "etcd", "--survives", "vm-snapshot", "--set", "nodes=5", "--html", "page.html", "--quiet")
         page = (self.folder / "page.html").read_text()
@@ -124,6 +127,7 @@ class Told(ProgramTest):
             self.refuse(2, ["tune", *arguments], said)
         self.refuse(2, ["run", path, "--search", "interval"], "belongs to flatline tune")
 
+    @slow
     def test_progress_says_how_far_and_how_long_still(self):
         path = self.write("s.json", stalling(40))
         ours, theirs = pty.openpty()

@@ -5,6 +5,7 @@ import gzip
 import json
 
 from program import ProgramTest, main, small
+from tiers import slow
 
 TIMEOUT = ["replay", "t.csv", "--detector", "fixed_timeout", "--set", "timeout=3s"]
 
@@ -115,6 +116,7 @@ class Scenario(ProgramTest):
         self.refuse_scenario(detectors("fixed_timeot", timeout="1s"), "/detectors/0/fixed_timeot", '"fixed_timeout"')
         self.refuse_scenario(small(detectors=[]), "/detectors", "empty")
 
+    @slow
     def test_sweeps_that_cannot_be(self):
         def sweep(**axes):
             return small(sweep=axes)

@@ -4,6 +4,7 @@
 import json
 
 from program import ProgramTest, main, small
+from tiers import slow
 
 
 class Conclusions(ProgramTest):
@@ -19,6 +20,7 @@ class Conclusions(ProgramTest):
         self.succeed("sweep", "s.json", "--out", "r", "--shard", "1/1")
         self.assertIn("Curves: r/report.html", self.on_terminal("merge", "r")[1])
 
+    @slow
     def test_a_replayed_trace_is_judged_too(self):
         self.write("s.json", small(duration="2d"))
         self.succeed("run", "s.json", "--out", "one", "--record", "beats.csv", "--quiet")

@@ -2,6 +2,7 @@
 """Results of --down-to in merge, verify and compare."""
 
 from program import ProgramTest, digest, main, small
+from tiers import slow
 
 STALLS = {"stall": {"nodes": "worker", "mean_time_between": "2h",
                     "length": {"lognormal": {"median": "200ms", "sigma": 1}}}}
@@ -9,6 +10,7 @@ GRID = small(faults=[STALLS], sweep={"interval": ["500ms", "1s"], "timeout": ["1
 
 
 class Estimates(ProgramTest):
+    @slow
     def test_threads_shards_and_verify_give_the_same_bytes(self):
         self.write("s.json", {**GRID, "down_to": "1/year"})
         self.succeed("sweep", "s.json", "--out", "one", "-j1")
@@ -19,6 +21,7 @@ class Estimates(ProgramTest):
         self.assertEqual(len({digest(self.folder / name) for name in ("one", "events", "shared")}), 1)
         self.assertIn("Verified", self.succeed("verify", "shared").out)
 
+    @slow
     def test_a_world_that_shards_share_is_estimated_by_the_merge(self):
         self.write("s.json", small(nodes={"worker": 40, "monitor": 1}, duration="20d", down_to="1/year",
                                    detectors=[{"fixed_timeout": {"timeout": "4.5s"}}]))
@@ -28,6 +31,7 @@ class Estimates(ProgramTest):
         self.succeed("merge", "shared")
         self.assertEqual(digest(self.folder / "one"), digest(self.folder / "shared"))
 
+    @slow
     def test_a_run_that_was_shortened_is_verified(self):
         self.write("s.json", small(nodes={"worker": 100, "monitor": 1}, duration="400d",
                                    detectors=[{"fixed_timeout": {"timeout": "4.5s"}}]))

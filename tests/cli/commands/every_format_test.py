@@ -165,6 +165,7 @@ class UsersText(Formats):
                      re.MULTILINE)
     MARKUP = "<script>[x](y)*b*`c|&amp;"
 
+    @slow
     def test_control_characters_in_names_of_files(self):
         for name in ("x\nboom\n::error::y", "x\x1b[31m\r\u009b\u202e##[error]"):
             self.write(f"{name}.cfg", "backend web\n  server a 192.0.2.1:80 check inter 2s fall 3\n")

@@ -220,6 +220,7 @@ class Commands(ProgramTest):
         self.succeed(*command)
         self.succeed("run", self.write("loss=high.json", small()))
 
+    @slow
     def test_now_without_a_count_compares_today_with_the_proposal(self):
         out = self.succeed("tune", "zookeeper", "--now", "sessionTimeout=10000").out
         self.assertRegex(out, r"(?m)^  10000, now ")
@@ -231,6 +232,7 @@ class Commands(ProgramTest):
         self.refuse(2, ["explain", "system", "redis"], "redis-cluster", "redis-sentinel")
         self.assertEqual(self.proposed("PostgreSQL"), [["tune", "patroni"]])
 
+    @slow
     def test_a_product_that_is_not_known_leads_to_the_nearest(self):
         for word, said in (("proxmox", ("corosync", "/etc/pve/corosync.conf")),
                            ("ScyllaDB", ("heartbeat", "failure_detector_timeout_in_ms")),

@@ -147,6 +147,7 @@ class Fuzz(ProgramTest):
     def test_many_traces(self):
         self.check_traces(is_full=True)
 
+    @slow
     def test_queries(self):
         text = "n,at_ms,sent_ms\n" + "".join(f"{i},{i * 1000 + 10 + i % 7},{i * 1000}\n" for i in range(30) if i % 9)
         times = "".join(f"{i * 700}.5\n" for i in range(30))

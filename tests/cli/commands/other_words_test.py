@@ -2,6 +2,7 @@
 """Names and notations from elsewhere are accepted, or answered with what to write."""
 
 from program import ProgramTest, flowing, main, small
+from tiers import slow
 
 DETECTORS = [{"fixed_timeout": {"timeout": "2s"}}, {"phi_normal": {"threshold": 8}}]
 
@@ -47,6 +48,7 @@ class OtherWords(ProgramTest):
         self.refuse(2, ["init", "--interval", "0Hz"], "has no period")
         self.assertIn("a list such as", self.refusal("--axis", "interval=10Hz:1Hz:1Hz"))
 
+    @slow
     def test_the_answer_names_the_silence_that_was_asked_about(self):
         said = flowing(self.succeed("tune", "heartbeat", "--set", "interval=15s", "--survives", "hidden-tab").out)
         self.assertIn("That is enough for a hidden browser tab (60 s).", said)

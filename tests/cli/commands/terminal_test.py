@@ -11,6 +11,7 @@ import termios
 
 import program
 from program import WIDE, ProgramTest, flowing, main, small
+from tiers import slow
 
 ANSWERS = (["help"], ["list", "systems"], ["list", "detectors"], ["list", "measures"], ["explain", "system", "etcd"],
            ["explain", "detector", "akka"], ["explain", "scenario"], ["explain", "scenario", "all"],
@@ -52,6 +53,7 @@ class Terminal(ProgramTest):
             if len(line.split()) > 1 and not re.match(r" *[(`]?flatline ", line):
                 self.assertLessEqual(len(line), width, line)
 
+    @slow
     def test_answers_and_remarks_fit_80_columns_where_no_width_is_known(self):
         self.write("s.json", small())
         for arguments in ANSWERS:
@@ -77,6 +79,7 @@ class Terminal(ProgramTest):
         for nonsense in ("", "0", "-3", "wide"):
             self.assertEqual(self.succeed("list", "protocols", COLUMNS=nonsense).out, usual)
 
+    @slow
     def test_data_has_the_same_bytes_at_any_width(self):
         self.write("s.json", small())
         for arguments in (["run", "s.json"], ["run", "s.json", "--format", "csv"],

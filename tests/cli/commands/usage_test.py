@@ -8,6 +8,7 @@ import subprocess
 
 import program
 from program import ProgramTest, main, small
+from tiers import slow
 
 COMMANDS = ["run", "sweep", "submit", "report", "replay", "record", "fit", "validate", "schema", "list", "explain",
             "version", "help"]
@@ -40,6 +41,7 @@ class Usage(ProgramTest):
             with self.subTest(arguments=arguments):
                 self.refuse(2, arguments, *fragments)
 
+    @slow
     def test_what_is_meant_without_doubt_is_done(self):
         for said, meant in [
             ("explain kubernetes", "explain system kubernetes"),

@@ -283,6 +283,7 @@ class JavaScript(AnyDriver, ProgramTest):
                                  level: (mine) => {reading} - mine.last}});""")
             self.assertEqual(self.talk(["node", "mine.mjs"], lines("300", times))[0], after(times, 0.3), reading)
 
+    @slow
     def test_a_stored_clock_and_the_clocks_of_the_process_are_set(self):
         shutil.copy(self.home / self.driver, self.folder)
         times = [at * 10**6 for at in range(1001, 3000, 97)]

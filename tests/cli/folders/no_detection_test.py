@@ -5,6 +5,7 @@ import json
 import shutil
 
 from program import ProgramTest, main, small
+from tiers import slow
 
 WITHOUT = "--no-detection-csv"
 WORLDS = small(duration="10m", sweep={"loss": [0, 0.05, 0.1, 0.2]})
@@ -63,6 +64,7 @@ class NoDetection(ProgramTest):
             self.sweep()
             self.check(True)
 
+    @slow
     def test_unfinished_work_goes_on_with_and_without(self):
         for scenario in (WORLDS, ONE):
             for first, then in (([WITHOUT], []), ([], [WITHOUT]), ([WITHOUT], [WITHOUT])):

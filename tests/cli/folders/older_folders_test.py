@@ -6,6 +6,7 @@ import json
 import tarfile
 
 from program import DATA, ProgramTest, digest, flowing, main
+from tiers import slow
 
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
@@ -96,6 +97,7 @@ class Older(ProgramTest):
         self.succeed("merge", "shared")
         self.check_finished("shared", {0, 1, 2})
 
+    @slow
     def test_products_that_have_changed_since_are_finished_by_the_same_command(self):
         for name in ("nomad", "patroni"):
             for shard in ("1/2", "2/2"):
@@ -195,6 +197,7 @@ class Sixth(ProgramTest):
     """Folders of edition 6, with other retries of TCP and other episodes."""
     edition = 6
 
+    @slow
     def test_they_open_and_keep_their_rows(self):
         with tarfile.open(DATA / f"folders-edition-{self.edition}.tar.gz") as left:
             left.extractall(self.folder)

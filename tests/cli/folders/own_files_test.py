@@ -184,6 +184,7 @@ class Folders(Files):
         self.answer(*self.TUNE)
         self.assert_kept(2, ["explain", "causes", "t/scenario.json", "--out", "t"], "t/scenario.json", "an input")
 
+    @slow
     def test_a_full_disk_does_not_block_the_folder(self):
         def limit():
             signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
@@ -292,6 +293,7 @@ class EarlierVersions(Files):
             self.assertEqual(self.read(f"{name}.~1~"), text)
             self.assertNotEqual(self.read(name), text)
 
+    @slow
     def test_an_edited_scenario_is_still_known(self):
         self.answer(*Folders.TUNE)
         self.unseal("t/report.html")

@@ -45,6 +45,7 @@ class Failures(WithPrograms):
         self.addCleanup(process.kill)
         return process
 
+    @slow
     def test_a_program_that_ends_early_leaves_its_last_words_and_no_rows(self):
         for fault, how in (("exit", "exit code 7"), ("kill", "Killed"), ("close", "with 6000 answers to")):
             self.refuse(1, [*SWEEP, *mine("timeout", fault, "6000")], "the program mine failed", how,
@@ -142,6 +143,7 @@ class Folders(WithPrograms):
         self.refuse(3, ["run", "own.json"], 'unknown key "command"')
         self.assertFalse((self.folder / "started").exists())
 
+    @slow
     def test_verify_notices_other_answers_early_and_late(self):
         self.succeed("run", "s.json", "--record", "t.csv", "--set", "/faults=[]")
         self.succeed(*SWEEP, *self.mine)
@@ -153,6 +155,7 @@ class Folders(WithPrograms):
             self.assertEqual(self.flatline(*verify, SLACK="1000", FROM="7000").code, 10)
             self.refuse(2, ["verify", folder], "--program 'mine=")
 
+    @slow
     def test_a_finished_folder_is_not_shown_for_other_answers(self):
         self.succeed(*SWEEP, *self.mine)
         before = self.tables("r")
@@ -169,6 +172,7 @@ class Folders(WithPrograms):
         self.succeed(*shard, "1/2")
         self.assertEqual(self.flatline(*shard, "2/2", SLACK="1", FROM="620").code, 4)
 
+    @slow
     def test_a_sweep_resumes_only_with_the_same_answers(self):
         # The fourth process belongs to the third world, and interrupts flatline.
         stopping = f"mine=echo >>started; [ $(wc -l <started) != 4 ] || kill -INT $PPID; exec {DETECTORS} timeout"

@@ -2,6 +2,7 @@
 """A program without a setting gets 0, and then never trusts a node. It must not look good."""
 
 from program import flowing, main, small
+from tiers import slow
 from with_programs import DETECTORS, WithPrograms
 
 HINT = "The program mine ran only with the setting 0. Sweep others with --axis mine.setting=A,B."
@@ -12,6 +13,7 @@ class NoSetting(WithPrograms):
         self.write("s.json", small(duration="1h", link={"delay": "5ms"}, sweep={"fixed_timeout.timeout": ["3s", "5s"]}))
         return self.flatline("sweep", "s.json", "--program", f"mine={DETECTORS} timeout", "--out", "r", *options)
 
+    @slow
     def test_the_conclusion_names_it_and_does_not_count_it(self):
         text = flowing(self.sweep("--at-most", "30/h", "--summary").out)
         for said in ("Never chosen: mine, which suspects healthy nodes all the time.", HINT, "2 of 3 settings meet"):

@@ -35,6 +35,7 @@ WORLDS = {
 
 
 class Twins(WithPrograms):
+    @slow
     def test_a_timeout_and_phi_match_on_a_link_that_loses_reorders_and_restarts(self):
         self.write("s.json", rough(detectors=[TIMEOUT, PHI, NEWEST], duration="2h",
                                    sweep={"timeout": ["2s", "3.5s"], "threshold": [1, 1.5]}))
@@ -51,6 +52,7 @@ class Twins(WithPrograms):
                 self.write("s.json", rough(**changes))
                 self.assert_twins(self.rows("sweep", "s.json", *mine("timeout")), "mine", "fixed_timeout", 1e-9)
 
+    @slow
     def test_what_the_monitor_makes_of_a_verdict_holds_for_a_program_too(self):
         self.write("s.json", rough())
         for option in ("dead_after=500ms", "check_every=700ms", "trust_after=3"):
@@ -68,6 +70,7 @@ class Twins(WithPrograms):
 
 
 class SameBytes(WithPrograms):
+    @slow
     def test_threads_engines_and_buffering_change_no_byte(self):
         self.write("s.json", rough(nodes={"worker": 3, "monitor": 2}, duration="10m"))
         ways = [("-j1",), ("-j3",), ("--engine", "event")]
@@ -77,6 +80,7 @@ class SameBytes(WithPrograms):
         for other in ("r1", "r2", "hoarded"):
             self.assertEqual(self.tables(other), self.tables("r0"), other)
 
+    @slow
     def test_shards_merge_without_the_program(self):
         self.write("s.json", rough(nodes={"worker": 3, "monitor": 1}, duration="10m"))
         self.succeed("sweep", "s.json", *mine("phi"), "--out", "whole")
@@ -100,6 +104,7 @@ class SameBytes(WithPrograms):
 
 
 class Lines(WithPrograms):
+    @slow
     def test_the_lines_are_those_of_the_manual(self):
         scenario = rough(nodes={"worker": 1, "monitor": 1}, link={"delay": "5ms", "loss": 0.1}, sweep={})
         del scenario["detectors"], scenario["warm_up"]
@@ -149,6 +154,7 @@ class Lines(WithPrograms):
 
 
 class Answers(WithPrograms):
+    @slow
     def test_the_program_gets_a_curve_and_can_be_the_choice(self):
         self.write("s.json", rough(faults=[], sweep={"timeout": ["2s", "20s"]}))
         asked = [*mine("timeout", settings="2,4,9,12"), "--at-most", "200/day", "--summary", "--out", "r"]
@@ -176,6 +182,7 @@ class Answers(WithPrograms):
             self.assertEqual(list(dict.fromkeys(rows)), [*labels, "mine"])
             self.assertGreater(min(map(rows.count, labels)), 5)
 
+    @slow
     def test_compare_catches_a_detector_that_got_worse(self):
         scenario = rough(sweep={})
         del scenario["detectors"]

@@ -33,9 +33,11 @@ class Connections(ProgramTest):
                     # The real phases are evenly spread, so 300 of them tell a share to about 2 points.
                     self.assertAlmostEqual(simulated, seen, delta=0.04)
 
+    @slow
     def test_a_pause_ends_as_many_connections_as_a_real_one(self):
         self.hold_shares(real.cases("pause"))
 
+    @slow
     def test_a_cut_ends_as_many_connections_as_a_real_one(self):
         self.hold_shares(real.cases("cut"))
 

@@ -121,7 +121,8 @@ TEST_CASE("corosync: a new membership comes as late as it did there") {
   }
 }
 
-TEST_CASE("corosync: 2.2 timeouts after the token last went round, for any size and setting") {
+TEST_CASE("corosync: 2.2 timeouts after the token last went round, for any size and setting",
+          "[slow]") {
   struct Case {
     std::uint32_t size;
     std::int64_t token_ms, coefficient_ms;

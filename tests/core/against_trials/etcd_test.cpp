@@ -46,7 +46,7 @@ void check_against(const std::vector<double>& simulated, const std::vector<doubl
 
 }  // namespace
 
-TEST_CASE("etcd: how soon somebody stands for election, and all follow a new leader") {
+TEST_CASE("etcd: how soon somebody stands for election, and all follow a new leader", "[slow]") {
   struct Setting {
     int heartbeat_ms, election_ms;
   };

@@ -96,7 +96,8 @@ TEST_CASE("memberlist: wrong removals where they are rare", "[exhaustive]") {
   check_lossy({"fp_0.1_on", 0.1, false, hours(100)}, true);
 }
 
-TEST_CASE("memberlist: a member that stalls is held dead sometimes, and long stalls always") {
+TEST_CASE("memberlist: a member that stalls is held dead sometimes, and long stalls always",
+          "[slow]") {
   const auto runs = trials();
   for (const int seconds_stalled : {2, 5, 8, 10}) {
     INFO(seconds_stalled);

@@ -8,6 +8,7 @@ Each packet was delayed by a lognormal time and dropped independently. `push` st
 import json
 
 from program import ProgramTest, main
+from tiers import slow
 
 # The way, the interval in s, the loss, the connection-hours, and how many silences were longer than so many seconds.
 UNDER_LOSS = [
@@ -44,6 +45,7 @@ class RealConnections(ProgramTest):
         rows = json.loads(self.succeed("run", "s.json", "--format", "json", "-q", "--out", f"out-{self.runs}").out)
         return [row["mistakes"] for row in rows if row["kind"] == "fixed_timeout"]
 
+    @slow
     def test_the_rates_under_loss_agree_within_a_factor_of_two(self):
         for way, interval, loss, hours, real in UNDER_LOSS:
             simulated = self.silences(way, interval, real, loss=loss, duration=f"{2 * interval}h")

@@ -58,7 +58,8 @@ void check_between(const std::vector<double>& times, double low, double high) {
 
 }  // namespace
 
-TEST_CASE("redis cluster: PFAIL after T to 1.5 T, FAIL up to T / 2 later, then an election") {
+TEST_CASE("redis cluster: PFAIL after T to 1.5 T, FAIL up to T / 2 later, then an election",
+          "[slow]") {
   const Firsts firsts = firsts_of(QuorumSettings::Product::redis_cluster);
   // T is 15 s, looked at ten times a second.
   check_between(firsts.suspected, 15, 22.7);

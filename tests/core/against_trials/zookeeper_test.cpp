@@ -61,7 +61,7 @@ std::vector<double> ends_of_sessions(SessionSettings settings, std::uint32_t ser
 
 }  // namespace
 
-TEST_CASE("ZooKeeper: a session outlives its client as long as it did there") {
+TEST_CASE("ZooKeeper: a session outlives its client as long as it did there", "[slow]") {
   std::map<std::pair<int, int>, std::vector<double>> real;
   const Json all = golden::load("trials/zookeeper.json.gz");
   for (const Json& trial : all.at("trials")) {
@@ -82,7 +82,8 @@ TEST_CASE("ZooKeeper: a session outlives its client as long as it did there") {
   }
 }
 
-TEST_CASE("ZooKeeper: who is connected to a follower keeps the session up to a tick longer") {
+TEST_CASE("ZooKeeper: who is connected to a follower keeps the session up to a tick longer",
+          "[slow]") {
   SessionSettings settings;
   settings.timeout = seconds(6);
   const golden::Times alone = golden::times_of(ends_of_sessions(settings, 1));

@@ -5,6 +5,7 @@ import re
 
 from decisions import CUT, PAUSES, TARGETS, Deciding, world
 from program import WIDE, digest, main
+from tiers import slow
 
 FREEZE = {"stall": {"nodes": "db", "at": "5m", "length": "45s"}}
 SWIM = {"watch": {"swim": {"members": "db", "period": "1s"}}, "detectors": None, "duration": "1h",
@@ -12,6 +13,7 @@ SWIM = {"watch": {"swim": {"members": "db", "period": "1s"}}, "detectors": None,
 
 
 class OneOffs(Deciding):
+    @slow
     def test_the_recurring_columns_are_those_of_a_run_without_the_fault(self):
         for keys in ({}, {"link": {"transport": "tcp", "loss": 0.05}}, {"nodes": {"db": 4, "boss": 3}}, SWIM,
                      {"nodes": {"db": 500, "boss": 1}, "sample_nodes": 8}):
@@ -47,6 +49,7 @@ class OneOffs(Deciding):
         self.assertLess(answer.rows[0]["mistakes"], answer.rows[0]["recurring_mistakes"])
         self.assertEqual(answer.rows[0]["tripped_by"], "stall at 1m")
 
+    @slow
     def test_a_fault_trips_whatever_its_phase_and_its_place_in_the_run(self):
         short = {"partition": {**CUT["partition"], "a": "db/0", "length": "16s"}}
         late = {"stall": {**FREEZE["stall"], "at": "23h59m58s"}}

@@ -4,6 +4,7 @@
 import json
 
 from program import ProgramTest, flowing, main, small
+from tiers import slow
 
 GRID = small(link={"delay": "20ms", "loss": 0.02}, down_to="1/year",
              sweep={"interval": ["500ms", "1s"], "timeout": ["2s", "3s", "5s", "8s"]})
@@ -51,6 +52,7 @@ class Summary(ProgramTest):
         self.assertIn("No page: r/report.html is yours", flowing(done.out))
         self.assertEqual((self.folder / "r" / "report.html").read_text(), "my notes")
 
+    @slow
     def test_a_large_sweep_names_the_command_for_its_page(self):
         self.write("s.json", small(duration="10s", nodes={"worker": 1, "monitor": 2}))
         done = self.succeed("sweep", "s.json", "--axis", "timeout=2s:7s:1ms", "--summary", "--out", "r",

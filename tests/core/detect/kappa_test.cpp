@@ -32,7 +32,7 @@ std::unique_ptr<Family> steady(const kit::Named& named, int beats) {
 
 }  // namespace
 
-TEST_CASE("kappa_sum is the sum of the normal law to 1e-14") {
+TEST_CASE("kappa_sum is the sum of the normal law to 1e-14", "[slow]") {
   // Absolute where the level is below 1, else relative: the level is a count.
   for (const double r : {0.01, 0.05, 0.2, 0.7, 3.0, 31.0, 32.0}) {
     for (const double u : {0.0, 0.3, 0.999, 1.0, 1.5, 2.25, 7.9, 30.0}) {
@@ -56,7 +56,8 @@ TEST_CASE("kappa_sum's slope is that of its level") {
   }
 }
 
-TEST_CASE("kappa_sum never falls, and reaches a whole number half-way between expected beats") {
+TEST_CASE("kappa_sum never falls, and reaches a whole number half-way between expected beats",
+          "[slow]") {
   for (const double r : {0.01, 0.04, 0.09, 0.5, 31.0, 33.0}) {
     double before = 0;
     for (int i = 0; i < 40000; ++i) {

@@ -223,7 +223,7 @@ std::unique_ptr<Family> example_family(const Example& example) {
 
 }  // namespace
 
-TEST_CASE("A run of heartbeats says what one after the other says, for every example") {
+TEST_CASE("A run of heartbeats says what one after the other says, for every example", "[slow]") {
   for (const Example& example : kit::examples()) {
     for (const std::uint64_t seed : {1u, 2u, 3u}) {
       CAPTURE(example.name, seed);
@@ -235,7 +235,7 @@ TEST_CASE("A run of heartbeats says what one after the other says, for every exa
   }
 }
 
-TEST_CASE("A run of heartbeats says what one after the other says, for every detector") {
+TEST_CASE("A run of heartbeats says what one after the other says, for every detector", "[slow]") {
   for (const DetectorInfo& info : detectors()) {
     for (int variant = 0; variant < 4; ++variant) {
       CAPTURE(info.name, variant);

@@ -69,7 +69,7 @@ TEST_CASE("logistic_phi_inverse agrees with oracle values") {
   CHECK(std::abs(normal_phi(logistic_phi_inverse(8)) - 7.062) < 5e-4);
 }
 
-TEST_CASE("The crossing by inverse is the crossing by bisection") {
+TEST_CASE("The crossing by inverse is the crossing by bisection", "[slow]") {
   // 1e-13, relative or absolute, as documented.
   const auto near = [](double found, const exact::Real& root) {
     const double miss = static_cast<double>(abs(exact::Real(found) - root));

@@ -60,7 +60,7 @@ TEST_CASE("random crashes take as long to detect as the crash experiments say", 
   check_crashes_agree(scenario, settings, 1.5e4);
 }
 
-TEST_CASE("scheduled crashes take as long to detect as the crash experiments say") {
+TEST_CASE("scheduled crashes take as long to detect as the crash experiments say", "[slow]") {
   scenario::Scenario scenario =
       test::push_world(20, s(1), test::exponential(ms(400)), .1, s(200'000));
   test::Dice dice(7);

@@ -45,7 +45,7 @@ test::Ratio wrong_share(const std::string& detector, double threshold, int windo
 
 // 4 batch standard errors (alpha 8e-4 each), and at most 8 %: 2e6 judgements, 2000 of them wrong at
 // threshold 3.
-TEST_CASE("phi with a short window is wrong as often as the closed form says") {
+TEST_CASE("phi with a short window is wrong as often as the closed form says", "[slow]") {
   for (const int window : {10, 20, 100}) {
     for (const double threshold : {1.0, 3.0}) {
       CAPTURE(window, threshold);

@@ -96,7 +96,8 @@ constexpr double kOnWay = 0.003;
 
 }  // namespace
 
-TEST_CASE("Cassandra's gossip: all hear of a heartbeat after as many rounds as a rumour takes") {
+TEST_CASE("Cassandra's gossip: all hear of a heartbeat after as many rounds as a rumour takes",
+          "[slow]") {
   for (const std::uint32_t members : {5u, 40u}) {
     INFO(members);
     const scenario::Scenario scenario = rounds_together(members, hours(2));

@@ -73,7 +73,7 @@ TEST_CASE("gossip: the last knows of a crash after as many rounds as the analysi
   }
 }
 
-TEST_CASE("gossip: who waits as long as the paper says errs no more often than it says") {
+TEST_CASE("gossip: who waits as long as the paper says errs no more often than it says", "[slow]") {
   struct Case {
     Duration fail_after;  // in rounds of a second, for 50 members
     double mistake;       // the most for one count of one member

@@ -29,7 +29,7 @@ SwimSettings swim(std::int64_t helpers, protocol::Phase phase = protocol::Phase:
 
 }  // namespace
 
-TEST_CASE("swim: false alarms and messages of each period as in closed form") {
+TEST_CASE("swim: false alarms and messages of each period as in closed form", "[slow]") {
   struct Case {
     double loss;
     std::int64_t helpers;
@@ -53,7 +53,7 @@ TEST_CASE("swim: false alarms and messages of each period as in closed form") {
   }
 }
 
-TEST_CASE("swim: the first knows of a crash after as many periods as the analysis says") {
+TEST_CASE("swim: the first knows of a crash after as many periods as the analysis says", "[slow]") {
   CHECK(oracle::swim_periods_to_probe(1000) == Approx(1.58152).epsilon(1e-5));
   struct Case {
     std::uint32_t members;

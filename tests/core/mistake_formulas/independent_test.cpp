@@ -75,7 +75,7 @@ constexpr Restart kNewest = Restart::newest;
 
 }  // namespace
 
-TEST_CASE("short delays: N1, T1, T2 and T3 come out of the simulation") {
+TEST_CASE("short delays: N1, T1, T2 and T3 come out of the simulation", "[slow]") {
   const World& w = kExp02World;
   std::vector<Row> rows{
       w.nfd_s_row("N1", s(1), "101.010101", ".0301010101", "2.98000000e-4", "1.48995")};
@@ -100,7 +100,7 @@ TEST_CASE("short delays, rare mistakes: N2, N3, N4 and T4 come out of the simula
   check_world(w.lasting(6e8), rows, {sim::run_events, sim::run_stream});
 }
 
-TEST_CASE("delays that reorder: N5 and T5 come out of the simulation") {
+TEST_CASE("delays that reorder: N5 and T5 come out of the simulation", "[slow]") {
   const World& w = kExp5;
   check_world(
       w.lasting(2.8e6),
@@ -109,13 +109,13 @@ TEST_CASE("delays that reorder: N5 and T5 come out of the simulation") {
        w.timeout_row("T5", ms(2500), kNewest, "126.7918", ".2622927", "2.068688e-3", "2.489903")});
 }
 
-TEST_CASE("heavy tails: N6 comes out of the simulation") {
+TEST_CASE("heavy tails: N6 comes out of the simulation", "[slow]") {
   const World& w = kLognormal;
   check_world(w.lasting(3.3e6), {w.nfd_s_row("N6", ms(600), "73.9799518", ".0782857717",
                                              "1.05820252e-3", ".715706389")});
 }
 
-TEST_CASE("delays as long as the interval: N7 and T6 come out of the simulation") {
+TEST_CASE("delays as long as the interval: N7 and T6 come out of the simulation", "[slow]") {
   const World& w = kGammaWorld;
   check_world(
       w.lasting(1.3e6),
@@ -124,7 +124,8 @@ TEST_CASE("delays as long as the interval: N7 and T6 come out of the simulation"
        w.timeout_row("T6", ms(300), kNewest, "9.499860", ".03557578", "3.744875e-3", ".394737")});
 }
 
-TEST_CASE("delays over three intervals: N9 comes out of the simulation, and detection is bounded") {
+TEST_CASE("delays over three intervals: N9 comes out of the simulation, and detection is bounded",
+          "[slow]") {
   const World w{DelayLaw::uniform(0, 3), test::law(Family::uniform, {}, 0, {}, s(3)), 0, s(1)};
   Row timeout = w.timeout_row("uniform", s(2), kNewest, "", "", "");
   timeout.detection_bound = s(5);  // D_max + T
@@ -155,7 +156,8 @@ TEST_CASE("constant delays, rare mistakes: T11 comes out of the simulation") {
 }
 
 // No closed form: values from an independent simulation, standard error 3e-4 and 4e-5 there.
-TEST_CASE("detection by a timer that old heartbeats restart takes as long as simulated elsewhere") {
+TEST_CASE("detection by a timer that old heartbeats restart takes as long as simulated elsewhere",
+          "[slow]") {
   const auto mean = [](const World& w, const char* timeout, double beats) {
     const scenario::Scenario scenario = w.lasting(beats);
     const auto tally =

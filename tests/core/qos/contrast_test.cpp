@@ -104,7 +104,7 @@ TEST_CASE("a setting that errs a third more often is called worse from 300 false
   CHECK(found.in_all >= 0.9);
 }
 
-TEST_CASE("of two that err alike, chance seldom calls one worse, clustered or not") {
+TEST_CASE("of two that err alike, chance seldom calls one worse, clustered or not", "[slow]") {
   for (const double cluster : {1.0, 2.0, 5.0, 20.0}) {
     for (const double events : {3.0, 10.0, 20.0, 50.0, 300.0}) {
       INFO("clusters of " << cluster << ", " << events << " events");

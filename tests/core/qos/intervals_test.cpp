@@ -181,7 +181,7 @@ TEST_CASE("intervals of Poisson counts cover, and are not absurdly wide") {
   }
 }
 
-TEST_CASE("intervals of clustered counts cover") {
+TEST_CASE("intervals of clustered counts cover", "[slow]") {
   // 10000 runs each; the standard error at 92 % is .0027. From 8 clusters on 92 % is asked of what
   // is 93 % or more: a chance failure has probability 1e-4 a row at most. The shortfall at 6 and 3
   // clusters is as documented.
@@ -252,7 +252,7 @@ TEST_CASE("equal batches give no false certainty") {
   CHECK(*probability.hi == Approx(0.1 + 0.9 * 0.168434).epsilon(1e-5));
 }
 
-TEST_CASE("intervals of a ratio cover when neighbouring data are correlated") {
+TEST_CASE("intervals of a ratio cover when neighbouring data are correlated", "[slow]") {
   // Per slot a weight x in (0, 2) and a value y = x (3 + a), a from an AR(1) with correlation .9;
   // 20 batches of 200 slots. 4000 runs, standard error .0034; batches of 10 correlation times lose
   // little, so 93 % or more is asked: with a true 95 % a chance failure has probability 3e-9, with

@@ -78,7 +78,7 @@ TEST_CASE("every 37th knot of every law is the correctly rounded quantile", "[sl
   for (const Distribution& d : wide_laws()) check_knots(d, 37);
 }
 
-TEST_CASE("gamma knots are correctly rounded for shapes from 0.01 to 2000") {
+TEST_CASE("gamma knots are correctly rounded for shapes from 0.01 to 2000", "[slow]") {
   for (const Distribution& d : gamma_laws()) check_knots(d, 29);
 }
 

@@ -64,7 +64,7 @@ TEST_CASE("naming another stream changes no draw of the first") {
   for (std::uint64_t i = 0; i < 100; ++i) REQUIRE(before.bits(i) == after.bits(i));
 }
 
-TEST_CASE("no two of a million names share a key word") {
+TEST_CASE("no two of a million names share a key word", "[slow]") {
   // 1e6 names are 5e11 pairs: a shared 64-bit word has a chance of 3e-8.
   const StreamFactory factory(1, 0);
   std::vector<std::uint64_t> first, second;

@@ -89,6 +89,7 @@ class DownTo(ProgramTest):
     def test_estimates_agree_with_very_long_runs(self):
         self.check_estimates_agree_with_long_runs(is_full=True)
 
+    @slow
     def test_a_longer_timeout_never_has_more_false_alarms(self):
         """Long pauses give all timeouts a rate of 1 a month, through several groups. The tolerance is 30 %."""
         pauses = {"stall": {"nodes": "worker", "mean_time_between": "30d", "length": "2m"}}
@@ -156,6 +157,7 @@ class DownTo(ProgramTest):
             self.assertTrue(interval(row)[0] <= monthly <= interval(row)[1], row)
             self.assertEqual(row["tripped_by"] or "", "" if monthly else "stall at 1m (3 times)")
 
+    @slow
     def test_the_edge_of_the_jitter_is_counted(self):
         """A gap is the difference of two uniform draws, so (0.2 - x)^2 / 0.08 of them are longer than 1 + x."""
         scenario = small(link={}, duration="1m", down_to="1/year", sweep={"timeout": ["1.1995s", "1.25s"]})
@@ -188,6 +190,7 @@ class DownTo(ProgramTest):
             self.succeed("sweep", "s.json", "--out", folder)
         self.assertEqual(digest(self.folder / "cut"), digest(self.folder / "whole"))
 
+    @slow
     def test_a_run_of_years_is_shortened_and_says_so(self):
         self.write("s.json", small(nodes={"worker": 100, "monitor": 1}, duration="400d",
                                    detectors=[{"fixed_timeout": {"timeout": "4.5s"}}]))
@@ -197,6 +200,7 @@ class DownTo(ProgramTest):
         whole = self.succeed("sweep", "s.json", "--down-to", "1/year", "--set", "detection_times=sample", "--dry-run")
         self.assertIn("3,456,000,300 heartbeats", whole.out)
 
+    @slow
     def test_a_shortened_run_keeps_every_repetition_of_a_fault(self):
         def lasts(sweep=None, **when):
             stall = {"stall": {"nodes": "worker/0", "length": "9s", "at": "1h", **when}}

@@ -163,6 +163,7 @@ class Ways(ProgramTest):
         self.assertEqual(self.row(scenario)["estimated"], "down to 1/year")
         self.assertIn("counted, because a fault at a set time meets", self.row(scenario, "all")["estimated"])
 
+    @slow
     def test_rarely_long_reconnections_are_only_counted(self):
         reconnect = {"after": "1s", "takes": {"lognormal": {"median": "1s", "sigma": 1}}}
         self.assert_only_counted("reconnection", world("60s", faults=[stall("10m", "2s")], reconnect=reconnect))

@@ -131,6 +131,7 @@ class Files(ProgramTest):
     def read(self, name):
         return (self.folder / "r" / name).read_text(encoding="utf-8")
 
+    @slow
     def test_a_crash_is_noticed_as_the_chosen_timeout_says_and_a_shorter_partition_is_not(self):
         self.succeed("sweep", "s.json", "--axis", "threshold=1", "--out", "few", "--quiet")
         summary = self.succeed("report", "few", "--summary", "--within", "2.8s", "--at-most", "2/day").out
@@ -141,6 +142,7 @@ class Files(ProgramTest):
         self.assertIn(">timeout 2.5 s, every 250 ms: no alarm<", partition)
         self.assertRegex(partition, r">timeout (750 ms|1 s), every 250 ms: false alarm after")
 
+    @slow
     def test_the_strip_says_what_it_proves(self):
         self.succeed("report", "r", "--within", "6s", "--at-most", "1/year")
         self.assertRegex(self.read("latency_mistakes.svg"), r">proves only: less than [^<]*, not the target<")

@@ -110,7 +110,7 @@ std::vector<Announcement> hasty(std::vector<Announcement> log) {
 
 }  // namespace
 
-TEST_CASE("acting: nothing is done about a node that nobody holds dead") {
+TEST_CASE("acting: nothing is done about a node that nobody holds dead", "[slow]") {
   int sentinels = 0, controllers = 0, found = 0;
   for (std::uint64_t seed = 1; seed <= kActingWorlds; ++seed) {
     INFO("seed " << seed);

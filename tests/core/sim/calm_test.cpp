@@ -99,7 +99,7 @@ TEST_CASE("a long calm run simulates few of its heartbeats") {
 }
 
 // A sixteenth of the usual sample is four times less exact, and still has the third digit.
-TEST_CASE("a sample gives the detection times of all heartbeats to 0.1 %") {
+TEST_CASE("a sample gives the detection times of all heartbeats to 0.1 %", "[slow]") {
   scenario::Scenario scenario = long_world();
   std::vector<JudgedSetting> settings{judged("fixed_timeout", {{"timeout", "2.5s"}}),
                                       judged("cassandra", {{"sample_size", "100"}})};

@@ -65,11 +65,11 @@ void compare_pings(std::uint64_t first, std::uint64_t last) {
 
 }  // namespace
 
-TEST_CASE("both engines give the same tallies for heartbeats over tcp") {
+TEST_CASE("both engines give the same tallies for heartbeats over tcp", "[slow]") {
   compare_pushes(1, 80);
 }
 
-TEST_CASE("both engines give the same tallies for pings over tcp") {
+TEST_CASE("both engines give the same tallies for pings over tcp", "[slow]") {
   compare_pings(1, 80);
 }
 

@@ -238,10 +238,10 @@ void check_pairs_that_ask(std::uint64_t first, std::uint64_t last) {
 
 }  // namespace
 
-TEST_CASE("the crash experiments are what real crashes give") {
+TEST_CASE("the crash experiments are what real crashes give", "[slow]") {
   check_pairs_that_push(1, 10);
 }
-TEST_CASE("the crash experiments hold where monitors ask") {
+TEST_CASE("the crash experiments hold where monitors ask", "[slow]") {
   check_pairs_that_ask(1, 10);
 }
 TEST_CASE("the crash experiments hold in many more worlds", "[exhaustive]") {

@@ -70,7 +70,7 @@ TEST_CASE("elections: the time without a leader in the thesis on Raft", "[slow]"
   }
 }
 
-TEST_CASE("elections: rows of results say what was heard") {
+TEST_CASE("elections: rows of results say what was heard", "[slow]") {
   for (const unsigned product : {0u, 1u, 2u}) {
     CAPTURE(product);
     RaftSettings settings(static_cast<RaftSettings::Product>(product));
@@ -123,7 +123,7 @@ TEST_CASE("elections: split votes as often as order statistics say", "[slow]") {
   }
 }
 
-TEST_CASE("elections: hashicorp/raft as it was timed") {
+TEST_CASE("elections: hashicorp/raft as it was timed", "[slow]") {
   // 60 trials with three members of 1.1.2, which asked nobody first: somebody stands after 0.97 to
   // 2.20 s, 1.42 in the middle; another leads after 2.23 to 4.14 s, 2.83 in the middle.
   RaftSettings settings(RaftSettings::Product::hashicorp);

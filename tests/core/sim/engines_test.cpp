@@ -52,7 +52,7 @@ std::vector<JudgedSetting> many_rows(Duration interval) {
 
 }  // namespace
 
-TEST_CASE("both engines give the same tallies with many rows on a line") {
+TEST_CASE("both engines give the same tallies with many rows on a line", "[slow]") {
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     const auto scenario = nasty_world(seed);
     compare(scenario, many_rows(scenario.push.interval));

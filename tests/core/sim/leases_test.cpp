@@ -86,7 +86,8 @@ Outcome outcome_of(const LeaseSettings& lease, std::uint64_t worlds) {
 
 }  // namespace
 
-TEST_CASE("two never hold a lease at once while their clocks keep within what it allows") {
+TEST_CASE("two never hold a lease at once while their clocks keep within what it allows",
+          "[slow]") {
   const Outcome outcome = outcome_of({}, kLeaseWorlds);
   CHECK(outcome.overlaps == 0);
   // Else it would be easy.
@@ -124,7 +125,7 @@ TEST_CASE("a holder that is cut off from the grantors loses its lease by the par
   CHECK(count("mistakes_by_partition") == count("mistakes"));
 }
 
-TEST_CASE("who takes over a lease has a higher number than all before") {
+TEST_CASE("who takes over a lease has a higher number than all before", "[slow]") {
   for (std::uint64_t seed = 1; seed <= kLeaseWorlds; ++seed) {
     std::vector<Service> services = test::services(random_lease(seed, {}));
     std::sort(services.begin(), services.end(),

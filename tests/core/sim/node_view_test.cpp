@@ -69,7 +69,7 @@ double detection_time(int needed) {
 
 }  // namespace
 
-TEST_CASE("the first of several monitors errs and detects as order statistics say") {
+TEST_CASE("the first of several monitors errs and detects as order statistics say", "[slow]") {
   const auto scenario = lossy_world(days(3));
   const std::vector settings{test::judged("fixed_timeout", {{"timeout", "1500ms"}})};
   for (const test::Engine engine : {run_events, run_stream}) {

@@ -82,7 +82,7 @@ std::int64_t wrongly_dead_at_last(const qos::Tally& tally) {
 
 }  // namespace
 
-TEST_CASE("teams: nobody who lives is held dead for ever") {
+TEST_CASE("teams: nobody who lives is held dead for ever", "[slow]") {
   std::uint64_t found = 0;
   for (std::uint64_t seed = 1; seed <= kTeamWorlds; ++seed) {
     const scenario::Scenario scenario = random_team(seed);

@@ -11,7 +11,7 @@ using namespace flatline::study;
 
 namespace {
 
-const detect::ParameterInfo& dial_parameter(const std::string& detector) {
+const detect::ParameterInfo& dial_parameter(const char* detector) {
   const detect::DetectorInfo& info = *detect::find_detector(detector);
   return info.parameters[*dial_of(info)];
 }

@@ -8,6 +8,7 @@ import subprocess
 
 import program
 from program import ProgramTest, main, small
+from tiers import slow
 
 
 class DryRun(ProgramTest):
@@ -38,6 +39,7 @@ class DryRun(ProgramTest):
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
         return foreseen, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
+    @slow
     def test_a_dry_run_foresees_the_time_within_a_factor_of_two(self):
         exponential = {"delay": {"exponential": {"mean": "20ms"}}, "loss": 0.01}
         self.check_foreseen(small(name="thousand timeouts", nodes={"worker": 50, "monitor": 1}, link=exponential,

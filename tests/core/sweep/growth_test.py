@@ -4,6 +4,7 @@
 import resource
 
 from program import ProgramTest, main, small
+from tiers import slow
 
 
 class Growth(ProgramTest):
@@ -25,6 +26,7 @@ class Growth(ProgramTest):
                            for duration in ("4h", "64h"))
             self.assertLess(long, 40 * short, fault)
 
+    @slow
     def test_many_groups_or_places_cost_about_what_one_does(self):
         count = 12000
         names = [f"g{i}" for i in range(count)]

@@ -6,6 +6,7 @@ import subprocess
 
 import program
 from program import ProgramTest, main, small
+from tiers import slow
 
 FEW, MANY = 20, 400
 # A heap wanders by a few MiB. Held in memory, the rows of 400 worlds took 130 MiB more than those of 20.
@@ -29,6 +30,7 @@ class Memory(ProgramTest):
         self.assertEqual(process.returncode, 0)
         return usage.ru_maxrss
 
+    @slow
     def test_twenty_times_the_worlds_take_no_more_memory(self):
         few, many = self.peak_kib(FEW), self.peak_kib(MANY)
         self.assertLess(many - few, MARGIN_KIB, f"{FEW} worlds: {few} KiB, {MANY} worlds: {many} KiB")
@@ -43,6 +45,7 @@ class Memory(ProgramTest):
         many = self.peak_of("report", "out")
         self.assertLess(many - few, MARGIN_KIB, f"{few} KiB, with 10,000 more distributions {many} KiB")
 
+    @slow
     def test_the_page_of_a_large_grid_is_bounded(self):
         self.write("s.json", small(sweep={"timeout": ["2s", "3s"], "interval": ["1s", "2s"]}))
         self.succeed("sweep", "s.json", "--out", "out")

@@ -59,6 +59,7 @@ class Resume(ProgramTest):
                              name)
         self.assertEqual(digest(self.folder / "out"), digest(self.folder / "whole"))
 
+    @slow
     def test_an_interrupted_sweep_ends_with_130_and_goes_on(self):
         code, out, err = self.stop_with(signal.SIGINT)
         self.assertEqual((code, out), (130, ""))
@@ -76,6 +77,7 @@ class Resume(ProgramTest):
         self.assertEqual((code, out), (75, ""))
         self.assertGreaterEqual(len(self.parts()), ENOUGH_PARTS)
 
+    @slow
     def test_a_killed_sweep_goes_on(self):
         code, _, _ = self.stop_with(signal.SIGKILL)
         self.assertEqual(code, -signal.SIGKILL)

@@ -9,6 +9,7 @@ import time
 
 import program
 from program import ProgramTest, digest, main, small
+from tiers import slow
 
 FINISHED = ["cells.csv", "detection.csv", "manifest.json", "mistakes.csv", "scenario.json", "timeline.csv"]
 PATIENCE_S = 120  # for a slow machine; nothing is measured by it
@@ -144,6 +145,7 @@ class OneFolder(ProgramTest):
         for folder in folders:
             self.assertEqual(names_in(folder), FINISHED)
 
+    @slow
     def test_the_parts_of_many_worlds_are_kept_in_one_file(self):
         self.write("s.json", small(duration="10m", sweep={"loss": [i / 1000 for i in range(900)]}))
         process = self.start("--out", "out")
@@ -215,6 +217,7 @@ class Forecast(ProgramTest):
         sent = row["messages_per_s"] * 610
         self.assertLess(abs(foreseen / sent - 1), 1 / 3, (watch, foreseen, sent))
 
+    @slow
     def test_a_dry_run_foresees_what_members_send(self):
         for name, settings in self.WAYS.items():
             self.check_foreseen({name: settings}, {"worker": 12, "server": 3, "monitor": 1})

@@ -4,6 +4,7 @@
 import json
 
 from program import ProgramTest, main
+from tiers import slow
 
 RAFT = {"raft": {"members": "node", "heartbeat_interval": "2s", "election_timeout": "10s"}}
 SWIM = {"swim": {"members": "node", "period": "5s", "suspicion": "10s"}}
@@ -37,6 +38,7 @@ class TeamCrashes(ProgramTest):
                                  "3m --until-decided": "met"}.items():
             self.assertEqual(self.rows(few, "--within", *options.split())[0]["targets"], verdict, options)
 
+    @slow
     def test_intervals_of_short_runs_hold_the_times_of_a_long_one(self):
         crash = {"crash": {"nodes": "node", "mean_time_between": "1h", "down": "2m"}}
         world = {"watch": SWIM, "faults": [crash], "duration": "10h"}

@@ -52,7 +52,8 @@ double lag_correlation(const std::vector<double>& z, std::size_t lag) {
 // The estimate of an AR(1)'s correlation has a standard error of sqrt((1 - rho^2) / n) (Bartlett);
 // 5 of them are allowed, and at lag k those of its law, (1 + rho^2)(1 - rho^2k)/(1 - rho^2) - 2 k
 // rho^2k over n.
-TEST_CASE("the normal scores of successive delays are correlated by exp(-interval / tau)") {
+TEST_CASE("the normal scores of successive delays are correlated by exp(-interval / tau)",
+          "[slow]") {
   constexpr std::int64_t kN = 20'000;
   for (const Duration interval : {milliseconds(200), seconds(1), seconds(3)}) {
     std::vector<double> z = delays(correlated(seconds(2)), interval, kN);

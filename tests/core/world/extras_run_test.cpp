@@ -242,7 +242,8 @@ TEST_CASE("runs on links with anything extra give what single messages give", "[
   });
 }
 
-TEST_CASE("a queue that takes packets together gives what it would give packet by packet") {
+TEST_CASE("a queue that takes packets together gives what it would give packet by packet",
+          "[slow]") {
   with_each_instruction_set([] {
     std::int64_t lost_packets = 0;
     for (std::uint64_t seed = 1; seed <= 400; ++seed) lost_packets += compare_queue(seed);

@@ -163,7 +163,8 @@ TEST_CASE("at full amplitude nothing strikes at the far side of the peak") {
 // A Markov-modulated Poisson process of mean rate l: in windows long against the sojourns C and B
 // the variance over the mean of the counts is 1 + 2 pi_c pi_b (l_b - l_c)^2 / (l (1/C + 1/B)), less
 // what the windows miss, a share of about 9 s / 3000 s: 70.4 here.
-TEST_CASE("a bursty rate has the mean asked for, and counts as dispersed as theory says") {
+TEST_CASE("a bursty rate has the mean asked for, and counts as dispersed as theory says",
+          "[slow]") {
   Variation variation;
   Bursty law;
   law.calm_mean = seconds(90);

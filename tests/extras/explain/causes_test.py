@@ -12,6 +12,7 @@ import time
 
 import program
 from program import SOURCE, WIDE, ProgramTest, main, small
+from tiers import slow
 
 FLAPPING = SOURCE / "scenarios" / "flapping-causes.json"
 
@@ -182,6 +183,7 @@ class Causes(ProgramTest):
             self.assertIn("Above 100 %", text)
         self.assertEqual({row["state"] for row in self.rows(name)}, {"suspected", "first", "majority", "all"})
 
+    @slow
     def test_a_host_that_stood_still_is_blamed_in_the_fit_of_its_record(self):
         # Four times in an hour the sender stands still for 2 s every 6 s, twelve times in a row, and then sends all
         # that it has missed: clusters, which a fit draws in the order of the delays. The way is quick all the time.
@@ -265,6 +267,7 @@ class Causes(ProgramTest):
         self.assertIn(b"interrupted", err)
         self.assertEqual(sorted(self.folder.rglob("*")), before)
 
+    @slow
     def test_the_flapping_scenario_names_the_planted_cause(self):
         rows = json.loads(self.succeed("explain", "causes", str(FLAPPING), "--set", "/duration=1d", "--quiet",
                                        "--format", "json").out)

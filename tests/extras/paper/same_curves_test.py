@@ -35,6 +35,7 @@ class SameCurves(ProgramTest):
             self.assertIn(label, self.read("curves.svg"))
         self.assertIn(">interval 5 s<", self.read("figure.svg").replace("pull, ", ""))
 
+    @slow
     def test_figure_prints_the_same_curves_with_bands_on_request(self):
         self.succeed("sweep", self.write("s.json", GRIDS["three-detectors"]), "--out", "r", "--quiet")
         self.succeed("figure", "r", "--label", "phi_normal=Hayashibara", "--only", "interval=250ms", "--only",

@@ -10,6 +10,7 @@ import time
 
 import program
 from program import ProgramTest, main, small
+from tiers import slow
 
 # Many small worlds, and one that is cut: it has a thousand times as many heartbeats.
 MANY = small(name="many", duration="20m", sweep={"interval": ["20ms", *[f"{i}s" for i in range(20, 80)]]},
@@ -40,6 +41,7 @@ class Shards(ProgramTest):
     def names(self, folder="out"):
         return sorted(path.name for path in (self.folder / folder).iterdir())
 
+    @slow
     def test_shards_in_any_order_give_the_bytes_of_one_process(self):
         order = random.Random(1)
         for scenario in (MANY, ONE):
@@ -78,6 +80,7 @@ class Shards(ProgramTest):
         self.assertEqual(done.code, 2)
         self.assertIn("SLURM_ARRAY_TASK_ID is 4, which names no shard of 3", done.err)
 
+    @slow
     def test_what_is_missing_is_named_and_what_is_there_can_be_had(self):
         self.whole(MANY)
         for number in (1, 2, 5):
@@ -102,6 +105,7 @@ class Shards(ProgramTest):
         self.check_same()
         self.assertEqual(self.succeed("status", "out", "--missing").out, "")
 
+    @slow
     def test_damage_is_noticed_and_mended(self):
         self.whole(MANY)
         for number in (1, 2):
@@ -128,6 +132,7 @@ class Shards(ProgramTest):
         self.refuse(4, [*shard, "2/2", "--seed", "7", "--set", "loss=0.5"], "another plan",
                     "/seed is 1 there and 7 here", "/link/loss is 0.02 there and 0.5 here")
 
+    @slow
     def test_of_two_sweeps_in_one_folder_one_is_refused(self):
         self.write("s.json", MANY)
         for seed in ("1", "2"):
@@ -165,6 +170,7 @@ class Shards(ProgramTest):
             path.write_bytes(good)
         self.assertIn("finished", self.succeed("status", "whole").out)
 
+    @slow
     def test_a_world_that_is_interrupted_goes_on_where_it_was(self):
         self.whole({**ONE, "replications": 1000, "duration": "30m"})
         for options in ([], ["--shard", "1/1"]):
@@ -183,6 +189,7 @@ class Shards(ProgramTest):
             self.check_same()
             shutil.rmtree(self.folder / "out")
 
+    @slow
     def test_shards_go_on_with_what_one_process_has_begun(self):
         self.whole({**ONE, "replications": 1000, "duration": "30m"})
         code = 0

@@ -156,6 +156,7 @@ class Alarms(ProgramTest):
         self.assertIn("all in z", self.succeed("inspect", "nodes.json").out.replace("\n", " ")
                       if TRUTH[2][0] % 3 == TRUTH[3][0] % 3 else "all in z")
 
+    @slow
     def test_answers_of_prometheus(self):
         labels = {number: {"__name__": "kube_node_status_condition", "condition": "Ready", "status": "true",
                            "node": f"node-{number}"} for number in range(1, 9)}
@@ -227,6 +228,7 @@ class Alarms(ProgramTest):
             found = self.told("panel.csv", text + "".join(comma.join(row) + "\n" for row in rows))
             self.assertEqual(found[:2], (7, 2))
 
+    @slow
     def test_tables(self):
         def at(seconds, form="%Y-%m-%d %H:%M:%S"):
             return "" if seconds is None else (BEGIN + timedelta(seconds=seconds)).strftime(form)
@@ -311,6 +313,7 @@ class Alarms(ProgramTest):
         self.assertIn("left out: KubePodNotReady, NodeFilesystem", flowing(self.succeed("inspect", "a.json").err))
         self.refuse(3, ["inspect", self.write("a.json", answer(others))], "left out: KubePodNotReady")
 
+    @slow
     def test_the_usual_value_is_the_healthy_one(self):
         for up, down in ("01", "10"):
             values = up * 40 + down * 4 + up * 400

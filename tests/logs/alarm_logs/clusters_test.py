@@ -7,6 +7,7 @@ from datetime import datetime
 
 from clusters import TRUTH, logs_of
 from program import ProgramTest, main
+from tiers import slow
 
 
 def instant(text):
@@ -20,6 +21,7 @@ class Clusters(ProgramTest):
     def inspect(self, *arguments):
         return json.loads(self.succeed("inspect", *arguments, "--format", "json", "-q").out)
 
+    @slow
     def test_each_alarm_is_the_fault_that_was_made(self):
         """An alarm begins while its node is away, and a false one ends within 3 s of the pause."""
         for run, truth in TRUTH.items():
@@ -39,6 +41,7 @@ class Clusters(ProgramTest):
                     if fate == "false_alarm":
                         self.assertAlmostEqual(since + float(row["length_s"]), instant(end), delta=3, msg=row)
 
+    @slow
     def test_only_the_dead_host_of_haproxy_is_in_doubt(self):
         for run, truth in TRUTH.items():
             with self.subTest(run):
@@ -52,6 +55,7 @@ class Clusters(ProgramTest):
                 doubts = self.inspect(self.write(name, logs_of(run)[name]))["doubts"]
                 self.assertTrue(any("started again" in doubt for doubt in doubts), doubts)
 
+    @slow
     def test_logs_below_each_other_count_as_apart(self):
         for run in TRUTH:
             if run.endswith("/A") and "haproxy" not in run:

@@ -4,6 +4,7 @@ import json
 
 from alarm_samples import iso
 from program import ProgramTest, main
+from tiers import slow
 
 
 def event(seconds, reason, component):
@@ -43,6 +44,7 @@ class Yaml(ProgramTest):
                      DOWN + "---\n" + UP, DOWN + UP, watched):
             self.has_the_alarm(text)
 
+    @slow
     def test_text_between_the_outputs(self):
         self.has_the_alarm("[root@a ~]# kubectl get events -o yaml\n" + listed(DOWN) +
                            "Mon Mar  2 22:10:05 UTC 2026\nNo resources found\nerror: a: b\n" + listed(UP))
@@ -51,6 +53,7 @@ class Yaml(ProgramTest):
             self.has_the_alarm(f"{line}\n{listed(DOWN)}{line}\n{listed(UP)}")
         self.has_the_alarm(" $ kubectl get events -o yaml\n" + listed(DOWN, UP))
 
+    @slow
     def test_any_byte_in_a_message(self):
         for odd in ("\x92", "\x85", "\xe2\x80", "\x00", "\x7f", "\xed\xa0\x80", "\xe0\x80\x80", "\xe2\x80\xa8",
                     "\xf4\x90\x80\x80", "\xef\xbf\xbf"):
@@ -75,6 +78,7 @@ class Yaml(ProgramTest):
             f'  lastTimestamp: "{iso(seconds, 0)}",\n  reason: "{reason}",\n}}\n'
             for seconds, reason in ((0, "NodeNotReady"), (42, "NodeReady"))))
 
+    @slow
     def test_scalars(self):
         for name in ('"node\\x2d1"', '"node\\\n    -1"', ">-\n    node-1", "|-\n    node-1", "node-1  # a comment",
                      "\n    node-1", "!!str node-1"):
@@ -96,6 +100,7 @@ class Yaml(ProgramTest):
             line = 15 + damage.count("\n") + 1
             self.is_refused(listed(DOWN, UP.replace("count: 1", damage)), f"a.yaml:{line}:", "no valid YAML")
 
+    @slow
     def test_files_that_would_exhaust_the_reader(self):
         bomb = "a0: &a0 [x, x]\n" + "".join(f"a{i + 1}: &a{i + 1} [*a{i}, *a{i}]\n" for i in range(60))
         self.is_refused(DOWN + bomb, "a.yaml:14:", "alias")

@@ -4,6 +4,7 @@ import gzip
 import json
 
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 EPOCH, STEP = 1_790_000_000, 60
 DAY = 86_400 // STEP  # samples
@@ -58,6 +59,7 @@ class Prometheus(ProgramTest):
         self.refused(day(0, "", marker=("recoveries", 1)), "vector(1)", "even if the metric does not exist")
         self.refused(reply() * 2, "no reply has a series")
 
+    @slow
     def test_failed_days_are_no_quiet_days(self):
         for failure, said in ((ERROR, "error in 2 of 4 replies: query timed out"), ("", "no samples for 2d of the 4d"),
                               ("upstream request timeout", "no samples for 2d")):

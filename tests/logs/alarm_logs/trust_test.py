@@ -109,6 +109,7 @@ class QuietLogs(TrustTest):
     def month(text):
         return [(day * DAY, text) for day in range(31)]
 
+    @slow
     def test_a_line_must_show_that_an_alarm_would_stand_there(self):
         for usual, witness, advice in (
                 ('node_lifecycle_controller.go:432] "Controller will reconcile labels"',
@@ -133,6 +134,7 @@ class QuietLogs(TrustTest):
     def doubts(self, system, lines):
         return " ".join(self.inspect(lines, "--system", system)["doubts"])
 
+    @slow
     def test_only_one_role_logs_the_alarms(self):
         waits = "leaderelection.go:257] attempting to acquire leader lease kube-system/a..."
         holds = "leaderelection.go:271] successfully acquired lease kube-system/a"
@@ -243,6 +245,7 @@ class WhatRan(TrustTest):
                 self.assertIn(f"The log says that {sentence}", done.err)
                 self.assertNotIn("The lines name", done.out)
 
+    @slow
     def test_kafka_with_zookeeper_has_another_setting(self):
         change = "[Controller] Newly added brokers: {}, deleted brokers: {}, bounced brokers: , all live brokers: 1"
         self.write("a.log", log_of(outages(change.format("", "{}"), change.format("{}", ""), ("2", "3"))))
@@ -254,6 +257,7 @@ class WhatRan(TrustTest):
         self.write("a.csv", f"node,down,up\nweb-1,{stamp(0)},{stamp(8)}\nweb-2,{stamp(900)},{stamp(908)}\n")
         self.refuse(2, ["tune", "a.csv"], "--system heartbeat")
 
+    @slow
     def test_mosquitto_promises_less_and_tune_repeats_every_doubt(self):
         self.write("a.log", log_of(outages("Client {} has exceeded timeout, disconnecting.",
                                            "New client connected from 10.0.0.7:4000 as {} (p2, c1, k60).")))

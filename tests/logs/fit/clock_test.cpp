@@ -42,7 +42,8 @@ Record planted(std::uint64_t seed, std::size_t beats, std::int64_t drift_ppb, do
 
 }  // namespace
 
-TEST_CASE("the interval of the drift covers a planted 20 ppm in nine of ten traces or more") {
+TEST_CASE("the interval of the drift covers a planted 20 ppm in nine of ten traces or more",
+          "[slow]") {
   for (const double sigma : {0.5, 1.0}) {
     int covered = 0;
     double worst = 0;

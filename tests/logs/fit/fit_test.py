@@ -6,6 +6,7 @@ import random
 import re
 
 from program import ProgramTest, flowing, main, small
+from tiers import slow
 
 # Everything that a fit looks for: a delay with a floor, loss in bursts, a sender that stalls.
 PLANTED = small(
@@ -54,6 +55,7 @@ class Fit(ProgramTest):
         failing = [name for name, holds in self.features(fit).items() if not holds]
         self.assertEqual(failing, [])
 
+    @slow
     def test_what_is_simulated_from_a_fit_passes_the_tests_that_the_original_passed(self):
         first = self.features(self.fit(self.simulate(PLANTED, "t.csv.gz")))
         self.succeed("run", "fitted/scenario.json", "--set", "duration=1h", "--set", "sender=1", "--seed", "77",
@@ -64,6 +66,7 @@ class Fit(ProgramTest):
             self.assertTrue(holds, name)
             self.assertTrue(second.get(name, True), name)
 
+    @slow
     def test_a_fit_speaks_as_people_do(self):
         dice = random.Random(7)
         lines = ["PING db2 (10.1.2.3) 56(84) bytes of data."]
@@ -79,6 +82,7 @@ class Fit(ProgramTest):
         for words in ("40 min of heartbeats", "1 in 800", "over 40 min, every 1 s"):
             self.assertIn(words, said)
 
+    @slow
     def test_the_scenario_is_one_that_runs(self):
         self.fit(self.simulate(PLANTED, "t.csv.gz"))
         text = (self.folder / "fitted/scenario.json").read_text()
@@ -88,6 +92,7 @@ class Fit(ProgramTest):
         self.assertEqual([row["label"] for row in json.loads(done.out)], ["fixed_timeout", "nfd_e", "phi_normal"])
         self.assertIn("combinations", self.succeed("sweep", "fitted/scenario.json", "--dry-run").out)
 
+    @slow
     def test_the_report_stands_alone_and_equal_traces_give_equal_bytes(self):
         self.simulate(PLANTED, "t.csv.gz")
         self.fit("t.csv.gz")
@@ -101,6 +106,7 @@ class Fit(ProgramTest):
         self.simulate(PLANTED, "u.csv.gz", "--seed", "9")
         self.refuse(4, ["fit", "u.csv.gz", "--out", "fitted"], "fitted", "holds other files")
 
+    @slow
     def test_every_processor_gives_the_same_bytes(self):
         # libm computes differently where it may use FMA; glibc can be told not to.
         dice = random.Random(3)
@@ -113,6 +119,7 @@ class Fit(ProgramTest):
         self.assertEqual(answers[0].out, answers[1].out)
         self.assertEqual(*((self.folder / out / "scenario.json").read_bytes() for out in "ab"))
 
+    @slow
     def test_a_delay_of_no_known_law_is_drawn_as_recorded_and_said_so(self):
         dice = random.Random(3)
         lines = ["seq,sent_us,received_us"]
@@ -257,6 +264,7 @@ class Fit(ProgramTest):
         self.assertEqual((fit["heartbeats"], fit["hold_ups"]["seen"]), (120, 1))
         self.succeed("run", "fitted/scenario.json", "-q")
 
+    @slow
     def test_numbers_may_leap_where_time_does_not(self):
         rows = "".join(f"{i},{i * 1_000_000}\n" for i in range(111))
         self.write("t.csv", f"seq,rx_s\n{rows}1000110,110000001\n")

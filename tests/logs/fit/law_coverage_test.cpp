@@ -148,7 +148,7 @@ TEST_CASE("95 % intervals hold the planted parameters in 90.6 % to 99.4 % of 500
 }
 
 // An interval that begins at 0 cannot miss a planted 0 below: the coverage is 97.5 % or more.
-TEST_CASE("The interval of plus holds 0 where nothing was added") {
+TEST_CASE("The interval of plus holds 0 where nothing was added", "[slow]") {
   const random::Sampler sampler = compiled(law(Family::exponential, k10ms, 0, {}));
   LawOptions options;
   options.families = {Family::exponential};

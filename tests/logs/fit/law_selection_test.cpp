@@ -98,7 +98,7 @@ TEST_CASE("All equal values give one constant") {
   CHECK(fit_laws(std::vector<std::int64_t>(20, 0)).front().law.value.ns == 0);
 }
 
-TEST_CASE("Extreme values give finite fits that compile") {
+TEST_CASE("Extreme values give finite fits that compile", "[slow]") {
   std::vector<std::vector<std::int64_t>> all;
   const auto repeat = [&](std::vector<std::int64_t> some, std::size_t n) {
     std::vector<std::int64_t> values;

@@ -203,7 +203,8 @@ TEST_CASE("ten million heartbeats with few losses are fitted, and the law is fou
   CHECK(fit.bursts->law.good_mean.seconds() == Approx(9750).epsilon(0.01));
 }
 
-TEST_CASE("short bursts mixed with outages of a thousand are rejected as Gilbert-Elliott") {
+TEST_CASE("short bursts mixed with outages of a thousand are rejected as Gilbert-Elliott",
+          "[slow]") {
   // 520 bursts of one or two losses and 20 outages of 1000: no exponential sojourn is that even.
   std::vector<Fate> fates;
   const random::Stream draws = random::StreamFactory(11, 0).stream("outages");

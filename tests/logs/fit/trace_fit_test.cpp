@@ -117,7 +117,7 @@ void check_calm(std::size_t beats, std::uint64_t traces, int most) {
 
 }  // namespace
 
-TEST_CASE("a fit finds no fault where delays of any family are all there is") {
+TEST_CASE("a fit finds no fault where delays of any family are all there is", "[slow]") {
   check_calm(4000, 20, 1);
 }
 
@@ -167,7 +167,7 @@ TEST_CASE("a clock that was set is named with size and time, and no drift is mad
   }
 }
 
-TEST_CASE("one clock that was set moves the grid, a new route only the delays") {
+TEST_CASE("one clock that was set moves the grid, a new route only the delays", "[slow]") {
   World world{0, in_order(law(Family::exponential, k10ms, 0, k5ms), 3, 20'000), {}};
   Record record = record_of(world);
   for (Beat& beat : record.beats) {
@@ -190,7 +190,8 @@ TEST_CASE("one clock that was set moves the grid, a new route only the delays") 
 }
 
 // 100 intervals: 90 % or more are asked; at a coverage of 93 %, 85 or fewer have a chance of 0.4 %.
-TEST_CASE("the interval of the mean delay holds it though slow heartbeats come together") {
+TEST_CASE("the interval of the mean delay holds it though slow heartbeats come together",
+          "[slow]") {
   LawOptions options;
   options.families = {Family::exponential};
   int held_mean = 0, rejected = 0;
@@ -216,8 +217,8 @@ TEST_CASE("delays that depend on their neighbours are drawn in stretches of thei
   CHECK(fit.stretch == seconds(50));
 }
 
-TEST_CASE(
-    "whether a law is drawn from hangs on the rates it gives, not on how long the record is") {
+TEST_CASE("whether a law is drawn from hangs on the rates it gives, not on how long the record is",
+          "[slow]") {
   // Delays from 8 to 10 ms come 0.2 ms later: no setting depends on it.
   std::vector<std::int64_t> values = in_order(law(Family::exponential, k10ms, 0, {}), 5, 1'000'000);
   for (std::int64_t& v : values) v += v >= 8'000'000 && v < 10'000'000 ? 200'000 : 0;

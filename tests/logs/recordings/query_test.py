@@ -93,6 +93,7 @@ class Query(ProgramTest):
         self.assertEqual(crossings, 360)
         self.assertGreater(asked, 10000)
 
+    @slow
     def test_cassandra_answers_as_the_original_did(self):
         asked = crossings = 0
         for run in vectors("cassandra.json.gz")["runs"]:

@@ -74,7 +74,7 @@ bool read_whole(const std::string& path) {
 
 }  // namespace
 
-TEST_CASE("ArrivalReader: damaged files give arrivals or a problem with its line") {
+TEST_CASE("ArrivalReader: damaged files give arrivals or a problem with its line", "[slow]") {
   const TemporaryFolder folder;
   const std::string path = folder / "x";
   Random random;

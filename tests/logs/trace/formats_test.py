@@ -9,6 +9,7 @@ import struct
 import zlib
 
 from program import ProgramTest, main
+from tiers import slow
 
 GC = "{at:.3f}: [GC {at:.3f}: [ParNew: 8064K->0K(8128K), {inner:.7f} secs] 8064K->840K(131008K), {length:.7f} secs]\n"
 
@@ -93,6 +94,7 @@ class Formats(ProgramTest):
         quantiles = [round(fit["quantiles_s"][name], 9) for name in ("p50", "p90", "p99", "max")]
         self.assertEqual(quantiles, [0.05, 0.09, 0.099, 0.1])
 
+    @slow
     def test_pauses_of_no_law_are_drawn_as_recorded(self):
         lines = self.gc_log(1000).splitlines(keepends=True)
         for i in range(0, 1000, 25):  # full collections among the young ones
@@ -200,6 +202,7 @@ class Formats(ProgramTest):
         self.assertNotIn('"links"', (self.folder / "big/scenario.json").read_text())
         self.succeed("run", "big/scenario.json", "--set", "duration=1m", "-q")
 
+    @slow
     def test_what_cannot_be_read_is_refused_with_its_line_and_leaves_nothing_behind(self):
         good = GC.format(at=1, inner=0.1, length=0.2)
         for name, text, arguments, fragment in [

@@ -181,6 +181,7 @@ class Heartbeats(ProgramTest):
                 self.assertEqual(len(found["senders"]), 1, found)
                 self.check_sender(found["senders"][0])
 
+    @slow
     def test_packets_of_many_captures(self):
         for name, content in PACKETS.items():
             with self.subTest(name):
@@ -243,6 +244,7 @@ class Heartbeats(ProgramTest):
     def arrived(self, content, *arguments):
         return {one["name"]: one["arrived"] for one in self.inspect("x", content, *arguments)["senders"]}
 
+    @slow
     def test_failed_heartbeats_are_no_arrivals(self):
         def record(write):
             return "".join(write(iso(BEGIN + timedelta(seconds=n)), not 50 <= n < 90) + "\n" for n in range(200))
@@ -266,6 +268,7 @@ class Heartbeats(ProgramTest):
         self.assertEqual(self.arrived(content), {"api-7": COUNT - len(LOST)})
         self.assertIn("left out: once", self.succeed("inspect", "x").err)
 
+    @slow
     def test_summer_time_is_no_silence(self):
         def record(shift, interval, numbered=True):
             begin = datetime(2026, 3, 29, 2, 0, 0, 4000) - timedelta(seconds=20 * interval)

@@ -7,6 +7,7 @@ import random
 from datetime import datetime, timedelta
 
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 BEGIN = datetime(2026, 3, 2, 9)
 EPOCH = 1790000000
@@ -52,6 +53,7 @@ class Reading(ProgramTest):
 
 
 class Crashes(Reading):
+    @slow
     def test_a_crash_is_named_and_shapes_nothing(self):
         self.write("whole.csv", workers())
         self.write("gap.csv", workers(range(3010, 10200)))
@@ -113,6 +115,7 @@ class Runs(Reading):
         self.write("gc.xml", "".join('<verbosegc version="1">\n' + collections(begin, ends) for begin in (0, 86400)))
         self.assertAlmostEqual(self.inspect("gc.xml")["span_s"], 550, delta=1)
 
+    @slow
     def test_a_product_logs_its_start_and_its_stop(self):
         for pause, stop, start in (
                 ("JvmPauseMonitor: pause of approximately 1100ms", "NameNode: SHUTDOWN_MSG: ",
@@ -213,6 +216,7 @@ class Files(Reading):
             self.assertIn(sentence, flowing(done.out))
         self.assertIn("left out: w-9", flowing(done.err))
 
+    @slow
     def test_tune_makes_each_remark_once(self):
         self.write("a.csv", workers(range(3010, 3030)))
         said = flowing(self.flatline("tune", "a.csv").err)
@@ -239,6 +243,7 @@ class Files(Reading):
             self.write("x.gz", content)
             self.refuse(3, ["inspect", "x.gz"], reason)
 
+    @slow
     def test_a_configuration_leads_to_check(self):
         for name, content in {
             "patroni.yml": "scope: db\nbootstrap:\n  dcs:\n    ttl: 30\n    loop_wait: 10\n    retry_timeout: 10\n",

@@ -112,7 +112,7 @@ bool read_log(const std::string& path) {
 
 }  // namespace
 
-TEST_CASE("logs and matrices: damaged files are read or refused with a line") {
+TEST_CASE("logs and matrices: damaged files are read or refused with a line", "[slow]") {
   const TemporaryFolder folder;
   const std::string path = folder / "x";
   Random random;

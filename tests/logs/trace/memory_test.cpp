@@ -34,7 +34,8 @@ using namespace flatline;
 using namespace flatline::trace;
 using namespace flatline::test;
 
-TEST_CASE("ArrivalReader: a million rows, plain or gzip, are read without a single allocation") {
+TEST_CASE("ArrivalReader: a million rows, plain or gzip, are read without a single allocation",
+          "[slow]") {
   const TemporaryFolder folder;
   std::string text = "seq,sent_us,rx_ns\n";
   for (int i = 0; i < 1'000'000; ++i) {
@@ -142,7 +143,7 @@ void stream(const Sample& sample, std::int64_t bytes) {
 
 }  // namespace
 
-TEST_CASE("ArrivalReader: 50 MB of rows in gzip are streamed in constant memory") {
+TEST_CASE("ArrivalReader: 50 MB of rows in gzip are streamed in constant memory", "[slow]") {
   for (const Sample& sample : {kTable, kRecorded, kPing}) stream(sample, 50'000'000);
 }
 

@@ -41,6 +41,7 @@ class Pauses(ProgramTest):
         fitted = json.loads(self.succeed("fit", "gc.log", "--stall", "1ms", "--out", "f", "--format", "json", "-q").out)
         self.assertEqual(fitted["pauses"], len(COUNTED))
 
+    @slow
     def test_a_rotated_log_is_one_host(self):
         parts = {"gc.log": collections(8), "gc.log.0": collections(0, 3), "gc.log.2": ""}
         for name, text in parts.items():

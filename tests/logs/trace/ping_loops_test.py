@@ -113,6 +113,7 @@ class Loops(ProgramTest):
         other = [line.replace("192.0.2.7", "192.0.2.8") for line in mtr]
         self.assertEqual([one[:2] for one in self.counts(mtr + other + mtr)], [(18, 2), (9, 1)])
 
+    @slow
     def test_a_wrapper_changes_no_count(self):
         log = [(n + 0.004, f"{iso(n + 0.004)} INFO heartbeat from db seq={n}") for n in range(40) if not 5 <= n <= 7]
         objects = [(s, json.dumps({"ts": iso(s), "msg": "heartbeat", "seq": int(s)})) for s, _ in log]
@@ -156,6 +157,7 @@ class Loops(ProgramTest):
                     lines[place + 1] = year + lines[place + 1][4:]
                     self.assertEqual(self.counts(lines, "more than a month"), [(100, 0, [])])
 
+    @slow
     def test_a_word_in_one_line_decides_nothing(self):
         loop = [f"{iso(n)} working" for n in range(60)]
         for word in ("Master replied to PING", "embed: election = 3000ms", "heartbeat = 100ms", "PING db (192.0.2.7)"):

@@ -6,6 +6,7 @@ import re
 from datetime import datetime, timedelta
 
 from program import SOURCE, ProgramTest, flowing, main
+from tiers import slow
 
 BEGIN = datetime(2026, 3, 2, 10, 0, 0)
 SOURCES = SOURCE / "src/logs/trace"
@@ -24,6 +25,7 @@ class Tables(ProgramTest):
         self.assertEqual((found["kind"], found["crashes"], found["doubts"]), ("alarms", 0, []))
         return found["lengths_s"]
 
+    @slow
     def test_units_in_the_header(self):
         for name, cell in {"duration (ms)": "90000", "Duration [Min]": "1.5", "downtime (hours)": "0.025",
                            "Duration (in mins.)": "1.5", "durationMs": "90000", "duration_minutes": "1.5",
@@ -47,6 +49,7 @@ class Tables(ProgramTest):
         self.refuse(3, ["inspect", self.write("t.csv", f"node,down,duration (ticks)\n{row}42\n")], "t.csv:2", "no unit")
         self.refuse(3, ["inspect", self.write("t.csv", f"node,down,duration\n{row}05:42\n")], "minutes or hours")
 
+    @slow
     def test_spreadsheets_of_many_countries(self):
         begins = [9000 + 86400 * 5 * n for n in range(4)]
         forms = {
@@ -71,6 +74,7 @@ class Tables(ProgramTest):
         self.assertIn('a "b"', said)
         self.assertIn("c d", said)
 
+    @slow
     def test_a_row_without_an_end_swallows_no_later_one(self):
         for header, end in (("duration_s", lambda s: 20), ("up", lambda s: at(s + 20))):
             for nothing in ("", "n/a", "NaN", "-"):

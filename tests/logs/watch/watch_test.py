@@ -17,6 +17,7 @@ from datetime import datetime, timezone
 
 import program
 from program import ProgramTest, main
+from tiers import slow
 
 BEGIN = 1772323200
 TIMEOUTS = ["--axis", "timeout=1500ms,3s,5s"]
@@ -68,6 +69,7 @@ class WatchTest(ProgramTest):
 
 
 class Counts(WatchTest):
+    @slow
     def test_the_same_as_replay(self):
         # The long ones are streamed, and the short one is read from a copy.
         for content in (as_log(beats(3, 300)), as_log(beats(7, 1500)), as_table(beats(7, 1500, seed=2)),
@@ -107,6 +109,7 @@ class Counts(WatchTest):
                                                        "false_alarms": sum(gap > 1.5 for gap in gaps)})
         self.assertEqual(self.piped(as_log(rows), *TIMEOUTS).count("false alarms of 3 senders"), 5)
 
+    @slow
     def test_more_senders_than_the_first_lines_show_twice(self):
         rows = beats(5000, 3, loss=0)
         unnamed = as_log(rows).replace("heartbeat from ", "").replace(" seq", " hb n")
@@ -143,6 +146,7 @@ class Counts(WatchTest):
         self.assertEqual(within.index(True), 33)
         self.assertEqual([bool(one["promise"]) for one in told], [False] * 39 + [True] * 3)
 
+    @slow
     def test_common_silences_that_recur_stand_against_a_promise(self):
         def silent(*begins):
             return as_table(row for row in beats(3, 3000, loss=0) if not any(0 <= row[2] - at < 30 for at in begins))
@@ -227,6 +231,7 @@ class Live(WatchTest):
         with (self.folder / "beats.log").open("a") as file:
             file.write(text)
 
+    @slow
     def test_a_file_is_followed_through_rotations_and_scrapes_change_nothing(self):
         rows = beats(200, 50)
         cuts = [0, 10, 500, 6000, 7000, 8000, len(rows)]

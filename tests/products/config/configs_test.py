@@ -26,6 +26,7 @@ class Configs(ProductTest):
                 self.assertEqual(answer["system"], system)
                 self.assertEqual({key: answer["settings"].get(key) for key in settings}, settings)
 
+    @slow
     def test_files_as_editors_save_them(self):
         clean = self.read(self.write("a/patroni.yml", PATRONI))
         for form in (PATRONI.replace("\n", "\r\n").encode("utf-8-sig"), PATRONI.encode("utf-16"),
@@ -43,6 +44,7 @@ class Configs(ProductTest):
                 self.assertEqual(answer["settings"], {key: values[key] for key in answer["settings"]})
                 self.assertNotEqual(sorted(answer["defaults"]), sorted(answer["settings"]))
 
+    @slow
     def test_defaults_and_what_may_not_be_in_effect_are_named(self):
         told = " ".join(self.read(self.write("sentinel.conf", "sentinel monitor m 10.0.0.5 6379 2\n"))["sentences"])
         self.assertRegex(told, "Not in the file, so judged with the default.*down-after-milliseconds")
@@ -61,12 +63,14 @@ class Configs(ProductTest):
         self.assertEqual([(one["block"], one["settings"]["inter"], one["settings"]["fall"]) for one in blocks],
                          [("backend shop", "3s", "4"), ("backend search", "1s", "3")])
 
+    @slow
     def test_a_value_that_is_filled_in_later_cannot_be_judged(self):
         for value in ("{{ down_after }}", "${DOWN_AFTER}", "<%= @down %>"):
             answer = self.read(self.write("sentinel.conf", SENTINEL.format(value)))
             self.assertEqual((answer["verdict"], answer["settings"]["down-after-milliseconds"]), ("cannot_tell", None))
         self.assertEqual(self.read("sentinel.conf", "--set", "down-after-milliseconds=9000")["verdict"], "held")
 
+    @slow
     def test_a_hidden_setting_that_does_not_decide_leaves_the_verdict_alone(self):
         self.write("keepalived.conf.j2", "vrrp_instance VI_1 {\n  priority {{ prio }}\n  advert_int 1\n}\n")
         for within, code in (("5s", 0), ("3500ms", 12), ("2s", 10)):

@@ -86,6 +86,7 @@ class Reading(ProductTest):
         answer = self.read("redis.conf", "redis-cluster", "cluster-enabled yes\ninclude /etc/cluster.conf\n", more)
         self.assertEqual(answer["settings"]["cluster-node-timeout"], "9000")
 
+    @slow
     def test_generated_yaml(self):
         for seed in (1, 2):
             text, expected = generated_probes(seed, 12)

@@ -132,6 +132,7 @@ class Chain(ProductTest):
                 # The median of 200 crashes, which come at any moment of up to a third of the time that is measured.
                 self.assertAlmostEqual(last["over_p50_s"] / row["detection_time_p50_s"], 1, delta=0.05)
 
+    @slow
     def test_votes_take_longer_the_more_are_needed(self):
         two, three = (self.explained("orleans", f"NumVotesForDeathDeclaration={votes}")["chain"] for votes in (2, 3))
         self.assertEqual(two[0], three[0])  # One silo suspects by itself.
@@ -168,6 +169,7 @@ class Chain(ProductTest):
         self.assertEqual(usual[:-1], short[:-1])
         self.assertAlmostEqual(usual[-1]["over_max_s"] - short[-1]["over_max_s"], 270)
 
+    @slow
     def test_the_steps_are_shown(self):
         wish = ["--within", "70s", "--at-most", "100/month"]
         for arguments in (["explain", "system", "kubernetes", "--html", "e.html"],
@@ -236,6 +238,7 @@ class Choices(ProgramTest):
         self.assertTrue(own["false_alarms_per_node_month_lo"] < rows[0]["false_alarms_per_month"] <
                         own["false_alarms_per_node_month_hi"], (own, rows[0]))
 
+    @slow
     def test_any_setting_of_any_product(self):
         rows = self.table("zookeeper", "sessionTimeout=10000,30000")
         self.assertEqual([row["sessionTimeout"] for row in rows], ["10000", "30000"])

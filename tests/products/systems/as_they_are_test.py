@@ -4,6 +4,7 @@
 import json
 
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 HELD, INVALID, BROKEN, CANNOT_TELL = 0, 3, 10, 12
 HAZELCAST = "hazelcast:\n  cluster-name: a\n  network:\n    failure-detector:\n      icmp:\n        enabled: {}\n"
@@ -36,6 +37,7 @@ class AsTheyAre(ProgramTest):
                 ("nats.conf", 'max_payload: 1MB\nping_interval: "10s"\nwebsocket {\n  ping_interval: "5m"\n}\n')):
             self.check(CANNOT_TELL, {name: text}, says="is not simulated")
 
+    @slow
     def test_a_mode_that_is_not_simulated_matters_only_if_it_is_on(self):
         for name, text in (("hazelcast.yaml", HAZELCAST), ("hazelcast.xml", HAZELCAST_XML), ("hdfs-site.xml", HDFS)):
             self.check(CANNOT_TELL, {name: text.format("true")}, says="true is not simulated")
@@ -66,12 +68,14 @@ class AsTheyAre(ProgramTest):
                           "--within", "15s", "--format", "json")
         self.assertEqual(json.loads(done.out)["settings"]["rise"], "99999999")
 
+    @slow
     def test_a_java_client_asks_for_a_minute_by_itself(self):
         server = {"rabbitmq.conf": "heartbeat = 600\n"}
         self.check(BROKEN, {**server, "application.properties": "spring.rabbitmq.host=mq\n"}, says="60 s by itself")
         self.check(HELD, {**server, "application.properties": "spring.rabbitmq.requested-heartbeat=600\n"})
         self.check(HELD, server)
 
+    @slow
     def test_idle_pings_of_grpc_need_a_permit_on_both_sides(self):
         client = {"c.go": GRPC_CLIENT.format("true")}
         self.check(BROKEN, {**client, "s.go": GRPC_SERVER.format("")}, says="lacks PermitWithoutStream")

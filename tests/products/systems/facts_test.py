@@ -41,6 +41,7 @@ class Limits(FactsTest):
         self.refuses("opensearch", f"{timeout}=151s", "150s")
         self.takes("elasticsearch", f"{timeout}=61s")
 
+    @slow
     def test_corosync_takes_short_tokens_and_a_consensus_of_its_own(self):
         self.takes("corosync", "nodes=2", "token=126")
         self.refuse(2, ["validate", "corosync", *sets("nodes=2", "token=125")], "126")
@@ -70,11 +71,13 @@ class Limits(FactsTest):
 
 
 class Behaviour(FactsTest):
+    @slow
     def test_patroni_lowers_what_does_not_fit_into_the_ttl(self):
         for ttl, loop_wait, retry_timeout in (("22", "2", "10"), ("20", "1", "9")):
             values = self.values("patroni", f"ttl={ttl}")
             self.assertEqual((values["loop_wait"], values["retry_timeout"]), (loop_wait, retry_timeout))
 
+    @slow
     def test_patroni_at_its_defaults_fails_over_less_than_once_a_month(self):
         answer = self.tuned("patroni", "--at-most", "1/month")
         self.assertEqual(answer["setting"]["ttl"], "30")
@@ -100,6 +103,7 @@ class Behaviour(FactsTest):
     def test_consul_gossips_with_three_across_data_centres(self):
         self.assertEqual(self.values("consul", "profile=wan")["gossip_nodes"], "3")
 
+    @slow
     def test_what_is_said_of_products(self):
         for name, *said in (
                 ("kubernetes", "StatefulSet stay Terminating", "leave their Services at once",
@@ -133,6 +137,7 @@ class Lines(FactsTest):
                          ['interval = "10s"\ntimeout = "10s"\nfailures_before_critical = 1'])
         self.assertIn("inside service { check { } }", self.page("consul-checks"))
 
+    @slow
     def test_sentinel_gets_no_second_monitor(self):
         self.assertFalse([text for text in self.pasted("redis-sentinel", "quorum=3") if "sentinel monitor" in text])
 
@@ -161,6 +166,7 @@ class Lines(FactsTest):
         for name in ("serf", "nomad"):
             self.assertNotIn("gossip_lan", self.explained(name)["snippet"])
 
+    @slow
     def test_where_all_must_agree_the_rollout_has_a_way_back(self):
         for name in ("etcd", "corosync", "erlang", "rabbitmq", "galera", "keepalived", "zookeeper-servers"):
             self.assertIn("go back", self.explained(name)["rollout"], name)
@@ -184,12 +190,14 @@ class Together(FactsTest):
                 numbers = {key: int(value) for key, value in zip(words, words[1:]) if value.isdigit()}
                 self.assertTrue(hold(numbers), numbers)
 
+    @slow
     def test_the_fastest_interval_may_lie_below_the_default(self):
         for name, dial, default in (("zookeeper", "sessionTimeout", 30000),
                                     ("aws-alb", "HealthCheckIntervalSeconds", 30)):
             answer = self.tuned(name, "--at-most", "1/month", "--prefer", "fast")
             self.assertLess(int(answer["setting"][dial]), 0.85 * default)
 
+    @slow
     def test_an_axis_over_the_dial_gives_the_values_to_choose_from(self):
         for name, dial, values, within, best in (("spark", "spark.network.timeout", "150s,200s", "300s", "150s"),
                                                  ("patroni", "ttl", "25,40", "45s", "25"),
@@ -197,6 +205,7 @@ class Together(FactsTest):
             answer = self.tuned(name, "--axis", f"{dial}={values}", "--within", within, "--at-most", "3/month")
             self.assertEqual(answer["setting"][dial], best)
 
+    @slow
     def test_what_the_user_sets_does_not_follow(self):
         answer = self.tuned("etcd", "--survives", "2s", "--set", "heartbeat-interval=70")
         self.assertIn("\nheartbeat-interval: 70\n", answer["snippet"])

@@ -73,6 +73,7 @@ class Freezes(ProductTest):
         self.assertIn("survives", (self.folder / "swept" / "report.html").read_text())
         self.assertEqual(self.succeed(*sweep, "--format", "csv").out, (self.folder / "swept" / "cells.csv").read_text())
 
+    @slow
     def test_the_first_of_many_erlang_nodes_notices_a_crash_sooner_than_a_given_one(self):
         for nodes in (2, 3, 10):
             mean = self.explained("erlang", f"nodes={nodes}")["detection_time_s"]["mean"]

@@ -7,6 +7,7 @@ import statistics
 
 from program import ProgramTest, main
 from real_trials import trials
+from tiers import slow
 
 
 class Trials(ProgramTest):
@@ -34,6 +35,7 @@ class Trials(ProgramTest):
                               "link": {"delay": "100us"}, "watch": {"pull": checks}, "faults": [{"crash": crash}]})
         return self.times("s.json")
 
+    @slow
     def test_a_server_that_fails_is_down_when_haproxy_says_so(self):
         seen = collections.defaultdict(list)
         for trial in trials("haproxy"):
@@ -46,6 +48,7 @@ class Trials(ProgramTest):
                 # A hundred trials tell the quantiles to 4 %.
                 self.hold_against(times, self.down(inter_ms, notice), 0.05)
 
+    @slow
     def test_a_node_that_is_frozen_is_down_when_erlang_says_so(self):
         # The machine was shared, and stalled now and then.
         frozen = [trial["down_ms"] / 1000 for trial in trials("erlang")

@@ -144,6 +144,7 @@ class Systems(ProductTest):
         for table in (VALUES, SNIPPETS):
             self.assertEqual(names, sorted(table))
 
+    @slow
     def test_cassandra_is_as_slow_as_its_gossip(self):
         gossip = FILES.parent / "gossip-of-cassandra.json"
         rows = self.rows(str(gossip), "--set", "/nodes/node=10", "--set", "/faults=[]", "--set", "/sweep={}", "--set",
@@ -152,6 +153,7 @@ class Systems(ProductTest):
         self.assertAlmostEqual(self.explained("cassandra")["detection_time_s"]["mean"],
                                rows["suspected"]["detection_time_mean_s"], delta=0.5)
 
+    @slow
     def test_assumed_troubles_do_not_change_how_soon_crashes_are_noticed(self):
         for name in ("kubernetes", "kafka-consumer"):
             quiet = self.explained(name)["detection_time_s"]["mean"]
@@ -186,6 +188,7 @@ class Systems(ProductTest):
         for first, second in ((interval, timeout), (timeout, interval)):
             self.succeed("validate", "aws-alb", "--set", first, "--set", second)
 
+    @slow
     def test_a_release_brings_its_defaults(self):
         values = self.values
         for version, grace in (("1.33", "50s"), ("v1.32.1", "50s"), ("1.31.4", "40s"), ("1.20", "40s")):
@@ -265,6 +268,7 @@ class Systems(ProductTest):
     def members_of(self, *settings):
         return self.resolved("consul", *settings)["watch"]["memberlist"]
 
+    @slow
     def test_a_profile_brings_its_defaults(self):
         # hashicorp/memberlist 0.6.0, config.go; Consul's agent/config/default.go keeps gossip_nodes at 3.
         for profile, expected in (("lan", ("1s", "500ms", 4, "200ms", 3, "30s")),
@@ -282,6 +286,7 @@ class Systems(ProductTest):
         mine = self.members_of("suspicion_mult=4", "profile=wan")
         self.assertEqual((mine["suspicion_mult"], mine["probe_interval"]), (4, "5s"))
 
+    @slow
     def test_a_profile_may_be_an_axis(self):
         done = self.succeed("sweep", "consul", "--axis", "profile=lan,wan", "--set", "duration=1d", "--format", "json",
                             "-q")
@@ -356,6 +361,7 @@ class Systems(ProductTest):
         mean = answer["detection_time_s"]["mean"]
         self.assertTrue(2 * advert <= mean <= 3 * advert + 1, (advert, mean))
 
+    @slow
     def test_what_is_set_besides_stays_while_a_protocol_is_tuned(self):
         # No router takes the address back, so that half as many changes are left; whoever leads, 3.6 s are 3.6 s.
         wish = ["--within", "5s", "--at-most", "300/month", "--format", "json", "-q", "--out", "page"]
@@ -367,6 +373,7 @@ class Systems(ProductTest):
         done = self.succeed("run", "etcd", "--set", "duration=1d", "--within", "p50:5s", "--format", "json", "-q")
         self.assertEqual([row["targets"] for row in json.loads(done.out)], [None, "met"])
 
+    @slow
     def test_members_are_judged_by_the_silences_of_a_trace_and_by_no_model_of_it(self):
         self.write("ping.txt", "".join(f"[{1700000000 + i}.02] 64 bytes from a: icmp_seq={i} ttl=64 time=0.1 ms\n"
                                        for i in range(1, 301)))
@@ -386,6 +393,7 @@ class Systems(ProductTest):
                     'did you mean "phi_convict_threshold"?')
         self.refuse(2, ["tune", "gc.log", "--system", "cassandra", "--set", "nodes=none"], "--set nodes=none")
 
+    @slow
     def test_a_wish_beyond_what_a_product_takes_is_missed(self):
         for system, within in (("zookeeper", "3s"), ("cassandra", "8s")):
             done = self.flatline("tune", system, "--within", within, "--at-most", "0.02/month", "--quiet")

@@ -74,6 +74,7 @@ class Claims(unittest.TestCase):
         script = pathlib.Path(__file__).with_name("readme.cmake")
         output_of("cmake", "-D", f"FOLDER={SHIPPED[0].parent}", "-P", str(script))
 
+    @slow
     def test_shortened_runs(self):
         self.check([path for path in SHIPPED if path.stem not in SLOW], full=False)
 

@@ -10,6 +10,7 @@ import uuid
 from pathlib import Path
 
 from program import SOURCE, main
+from tiers import slow
 
 BUSY = str(SOURCE / "tools/busy")
 MARK = "FLATLINE_BUSY_TEST"
@@ -50,6 +51,7 @@ class Busy(unittest.TestCase):
             self.assertLess(time.monotonic(), deadline, marked(mark))
             time.sleep(0.05)
 
+    @slow
     def test_the_script_that_started_it_goes_on(self):
         process, mark = self.start(f"""
             sleep 300 & other=$!
