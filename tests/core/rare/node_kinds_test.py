@@ -19,7 +19,10 @@ class NodeKinds(ProgramTest):
                                  watch={"push": {"from": ["east", "west"], "to": "hub", "interval": "1s"}},
                                  **{key: [entry("east", 1), entry("west", value)]})
                 text = flowing(self.succeed("run", self.write("s.json", scenario), "--summary").out)
-                self.assertEqual(" group, " in text, value != 1, scenario)
+                # Groups that share a queue cannot be simulated one by one.
+                is_coupled = any("shared" in link.get("queue", {}) for link in scenario.get("links", []))
+                self.assertEqual("faults differ" in text, value != 1 and is_coupled, scenario)
+                self.assertEqual(" group, " in text, value != 1 and not is_coupled, scenario)
 
 
 if __name__ == "__main__":
