@@ -12,10 +12,12 @@
 #include "cli/core/plugins.hpp"
 #include "cli/core/terminal.hpp"
 #include "cli/logs/replaying.hpp"
+#include "conclusion/decision.hpp"
 #include "flatline/paper/usual_detectors.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/tune/conclusion.hpp"
 #include "paper/usual_grids.hpp"
+#include "study/plan_facts.hpp"
 
 namespace flatline::cli {
 
@@ -58,7 +60,10 @@ study::FigureRequest figure_request_of(const po::variables_map& values) {
   request.asked_in = [](const std::string& folder) {
     const study::Judging judging = study::judging_in(folder, {});
     report::Asked asked = study::asked_by(judging);
-    if (judging.headroom) asked.preferred = study::conclude(folder, judging).asked.preferred;
+    if (const auto plan = judging.headroom ? study::plan_in(folder) : std::nullopt) {
+      const study::Effort only_choice{.has_details = false};
+      asked.preferred = study::conclude(folder, &*plan, judging, &only_choice).asked.preferred;
+    }
     return asked;
   };
   return request;

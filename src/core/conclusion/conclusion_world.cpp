@@ -6,8 +6,8 @@
 #include <set>
 #include <variant>
 
+#include "conclusion/node_groups.hpp"
 #include "flatline/qos/troubles.hpp"
-#include "flatline/rare/node_kinds.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/study/verdict_words.hpp"
@@ -108,17 +108,14 @@ double times_to_bound(const scenario::Scenario* scenario, const scenario::Target
 }
 
 report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario) {
-  const auto kinds = rare::kinds_of_watched(rare::steady_part(scenario));
+  const auto kinds = unlike_groups(scenario);
   report::UnlikeNodes out;
-  if (kinds.size() < 2) return out;
+  if (kinds.empty()) return out;
   for (const std::vector<NodeId>& kind : kinds) out.count += kind.size();
   if (scenario.node_sample) out.count = scenario.node_sample->watched;
-  const auto in_fleet = [&](const std::vector<NodeId>& kind) {
-    double nodes = 0;
-    for (const NodeId node : kind) nodes += weight_of(scenario, node);
-    return nodes;
+  const auto is_rarer = [&](const auto& a, const auto& b) {
+    return count_in_fleet(scenario, a) < count_in_fleet(scenario, b);
   };
-  const auto is_rarer = [&](const auto& a, const auto& b) { return in_fleet(a) < in_fleet(b); };
   if (std::holds_alternative<protocol::PushSettings>(scenario.watch))
     out.option = "--set /watch/push/from=" +
                  name_of_nodes(scenario.world.cluster,

@@ -32,14 +32,6 @@ std::vector<std::size_t> cells_of_setting(const report::Grid& grid, const GridPo
   return cells;
 }
 
-// REQUIRES: the cells have one world.
-sweep::World world_of_cells(const sweep::Plan& plan, const std::vector<std::size_t>& cells) {
-  sweep::World world = plan.how(plan, sweep::outline_of_cell(plan, cells.front()));
-  const std::vector<sweep::Cell> all = std::exchange(world.cells, {});
-  for (const std::size_t cell : cells) world.cells.push_back(all[cell - world.first_cell]);
-  return world;
-}
-
 // The choice and its neighbours along the dial, in the world that is hardest for the choice.
 std::vector<GridPoint> worse_line(const report::Conclusion& c, const sweep::Plan& plan,
                                   const HeadroomChoice& found, const Effort& effort) {
@@ -58,7 +50,7 @@ std::vector<GridPoint> worse_line(const report::Conclusion& c, const sweep::Plan
     std::vector<std::size_t> cells;
     cells.reserve(points.size());
     for (const GridPoint& point : points) cells.push_back(static_cast<std::size_t>(point.cell));
-    sweep::World world = world_of_cells(plan, cells);
+    sweep::World world = sweep::world_of_cells(plan, cells);
     Stress stress = found.hardest;
     if (grid.is_of_cluster) stress.group.reset();
     if (!apply_stress(world, stress, found.headroom.asked, {})) return {};
@@ -100,7 +92,7 @@ void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging&
       std::vector<std::size_t> own;
       own.reserve(some.size());
       for (const std::size_t s : some) own.push_back(cells[s][condition]);
-      worlds.push_back(world_of_cells(plan, own));
+      worlds.push_back(sweep::world_of_cells(plan, own));
     }
     return worlds;
   };
@@ -162,11 +154,12 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
   const GridPoint& best = *c.choice.best;
   const sweep::World worst = sweep::world_of_cell(plan, static_cast<std::size_t>(best.cell));
   if (detect::is_program(*worst.cells.front().judged.info)) return;
-  std::vector<sweep::World> worlds;
-  for (const std::size_t cell : cells_of_setting(c.grid, best)) {
-    if (c.grid.conditions.size() <= kMostWorlds) worlds.push_back(sweep::world_of_cell(plan, cell));
+  if (c.grid.conditions.size() <= kMostWorlds) {
+    std::vector<sweep::World> worlds;
+    for (const std::size_t cell : cells_of_setting(c.grid, best))
+      worlds.push_back(sweep::world_of_cell(plan, cell));
+    out.groups = group_rates(worlds, judging, c.grid.state, effort);
   }
-  out.groups = group_rates(worlds, judging, c.grid.state, effort);
   if (!effort.has_details || !best.rate.has_mean()) return;
   out.incident = incident_in(worst, c.grid.state, best.time.mean,
                              best.cluster_rate.mean / best.watched / report::kOnceAMonth);

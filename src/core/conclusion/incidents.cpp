@@ -7,7 +7,6 @@
 #include <set>
 
 #include "conclusion/node_groups.hpp"
-#include "conclusion/rerun.hpp"
 #include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
@@ -108,8 +107,7 @@ std::optional<report::Incident> count_incidents(SharedFault shared, const std::s
   constexpr double kFirstOccurrences = 300, kMore = 4, kRestInWaits = 6;
   constexpr std::size_t kFewest = 20, kEnough = 150;
   scenario::Scenario& scenario = shared.world.scenario;
-  double in_fleet = 0;
-  for (const NodeId node : shared.struck) in_fleet += weight_of(scenario, node);
+  const double in_fleet = count_in_fleet(scenario, shared.struck);
   if (in_fleet < kFewestOfIncident || shared.struck.size() < 2) return std::nullopt;
   std::vector<NodeId> sample;
   for (const std::size_t i : evenly(shared.struck.size(), kNodesOfTrial))
@@ -128,7 +126,6 @@ std::optional<report::Incident> count_incidents(SharedFault shared, const std::s
   if (!(cycle_s >= apart_s && tried_s < kLongestTime.seconds())) return std::nullopt;
   const auto time = [](double seconds) { return Duration{std::llround(seconds * 1e9)}; };
   if (!fault.at) *fault.variation = {random::Distribution::constant(time(rest_s)), {}, {}};
-  if (fault.at) fault.repeat->times = 0;
   scenario.replications = 1;
   const double most =
       std::min(most_heartbeats / static_cast<double>(sim::heartbeats_of(scenario, time(tried_s))),

@@ -27,8 +27,7 @@ std::vector<std::string> names_of_group(const scenario::Scenario& scenario,
   }
   std::vector<std::string> names;
   for (const auto& [group, part] : parts) {
-    double in_fleet = 0;
-    for (const NodeId node : part) in_fleet += weight_of(scenario, node);
+    const double in_fleet = count_in_fleet(scenario, part);
     const auto others = static_cast<std::uint64_t>(std::llround(in_fleet)) - 1;
     names.push_back(part.size() == cluster.find(group).size()
                         ? group
@@ -49,6 +48,12 @@ std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenari
   std::vector<std::vector<NodeId>> groups = rare::kinds_of_watched(rare::steady_part(scenario));
   if (groups.size() < 2) groups.clear();
   return groups;
+}
+
+double count_in_fleet(const scenario::Scenario& scenario, const std::vector<NodeId>& nodes) {
+  double count = 0;
+  for (const NodeId node : nodes) count += weight_of(scenario, node);
+  return count;
 }
 
 bool are_pairs_independent(const scenario::Scenario& scenario) {

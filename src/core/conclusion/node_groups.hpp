@@ -12,6 +12,9 @@ namespace flatline::study {
 /// The watched nodes, sorted into groups of alike ones. Empty if all are alike.
 std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenario);
 
+/// How many nodes of the fleet these watched ones stand for.
+double count_in_fleet(const scenario::Scenario& scenario, const std::vector<NodeId>& nodes);
+
 /// Whether a node fares the same if the others are not watched.
 bool are_pairs_independent(const scenario::Scenario& scenario);
 /// Why the groups cannot be judged one by one, as a clause. Empty if they can, or are alike.

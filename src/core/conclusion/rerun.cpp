@@ -57,10 +57,13 @@ RowsOfCells measured_rows(const sweep::World& world, const qos::Tally& tally,
 }  // namespace
 
 bool is_plain_in(const sweep::World& world) {
-  const auto remembers = [&](const sweep::Cell& cell) {
-    return sim::knowledge_of(world.scenario, {cell.judged}).windows_s.front() > 0;
-  };
-  if (world.scenario.team || std::ranges::any_of(world.cells, remembers)) return false;
+  if (world.scenario.team) return false;
+  std::vector<sim::JudgedSetting> settings;
+  settings.reserve(world.cells.size());
+  for (const sweep::Cell& cell : world.cells) settings.push_back(cell.judged);
+  const qos::Knowledge knowledge = sim::knowledge_of(world.scenario, settings);
+  if (std::ranges::any_of(knowledge.windows_s, [](double window) { return window > 0; }))
+    return false;
   const std::vector<NodeId>& monitors = world.scenario.push.to;
   const auto has_monitor = [&](const std::vector<NodeId>& nodes) {
     return std::find_first_of(nodes.begin(), nodes.end(), monitors.begin(), monitors.end()) !=

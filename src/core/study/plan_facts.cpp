@@ -9,6 +9,7 @@
 #include "flatline/study/failure.hpp"
 #include "report/input/facts.hpp"
 #include "results/one_off_columns.hpp"
+#include "scenario/places.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {
@@ -36,13 +37,8 @@ std::optional<report::Pulling> pulling_of(const sweep::Plan& plan,
 
 // It equals no value of a table if the scenario has none at this place.
 report::GridValue value_at_place(const scenario::Node& root, const std::string& place) {
-  const scenario::Node* node = &root;
-  for (const std::string& name :
-       scenario::split_pointer(place).value_or(std::vector<std::string>())) {
-    const std::size_t index = scenario::index_of(name).value_or(SIZE_MAX);
-    node = index < node->members.size() ? &node->members[index].value : node->find(name);
-    if (node == nullptr) return {};
-  }
+  const scenario::Node* const node = scenario::node_at(root, place);
+  if (node == nullptr) return {};
   if (const auto time = parse_duration(node->text)) return {node->text, time.value().seconds(), ""};
   const auto number = parse_number(node->text);
   return {node->text, number ? number.value() : report::kAbsent, ""};

@@ -1,6 +1,7 @@
 #include "sweep/axes.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "flatline/base/holds.hpp"
 #include "rare/scripted.hpp"
@@ -78,8 +79,13 @@ std::vector<Assignment> assignments_of(const Plan& plan, std::size_t cell) {
 }
 
 World world_of_cell(const Plan& plan, std::size_t cell) {
-  World world = plan.how(plan, outline_of_cell(plan, cell));
-  world.cells = {world.cells[cell - world.first_cell]};
+  return world_of_cells(plan, {cell});
+}
+
+World world_of_cells(const Plan& plan, const std::vector<std::size_t>& cells) {
+  World world = plan.how(plan, outline_of_cell(plan, cells.front()));
+  const std::vector<Cell> all = std::exchange(world.cells, {});
+  for (const std::size_t cell : cells) world.cells.push_back(all[cell - world.first_cell]);
   return world;
 }
 

@@ -57,6 +57,8 @@ const WorldOutline& outline_of_cell(const Plan& plan, std::size_t cell);
 
 /// The world of a cell, with that cell alone. REQUIRES: the same.
 World world_of_cell(const Plan& plan, std::size_t cell);
+/// The same for several cells. REQUIRES: they have one world.
+World world_of_cells(const Plan& plan, const std::vector<std::size_t>& cells);
 
 /// Whether the plan stays valid with this one value in place of those of the axis.
 bool accepts(const Plan& plan, const PlacedAxis& axis, const std::string& value);

@@ -84,17 +84,18 @@ void add_condition_remarks(const TuneRequest& request, const TrialOptions& optio
       fmt::format("All figures are the worst case for {}.", fmt::join(axes, " and ")));
   if (!request.losses || !options.grid || searched.all.empty()) return;
   const Question question = question_of(request);
-  const auto under_each = [&](const Shown& one) {
-    return options.grid->by_condition(*one.step.site, *one.step.line);
-  };
+  std::vector<std::map<std::string, Figures>> under_each;
+  under_each.reserve(searched.all.size());
+  for (const Shown& one : searched.all)
+    under_each.push_back(options.grid->by_condition(*one.step.site, *one.step.line));
   // The condition under which another setting gains most.
   std::string sentence;
   double most_gain = 0;
-  for (const auto& [condition, chosen] : under_each(searched.all[searched.chosen])) {
-    for (const Shown& other : searched.all) {
-      const auto all = under_each(other);
-      const auto own = all.find(condition);
-      if (own == all.end() || question.standing(own->second) != Standing::met) continue;
+  for (const auto& [condition, chosen] : under_each[searched.chosen]) {
+    for (std::size_t i = 0; i < searched.all.size(); ++i) {
+      const Shown& other = searched.all[i];
+      const auto own = under_each[i].find(condition);
+      if (own == under_each[i].end() || question.standing(own->second) != Standing::met) continue;
       const double gain = question.rank(chosen) - question.rank(own->second);
       if (!(gain > most_gain)) continue;
       most_gain = gain;

@@ -6,6 +6,7 @@
 #include "conclusion/incidents.hpp"
 #include "conclusion/node_groups.hpp"
 #include "flatline/study/failure.hpp"
+#include "tune/trials/estimated_trial.hpp"
 
 namespace flatline::study {
 namespace {
@@ -17,15 +18,9 @@ std::vector<sweep::World> worlds_at(const Site& site,
   std::vector<sweep::World> worlds;
   for (const Met& met : site.worlds) {
     sweep::World world{{}, met.world.scenario, {}, {}};
-    scenario::Scenario& scenario = world.scenario;
-    scenario.down_to = down_to.empty() ? std::nullopt : std::optional(down_to);
-    std::int64_t samples = 0;
-    for (const scenario::JudgedSetting& judged : settings) {
-      world.cells.push_back({0, judged});
-      samples = std::max(samples, detect::samples_wanted(*judged.info, judged.setting));
-    }
-    world.warm_up =
-        scenario.warm_up.value_or(sim::automatic_warm_up(samples, scenario.push.interval));
+    world.scenario.down_to = down_to.empty() ? std::nullopt : std::optional(down_to);
+    for (const scenario::JudgedSetting& judged : settings) world.cells.push_back({0, judged});
+    world.warm_up = warm_up_for_cells(world);
     worlds.push_back(std::move(world));
   }
   return worlds;

@@ -332,14 +332,11 @@ class EstimatedTrial {
     set_ordinary_run(scenario, !options_.is_of_product);
     scenario.seed += number_ * kOtherSeed;
     scenario.down_to.reset();
-    std::int64_t samples = 0;
     for (sweep::Cell& cell : world.cells) {
-      samples = std::max(samples, detect::samples_wanted(*cell.judged.info, cell.judged.setting));
       // A detector that the search has added has no entry, and its rows need no label of their own.
       if (cell.detector >= scenario.detectors.size()) cell.detector = 0;
     }
-    world.warm_up =
-        scenario.warm_up.value_or(sim::automatic_warm_up(samples, scenario.push.interval));
+    world.warm_up = warm_up_for_cells(world);
     break_ties(scenario);
     return world;
   }
@@ -427,6 +424,14 @@ void pool(Figures& known, Figures next, const TrialOptions& options) {
                   });
     ++known.estimates;
   }
+}
+
+Duration warm_up_for_cells(const sweep::World& world) {
+  std::int64_t samples = 0;
+  for (const sweep::Cell& cell : world.cells)
+    samples = std::max(samples, detect::samples_wanted(*cell.judged.info, cell.judged.setting));
+  return world.scenario.warm_up.value_or(
+      sim::automatic_warm_up(samples, world.scenario.push.interval));
 }
 
 bool can_estimate(const Site& site) {

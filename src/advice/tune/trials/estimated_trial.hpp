@@ -17,6 +17,9 @@ std::string depth_for(double monthly);
 /// Whether the estimate serves every world of the site.
 bool can_estimate(const Site& site);
 
+/// The scenario's own warm-up, or else the one that the world's cells need.
+Duration warm_up_for_cells(const sweep::World& world);
+
 /// cells.csv of a plan. Throws Failure(kInterrupted).
 results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
                         const std::vector<sweep::WantedRate>& wanted);

@@ -270,8 +270,8 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   const auto is_simple = [&](const GridPoint& p) { return is_fixed_timeout(grid, p); };
   const auto simple = best_of(is_simple);
   out.is_simpler =
-      (shortlist.ground == Ground::met || shortlist.ground == Ground::surely_quiet) && simple &&
-      !is_simple(best) && simple->time.mean <= kNearlyAsFast * best.time.mean &&
+      is_proved(out) && simple && !is_simple(best) &&
+      simple->time.mean <= kNearlyAsFast * best.time.mean &&
       !(simple->messages > kSameMessages * best.messages) &&
       !(wants_quiet(grid, asked) && measured_rate(*simple) > kSameRate * measured_rate(best));
   if (simple && out.is_simpler) best = *simple;

@@ -74,7 +74,6 @@ std::vector<GridPoint> line_around(const Grid& grid, const GridPoint& point, int
 std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
   if (c.asked.preferred) return std::nullopt;  // The rows do not tell which values have headroom.
   const Grid& grid = c.grid;
-  const Ground ground = c.choice.ground;
   if (!c.choice.best || !c.choice.best->time.has_mean()) return std::nullopt;
   const GridPoint& best = *c.choice.best;
   const std::optional<std::size_t> dial = grid.detectors[best.detector].dial;
@@ -85,16 +84,15 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
                      : above != nullptr ? above->time.mean >= best.time.mean
                                         : true;
   const double most = quiet_limit(c), within = time_limit(grid, c.asked);
-  const bool is_proved = ground == Ground::met || ground == Ground::surely_quiet;
-  const bool wants_faster = is_proved && !std::isnan(most);
+  const bool wants_faster = is_proved(c.choice) && !std::isnan(most);
   const GridPoint* const next = wants_faster == rises ? below : above;
   if (wants_faster) {
     if (next != nullptr && !has_room_towards(*next, best, most)) return std::nullopt;
   } else {
     // Only a limit on the time, or a rate that is still too high.
     const bool is_too_noisy = next == nullptr && best.rate.lo > most;
-    const bool may_be_quieter =
-        is_proved && best.rate.has_mean() && (next == nullptr || next->time.mean > within);
+    const bool may_be_quieter = is_proved(c.choice) && best.rate.has_mean() &&
+                                (next == nullptr || next->time.mean > within);
     if (!(is_too_noisy || may_be_quieter) || kWorthSearching * best.time.mean > within)
       return std::nullopt;
   }
@@ -125,10 +123,8 @@ std::optional<GridGap> gap_beside_survivor(const Conclusion& c) {
 
 bool has_shortest_interval(const Conclusion& c) {
   const Grid& grid = c.grid;
-  const Ground ground = c.choice.ground;
   if (!grid.interval || !c.choice.best || c.asked.preferred || std::isnan(quiet_limit(c)) ||
-      (ground != Ground::met && ground != Ground::surely_quiet) ||
-      grid.detectors[c.choice.best->detector].dial == grid.interval ||
+      !is_proved(c.choice) || grid.detectors[c.choice.best->detector].dial == grid.interval ||
       (grid.detectors[c.choice.best->detector].dial &&
        !grid.detectors[c.choice.best->detector].line))
     return false;
