@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <set>
+#include <utility>
 
 #include "conclusion/node_groups.hpp"
 #include "conclusion/worsening.hpp"
@@ -20,7 +22,7 @@
 namespace flatline::study {
 namespace {
 
-constexpr std::size_t kFewestOfIncident = 3, kNodesOfTrial = 8, kMostPlaces = 6;
+constexpr std::size_t kFewestOfIncident = 3, kMostPlaces = 6;
 
 // The watched nodes with a pair that has one end in `a`, and the other one in `b` if that is given.
 std::vector<NodeId> watched_across(const protocol::PushSettings& push, const std::vector<NodeId>& a,
@@ -75,9 +77,46 @@ std::vector<SharedFault> places_of_fault(sweep::World world, std::size_t number)
   return out;
 }
 
-// For each burst of false alarms with one of these causes, the number of its nodes. Ascending.
-std::vector<std::size_t> burst_sizes(const sweep::World& world, const std::string& state,
-                                     const std::vector<qos::Cause>& causes, Duration apart) {
+// For each node of a trial, the number of nodes that it stands for.
+using Weights = std::map<NodeId, double>;
+
+// Watches about `count` of the struck nodes, and some of each group.
+Weights watch_sample(SharedFault& shared, std::size_t count) {
+  scenario::Scenario& scenario = shared.world.scenario;
+  Weights in_fleet, sample;
+  for (const NodeId node : shared.struck) in_fleet[node] = weight_of(scenario, node);
+  watch_only(scenario, shared.struck);
+  std::vector<std::vector<NodeId>> groups = unlike_groups(scenario);
+  if (groups.empty()) groups = {shared.struck};
+  std::vector<NodeId> watched;
+  for (const std::vector<NodeId>& group : groups) {
+    double all = 0;
+    for (const NodeId node : group) all += in_fleet[node];
+    const std::vector<std::size_t> some = evenly(group.size(), (count - 1) / groups.size() + 1);
+    for (const std::size_t i : some)
+      sample[watched.emplace_back(group[i])] = all / static_cast<double>(some.size());
+  }
+  watch_only(scenario, watched);
+  return sample;
+}
+
+// The false alarms of one occurrence of a fault.
+struct Burst {
+  double nodes = 0;      // of the fleet
+  double heaviest = 0;   // the largest weight among them
+  bool has_all = false;  // nodes of the sample
+
+  // One node of a sample may stand for many, so a few of them do not tell the size.
+  [[nodiscard]] bool is_measured() const {
+    constexpr double kFewestSampled = 3.5, kFewestOfAll = 2.5;
+    return heaviest == 1 || nodes > (has_all ? kFewestOfAll : kFewestSampled) * heaviest;
+  }
+};
+
+// The bursts of false alarms with one of these causes, by rising size.
+std::vector<Burst> bursts_in(const sweep::World& world, const Weights& weights,
+                             const std::string& state, const std::vector<qos::Cause>& causes,
+                             Duration apart) {
   constexpr std::size_t kMostAlarms = 200'000;
   const std::vector<sim::JudgedRow> rows = sweep::judged_rows(world);
   std::vector<std::string> states;
@@ -90,68 +129,127 @@ std::vector<std::size_t> burst_sizes(const sweep::World& world, const std::strin
           .first_mistakes.of(rows[results::judged_state(states, state).value_or(0)].tallied);
   if (alarms.size() >= kMostAlarms) return {};
   std::erase_if(alarms, [&](const qos::Mistake& alarm) { return !holds(causes, alarm.cause); });
-  std::vector<std::size_t> sizes;
+  std::vector<Burst> bursts;
   std::set<NodeId> nodes;
   for (std::size_t i = 0; i < alarms.size(); ++i) {
     nodes.insert(alarms[i].monitored);
     if (i + 1 < alarms.size() && alarms[i + 1].start - alarms[i].start < apart) continue;
-    sizes.push_back(nodes.size());
-    nodes.clear();
+    Burst& burst = bursts.emplace_back(Burst{.has_all = nodes.size() == weights.size()});
+    for (const NodeId node : std::exchange(nodes, {})) {
+      burst.nodes += weights.at(node);
+      burst.heaviest = std::max(burst.heaviest, weights.at(node));
+    }
   }
-  std::ranges::sort(sizes);
-  return sizes;
+  std::ranges::stable_sort(bursts, {}, &Burst::nodes);
+  return bursts;
+}
+
+// The burst that the median false alarm belongs to. REQUIRES: there is one.
+Burst typical_of(const std::vector<Burst>& bursts) {
+  double left = 0;
+  for (const Burst& burst : bursts) left += burst.nodes / 2;
+  return *std::ranges::find_if(bursts, [&](const Burst& one) { return (left -= one.nodes) <= 0; });
+}
+
+Duration time_of(double seconds) {
+  return Duration{std::llround(seconds * 1e9)};
+}
+
+// Cuts off the lengths of a fault that mostly lasts longer. Returns their mean.
+double cap_length(const world::FaultIn<world::Faults>& fault, double mean_s, double most_s) {
+  if (mean_s <= most_s) return mean_s;
+  if (fault.set_length != nullptr) return (*fault.set_length = time_of(most_s)).seconds();
+  constexpr std::uint64_t kValues = 4096, kStep = UINT64_MAX / kValues;
+  const random::Sampler sample = random::compile(*fault.length).value();
+  *fault.length = {};
+  fault.length->family = random::Family::empirical;
+  for (std::uint64_t i = 0; i < kValues; ++i)
+    fault.length->values.push_back(std::min(sample(i * kStep + kStep / 2), time_of(most_s).ns));
+  return sim::DurationStatistics(*fault.length).mean_s();
+}
+
+// The only fault of a world, after its occurrences were moved together.
+struct CrowdedFault {
+  Worsening kind;
+  double cycle_s = 0, crowded_cycle_s = 0;  // from one occurrence to the next
+  double rest_s = 0;
+  Duration first{};
+};
+
+// Empty if the occurrences are too frequent to be told apart.
+std::optional<CrowdedFault> crowd_fault(sweep::World& world, double detection_s) {
+  constexpr double kRestInWaits = 6, kLongestInWaits = 10;
+  scenario::Scenario& scenario = world.scenario;
+  CrowdedFault out{worsenings_of(scenario).front()};
+  if (!out.kind.silence) return std::nullopt;
+  const auto fault = list_of(scenario.world.faults).front();
+  const double whole_s = sim::DurationStatistics(*out.kind.silence).mean_s();
+  out.cycle_s = 1 / (out.kind.monthly * report::kOnceAMonth) + (fault.at ? 0 : whole_s);
+  const double length_s = cap_length(fault, whole_s, kLongestInWaits * detection_s);
+  // Before the next occurrence, TCP has to retry and the detector has to forget.
+  const sim::JudgedSetting& judged = world.cells.front().judged;
+  const Duration interval = scenario.push.interval;
+  const double apart_s = kRestInWaits * (detection_s + length_s);
+  const Duration memory = interval * samples_wanted(*judged.info, judged.setting);
+  out.rest_s = std::min(apart_s + memory.seconds(), out.cycle_s);
+  out.crowded_cycle_s = out.rest_s + length_s;
+  if (!(out.cycle_s >= apart_s && out.crowded_cycle_s < kLongestTime.seconds()))
+    return std::nullopt;
+  if (fault.at) {
+    // Only whole intervals go, so each occurrence keeps its place between two heartbeats.
+    Duration& every = fault.repeat->every;
+    every -= interval *
+             std::max<std::int64_t>(0, (every - time_of(out.crowded_cycle_s)).ns / interval.ns);
+    out.crowded_cycle_s = every.seconds();
+    out.first = *fault.at;
+  } else {
+    *fault.variation = {random::Distribution::constant(time_of(out.rest_s)), {}, {}};
+  }
+  scenario.replications = 1;
+  return out;
 }
 
 std::optional<report::Incident> count_incidents(SharedFault shared, const std::string& state,
                                                 double detection_s, double most_heartbeats) {
-  constexpr double kFirstOccurrences = 300, kMore = 4, kRestInWaits = 6;
-  constexpr std::size_t kFewest = 20, kEnough = 150;
-  scenario::Scenario& scenario = shared.world.scenario;
-  const double in_fleet = count_in_fleet(scenario, shared.struck);
-  if (in_fleet < kFewestOfIncident || shared.struck.size() < 2) return std::nullopt;
-  std::vector<NodeId> sample;
-  for (const std::size_t i : evenly(shared.struck.size(), kNodesOfTrial))
-    sample.push_back(shared.struck[i]);
-  watch_only(scenario, sample);
-  const Worsening kind = worsenings_of(scenario).front();
-  const auto fault = list_of(scenario.world.faults).front();
-  const double length_s = sim::DurationStatistics(*kind.silence).mean_s();
-  const double cycle_s = 1 / (kind.monthly * report::kOnceAMonth) + (fault.at ? 0 : length_s);
-  // Before the next occurrence, TCP has to retry and the detector has to forget.
-  const sim::JudgedSetting& judged = shared.world.cells.front().judged;
-  const Duration memory = scenario.push.interval * samples_wanted(*judged.info, judged.setting);
-  const double apart_s = kRestInWaits * (detection_s + length_s);
-  const double rest_s = std::min(apart_s + memory.seconds(), cycle_s);
-  const double tried_s = fault.at ? cycle_s : rest_s + length_s;
-  if (!(cycle_s >= apart_s && tried_s < kLongestTime.seconds())) return std::nullopt;
-  const auto time = [](double seconds) { return Duration{std::llround(seconds * 1e9)}; };
-  if (!fault.at) *fault.variation = {random::Distribution::constant(time(rest_s)), {}, {}};
-  scenario.replications = 1;
-  const double most =
-      std::min(most_heartbeats / static_cast<double>(sim::heartbeats_of(scenario, time(tried_s))),
-               kLongestTime.seconds() / 2 / tried_s);
-  if (most < kFewest) return std::nullopt;
-  std::vector<std::size_t> sizes;
-  double occurrences = kFirstOccurrences / kMore;
-  do {
-    occurrences = std::min(most, kMore * occurrences);
-    scenario.duration = fault.at.value_or(Duration{}) + time(occurrences * tried_s);
-    sizes = burst_sizes(shared.world, state, kind.causes, time(rest_s / 2));
-    std::erase(sizes, 1);
-  } while (sizes.size() < kEnough && occurrences < most);
-  if (sizes.size() < kFewest) return std::nullopt;
-  const std::size_t median = sizes[sizes.size() / 2];
-  std::erase_if(sizes, [&](std::size_t size) { return 2 * size < median; });
-  return report::Incident{
-      kind.trouble, shared.places * static_cast<double>(sizes.size()) / occurrences / cycle_s,
-      in_fleet * static_cast<double>(median) / static_cast<double>(sample.size())};
+  constexpr double kFirstOccurrences = 300, kMore = 4;
+  constexpr std::size_t kFewest = 20, kEnough = 150, kFewNodes = 8, kManyNodes = 64;
+  if (count_in_fleet(shared.world.scenario, shared.struck) < kFewestOfIncident) return std::nullopt;
+  const std::optional<CrowdedFault> fault = crowd_fault(shared.world, detection_s);
+  if (!fault) return std::nullopt;
+  for (const std::size_t nodes : {kFewNodes, kManyNodes}) {
+    SharedFault trial = shared;
+    const Weights weights = watch_sample(trial, nodes);
+    scenario::Scenario& scenario = trial.world.scenario;
+    const auto each = sim::heartbeats_of(scenario, time_of(fault->crowded_cycle_s));
+    const double most = std::min(most_heartbeats / static_cast<double>(each),
+                                 kLongestTime.seconds() / 2 / fault->crowded_cycle_s);
+    if (most < kFewest) break;
+    std::vector<Burst> bursts;
+    double occurrences = kFirstOccurrences / kMore;
+    do {
+      occurrences = std::min(most, kMore * occurrences);
+      scenario.duration = fault->first + time_of(occurrences * fault->crowded_cycle_s);
+      bursts =
+          bursts_in(trial.world, weights, state, fault->kind.causes, time_of(fault->rest_s / 2));
+    } while (bursts.size() < kEnough && occurrences < most);
+    if (bursts.size() < kFewest) break;
+    const Burst typical = typical_of(bursts);
+    if (!typical.is_measured() && weights.size() < shared.struck.size()) continue;
+    std::erase_if(bursts, [&](const Burst& one) { return 2 * one.nodes < typical.nodes; });
+    if (!typical.is_measured() || bursts.size() < kFewest) break;
+    return report::Incident{
+        fault->kind.trouble,
+        shared.places * static_cast<double>(bursts.size()) / occurrences / fault->cycle_s,
+        bursts[bursts.size() / 2].nodes};
+  }
+  return std::nullopt;
 }
 
 }  // namespace
 
 std::optional<report::Incident> incident_in(const sweep::World& world, const std::string& state,
                                             double detection_s, double monthly) {
-  constexpr double kHeartbeats = 6e6, kPings = 1e6, kNotableShare = 0.2;
+  constexpr double kHeartbeats = 6e6, kPings = 1e6, kNotableShare = 0.2, kMostNoise = 2;
   constexpr std::size_t kMostFaults = 32;
   if (!are_pairs_independent(world.scenario) || !std::isfinite(detection_s)) return std::nullopt;
   sweep::World steady = world;
@@ -177,8 +275,8 @@ std::optional<report::Incident> incident_in(const sweep::World& world, const std
   }
   const auto watched = static_cast<double>(watched_in_all(world.scenario));
   out.has_all_nodes = std::round(out.nodes) == watched;
-  if (std::round(out.nodes) < kFewestOfIncident ||
-      alarms(out) < kNotableShare * watched * monthly * report::kOnceAMonth)
+  const double share = alarms(out) / (watched * monthly * report::kOnceAMonth);
+  if (std::round(out.nodes) < kFewestOfIncident || share < kNotableShare || share > kMostNoise)
     return std::nullopt;
   return out;
 }

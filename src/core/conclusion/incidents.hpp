@@ -10,8 +10,8 @@
 namespace flatline::study {
 
 /// For the only cell of the world, in `state`: the incidents that make the most false alarms.
-/// `monthly` is the setting's rate per node. Empty if incidents make only a small part of that, or
-/// are too rare to be counted.
+/// `monthly` is the setting's rate per node. Empty if incidents make only a small part of that, do
+/// not fit it, or cannot be measured.
 std::optional<report::Incident> incident_in(const sweep::World& world, const std::string& state,
                                             double detection_s, double monthly);
 
