@@ -172,11 +172,11 @@ Duration round_above(Duration time) {
   return found == usual_times().end() ? usual_times().back() : *found;
 }
 
-// A time with two digits. `round` makes a whole number of them.
+// A time with two digits of seconds, minutes or hours. `round` makes a whole number of them.
 template <typename Round>
 Duration in_two_digits(Duration time, Round round) {
   std::int64_t step = 1;
-  while (time.ns / step >= 100) step *= 10;
+  while (time.ns / step >= 100) step *= step == seconds(10).ns || step == minutes(10).ns ? 6 : 10;
   return Duration{step *
                   std::llround(round(static_cast<double>(time.ns) / static_cast<double>(step)))};
 }
