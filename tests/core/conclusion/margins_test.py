@@ -103,7 +103,8 @@ class Margins(ProgramTest):
     @slow
     def test_the_margins_of_init(self):
         self.succeed("init", "s.json")
-        text, conclusion = self.conclude("--headroom", "none")
+        # The grid's 5 s make 0.98 false alarms a month, so chance decides whether a run finds them below 1.
+        text, conclusion = self.conclude("--headroom", "none", "--axis", "timeout=3s,7s,9.6s")
         self.assertIn("This rests on the example faults of flatline init. The choice holds until", text)
         timeout, interval = re.fullmatch(r"timeout (.*), every (.*)", conclusion["choice"]["setting"]).groups()
         self.assertEqual(len(conclusion["margins"]), 8)
