@@ -244,6 +244,9 @@ class Adviser {
       }
       if (rows_.empty() && !base_) fail_as_useless();
       advice_.form = Advice::Form::offer;
+      if (request_.base().headroom)
+        advice_.cautions.push_back(
+            "Headroom is not known: " + why_no_headroom(request_, Standing::met) + ".");
       if (evaluator_.basis() == Basis::recording) choose_in_offer();
     } else if (evaluator_.basis() == Basis::recording || !request_.survives.empty() ||
                (request_.seen && !request_.search_interval && !request_.losses)) {

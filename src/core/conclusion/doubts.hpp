@@ -18,7 +18,7 @@ struct Effort {
   /// Gets the share of the work that is done, from one thread at a time. May be empty.
   std::function<void(double)> on_progress = {};
   bool has_margins = true;
-  bool has_details = true;  ///< Otherwise only the choice and its groups are needed.
+  bool has_details = true;  ///< Otherwise the choice, its groups and incidents suffice.
 };
 
 /// How another command can load the scenario of some results.

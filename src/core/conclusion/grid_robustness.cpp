@@ -160,10 +160,11 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
       worlds.push_back(sweep::world_of_cell(plan, cell));
     out.groups = group_rates(worlds, judging, c.grid.state, effort);
   }
-  if (!effort.has_details || !best.rate.has_mean()) return;
+  if (!best.rate.has_mean()) return;
   out.incident = incident_in(worst, c.grid.state, best.time.mean,
                              best.cluster_rate.mean / best.watched / report::kOnceAMonth);
-  if (!is_proved(c.choice) && !c.asked.survives) out.tie = tie_in(worst, c.grid.state, effort);
+  if (effort.has_details && !is_proved(c.choice) && !c.asked.survives)
+    out.tie = tie_in(worst, c.grid.state, effort);
 }
 
 }  // namespace

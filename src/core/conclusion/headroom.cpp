@@ -88,9 +88,9 @@ class HeadroomSearch {
   [[nodiscard]] std::size_t quietest_as_given() const {
     const double least =
         std::ranges::min_element(contest_.settings, {}, &Contest::Setting::rate)->rate;
-    return *std::ranges::min_element(all_, {}, [&](std::size_t s) {
-      return std::pair(contest_.settings[s].rate > kNoise * least, place_in_tie(s));
-    });
+    Numbers tied = all_;
+    std::erase_if(tied, [&](std::size_t s) { return contest_.settings[s].rate > kNoise * least; });
+    return contest_.best_of(tied).front();
   }
 
  private:
@@ -153,11 +153,14 @@ class HeadroomSearch {
     const Judging judging = stress.group ? for_each_node(judging_) : judging_;
     std::optional<RowsOfCells> found;
     constexpr double kMostNs = 6e10;  // A report must not repeat the work of many machines.
-    if (apply_stress(world, stress, factor, judging) && ordinary_ns(world) <= kMostNs)
+    // Faults that overlap leave no gap, so no setting holds.
+    const bool has_gaps = apply_stress(world, stress, factor, judging);
+    if (has_gaps && ordinary_ns(world) <= kMostNs)
       found = rerun(world, wanted_for(judging, world.scenario), budget_of(effort_));
     for (std::size_t i = 0; i < batch.size(); ++i) {
       Tried& own = tried_[batch[i]];
-      own.holds = own.is_known = found.has_value();
+      own.holds = found.has_value();
+      own.is_known = found || !has_gaps;
       for (std::size_t t = 0; found && t < judging.targets.size(); ++t) {
         const std::vector<report::Row>& rows = (*found)[i];
         const TargetJudged judged = LotJudge(rows, judging).judge({0, rows.size()}, t);
@@ -181,8 +184,10 @@ class HeadroomSearch {
 
 void describe_stresses(const std::vector<sweep::World>& worlds, const Judging& judging,
                        report::Headroom& headroom) {
+  headroom.has_rate_limit = std::ranges::any_of(judging.targets, &scenario::Target::is_rate);
+  const bool judges_cluster = std::ranges::any_of(judging.targets, &scenario::Target::of_cluster);
   for (const Stress& stress : stresses_in(worlds, judging)) {
-    headroom.has_groups = headroom.has_groups || stress.group;
+    headroom.has_groups = headroom.has_groups || (stress.group && !judges_cluster);
     headroom.has_round_trips = headroom.has_round_trips || stress.round_trip != 1;
   }
   for (const sweep::World& world : worlds)
@@ -213,10 +218,10 @@ HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const 
   std::optional<std::size_t> found = search.best_at(out.headroom.has_faults ? asked : 1);
   const std::vector<HeadroomSearch::Tried> as_asked = search.tried();
   if (std::ranges::none_of(as_asked, &HeadroomSearch::Tried::is_known)) {
-    out.headroom.obstacle = "the worse world takes too long to simulate, or its faults overlap";
+    out.headroom.obstacle = "the worse world takes too long to simulate";
     return out;
   }
-  for (const double less : {report::kUsualHeadroom, 1.25, 1.1, 1.0}) {
+  for (const double less : {2.0, report::kUsualHeadroom, 1.25, 1.1, 1.0}) {
     if (!found && less < asked && out.headroom.has_faults)
       found = search.quietest_at(factor = less);
   }

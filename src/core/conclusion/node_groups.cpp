@@ -106,11 +106,15 @@ std::vector<report::GroupRate> group_rates(const std::vector<sweep::World>& worl
       report::GroupRate own{names_of_group(whole.scenario, group),
                             row_in_state(rows, state).of(report::Measure::alarms_of_node)};
       if (!own.monthly.has_mean() && !own.monthly.has_hi()) return {};
-      if (!of_node.targets.empty())
-        own.standing = LotJudge(rows, of_node).worst({0, rows.size()}).standing;
+      if (!of_node.targets.empty()) {
+        const TargetJudged worst = LotJudge(rows, of_node).worst({0, rows.size()});
+        own.standing = worst.standing;
+        own.is_too_slow = !of_node.targets[worst.target].is_rate();
+      }
       auto known = std::ranges::find(out, own.names, &report::GroupRate::names);
       if (known == out.end()) known = out.insert(known, own);
       if (has_more_alarms(own, *known)) known->monthly = own.monthly;
+      if (own.standing > known->standing) known->is_too_slow = own.is_too_slow;
       known->standing = std::max(known->standing, own.standing);
     }
   }

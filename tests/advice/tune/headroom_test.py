@@ -37,11 +37,24 @@ class Tune(Deciding):
     @slow
     def test_costs_under_two_conditions(self):
         said = self.succeed("tune", self.write("t.json", JOBS), "--axis", "partition_every=1w,1y", "--crashes",
-                            "1/month", "--false-alarm-costs", "10m", "--now", "timeout=30s", "--html", "t.html",
+                            "1/month", "--false-alarm-costs", "10m", "--now", "timeout=30s", "--out", "t",
                             **WIDE).out
         self.assertIn("worst case for partition_every", said)
         self.assertRegex(said, "alone, timeout 30 s would lose .* If that guess is wrong")
-        self.assertIn("if a false alarm costs", (self.folder / "t.html").read_text())
+        self.assertIn("if a false alarm costs", (self.folder / "t" / "report.html").read_text())
+        self.assertIn("partition_every from 1w to 1y", (self.folder / "t" / "settings.csv").read_text())
+
+    @slow
+    def test_headroom_needs_a_target(self):
+        said = self.succeed("tune", self.write("t.json", world()), "--headroom", "1.5", **WIDE).out
+        self.assertIn("Headroom is not known: it needs --within or --at-most", said)
+
+    @slow
+    def test_tune_and_sweep_name_the_same_incident(self):
+        swept = self.decide(JOBS, "--no-margins", "--axis", "timeout=30s,45s", targets=("--at-most", "2/month"))
+        incident = json.loads((swept.folder / "conclusion.json").read_text())["incidents"]
+        self.assertEqual(incident["nodes"], 10)
+        self.assertEqual(self.tune(JOBS, "--axis", "timeout=30s,45s", "--at-most", "2/month")["incidents"], incident)
 
     def test_a_product_has_no_headroom(self):
         self.refuse(2, ["tune", "etcd", "--headroom", "1.5"], "expected a scenario")

@@ -5,7 +5,7 @@ import json
 import math
 
 import program
-from decisions import PAUSES, Deciding, timeout, world
+from decisions import PAUSES, PUSH, Deciding, timeout, world
 from guessed_worlds import STARTERS, worlds_met
 from program import main
 from tiers import exhaustive, slow
@@ -67,7 +67,7 @@ class Headroom(Deciding):
         self.assertEqual((worst["name"], other["name"], other["false_alarms_per_node_month"]), ("db", "web", None))
         self.assertAlmostEqual(worst["false_alarms_per_node_month"] / monthly(14), 1, delta=0.15)
         for text in (found.text, found.verdict):
-            self.assertIn("Group db misses a target that the average meets", text)
+            self.assertIn("Group db misses the rate limit, which the average meets", text)
         each = self.ask(world(**GRID, **TWO_GROUPS), "--headroom", "1", most="10/month")
         self.assertEqual(each.choice["set"], ["timeout=18s"])
 
@@ -79,6 +79,54 @@ class Headroom(Deciding):
         # Half of the nodes lose two heartbeats in a cut of 7.5 s.
         self.assertAlmostEqual(shared.json["incidents"]["per_month"] / (6 * math.exp(-7.5 / 60)), 1, delta=0.1)
         self.assertIsNone(own.json["incidents"])
+
+    def incidents(self, length, *, every="6h", **changes):
+        cut = {"a": list(changes["nodes"])[:-1], "b": "boss", "length": length,
+               **({"mean_time_between": every} if "at" not in changes else {"at": changes.pop("at"), "every": every})}
+        return self.ask(world(**{**GRID, "sweep": None, **changes}, faults=[{"partition": cut}])).json["incidents"]
+
+    @slow
+    def test_an_incident_weighs_each_group(self):
+        # UDP is back within 13 s. TCP backs off, so only its ten nodes can exceed the timeout.
+        found = self.incidents("12s", nodes={"db": 1000, "far": 10, "boss": 1}, sample_nodes=10,
+                               watch={"push": {"from": ["db", "far"], "to": "boss", "interval": "1s"}},
+                               links=[{"from": "far", "to": "boss", "both_ways": True, "transport": "tcp",
+                                       "delay": "40ms"}], detectors=[timeout("14s")], duration="1h")
+        self.assertIn(found["nodes"], range(6, 11))
+
+    @slow
+    def test_a_small_share_of_the_struck_nodes_is_measured(self):
+        # Each of the 120 cuts in a month takes the heartbeat of one node in ten.
+        found = self.incidents("1s", nodes={"db": 200, "boss": 1}, watch={"push": {**PUSH["push"], "interval": "10s"}})
+        self.assertAlmostEqual(found["nodes"], 20, delta=5)
+        self.assertAlmostEqual(found["per_month"], 120, delta=20)
+
+    @slow
+    def test_long_and_repeated_cuts_make_incidents(self):
+        fleet = {"nodes": {"db": 30, "boss": 1}, "watch": {"push": {**PUSH["push"], "interval": "1s"}}}
+        for length, more in (("2h", {}), ({"exponential": {"mean": "5h"}}, {}), ("1m", {"at": "1h", "duration": "30d"})):
+            found = self.incidents(length, every="10d", **fleet, **more)
+            self.assertEqual(found["nodes"], 30, length)
+            self.assertAlmostEqual(found["per_month"], 3, delta=0.2)
+
+    @slow
+    def test_the_largest_headroom_is_tried_next(self):
+        self.assertTrue(monthly(60, 2) < DAILY < monthly(60, 5))
+        found = self.ask(world(**GRID), "--headroom", "5", within="70s")
+        self.assertEqual((found.choice["set"], found.choice["headroom"]), (["timeout=60s"], 2))
+        self.assertIn("no setting shows that much", found.text)
+
+    def test_faults_that_would_overlap_leave_less_headroom(self):
+        steady = {"stall": {"nodes": "db", "at": "1m", "every": "20s", "length": "10s"}}
+        found = self.ask(world(**GRID, faults=[steady]), "--headroom", "1.5")
+        self.assertEqual(found.choice["headroom"], 1.25)
+
+    def test_headroom_without_a_limit_on_false_alarms_says_so(self):
+        found = self.decide(world(**GRID), "--no-margins", "--headroom", "1.5", targets=("--within", "30s"))
+        self.assertIn("add --at-most", found.text)
+
+    def test_the_table_names_a_setting_of_today_that_the_grid_lacks(self):
+        self.assertRegex(self.ask(world(**GRID)).text, r"\n  timeout 15 s, now +not tried\n")
 
     def test_the_table_has_today_and_the_neighbours(self):
         found = self.ask(world(**GRID, detectors=[timeout("60s")], faults=[PAUSES], headroom=1.5))

@@ -145,6 +145,8 @@ Cells row_of(const Advice& advice, const Candidate& one) {
     out.emplace_back("targets", std::string(name_of(one.standing)));
   }
   out.emplace_back("survives_s", cell_of(one.survives_s));
+  if (advice.robustness && !advice.robustness->conditions.empty())
+    out.emplace_back("worst_case_for", advice.robustness->conditions);
   for (const systems::Machines kind : systems::kAllMachines) {
     if (advice.basis != Basis::assumed) break;
     out.emplace_back(

@@ -1,14 +1,13 @@
 #include "tune/output/scenario_remarks.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "flatline/rare/estimate.hpp"
 #include "flatline/tune/advice_words.hpp"
 #include "report/adapter/one_offs.hpp"
-#include "sweep/axes.hpp"
+#include "report/choice/robustness.hpp"
 #include "tune/output/views.hpp"
 #include "tune/search/swept_grid.hpp"
 #include "tune/trials/estimated_trial.hpp"
@@ -73,15 +72,9 @@ void show_states_of_targets(const TuneRequest& request, TrialOptions& options) {
 
 void add_condition_remarks(const TuneRequest& request, const TrialOptions& options,
                            const Selection& searched, Advice& advice) {
-  std::vector<std::string> axes;
-  for (const sweep::PlacedAxis& one : sweep::axes_of(request.plans.front())) {
-    if (!one.is_setting && one.axis.values.size() > 1)
-      axes.push_back(fmt::format("{} from {} to {}", one.axis.name, one.axis.values.front(),
-                                 one.axis.values.back()));
-  }
-  if (axes.empty()) return;
-  advice.reasons.push_back(
-      fmt::format("All figures are the worst case for {}.", fmt::join(axes, " and ")));
+  const std::string& conditions = advice.robustness->conditions;
+  if (conditions.empty()) return;
+  advice.reasons.push_back("All figures are the worst case for " + conditions + ".");
   if (!request.losses || !options.grid || searched.all.empty()) return;
   const Question question = question_of(request);
   std::vector<std::map<std::string, Figures>> under_each;

@@ -5,7 +5,9 @@
 #include "conclusion/headroom.hpp"
 #include "conclusion/incidents.hpp"
 #include "conclusion/node_groups.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
+#include "sweep/axes.hpp"
 #include "tune/trials/estimated_trial.hpp"
 
 namespace flatline::study {
@@ -26,14 +28,25 @@ std::vector<sweep::World> worlds_at(const Site& site,
   return worlds;
 }
 
+// "partition_every from 1w to 1y"
+std::string conditions_of(const sweep::Plan& plan) {
+  std::vector<std::string> axes;
+  for (const sweep::PlacedAxis& one : sweep::axes_of(plan)) {
+    const std::vector<std::string>& values = one.axis.values;
+    if (!one.is_setting && values.size() > 1)
+      axes.push_back(one.axis.name + " from " + values.front() + " to " + values.back());
+  }
+  return joined(axes, " and ");
+}
+
+}  // namespace
+
 std::string why_no_headroom(const TuneRequest& request, Standing standing) {
   if (request.targets.empty()) return "it needs --within or --at-most";
   if (standing != Standing::met) return "it needs a setting that surely meets the targets";
   if (request.seen || !request.survives.empty()) return "--seen and --survives choose without it";
   return "this scenario needs a grid for it, and flatline sweep";
 }
-
-}  // namespace
 
 Judging judging_for(const scenario::Scenario& scenario, const Question& question) {
   Judging judging = judging_of(scenario, true);
@@ -92,6 +105,7 @@ report::Robustness robustness_for(const TuneRequest& request, const TrialOptions
   report::Robustness out = searched.robustness ? *searched.robustness : report::Robustness{};
   if (request.base().headroom && !out.headroom)
     out.headroom = {*request.base().headroom, why_no_headroom(request, standing)};
+  out.conditions = conditions_of(request.plans.front());
   // The user's count has changed the faults, and the hosts of a recording are no conditions.
   if (request.seen || request.evidence() || request.base().team) return out;
   const Figures& figures = chosen.figures;
@@ -100,7 +114,8 @@ report::Robustness robustness_for(const TuneRequest& request, const TrialOptions
   const std::vector<sweep::World> worlds =
       worlds_at(*chosen.step.site, {chosen.step.line->judged}, options.down_to);
   if (!searched.concluded) out.groups = group_rates(worlds, judging, figures.rate_state, effort);
-  if (figures.monthly.mean && figures.detection_p99.mean && worlds.size() == 1)
+  if (!searched.concluded && figures.monthly.mean && figures.detection_p99.mean &&
+      worlds.size() == 1)
     out.incident = incident_in(worlds.front(), figures.rate_state, *figures.detection_p99.mean,
                                *figures.monthly.mean);
   if (!out.headroom && standing == Standing::met && searched.all.size() > 1 &&

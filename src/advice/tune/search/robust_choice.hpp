@@ -16,6 +16,9 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
                                   const TrialOptions& options, const Narrower& narrower,
                                   Place& chosen);
 
+/// A clause, for a choice that was made without the headroom that the scenario asks for.
+std::string why_no_headroom(const TuneRequest& request, Standing standing);
+
 /// Completes what the search knows of its choice. `searched` may be empty. Throws Failure.
 report::Robustness robustness_for(const TuneRequest& request, const TrialOptions& options,
                                   const Shown& chosen, const Selection& searched,

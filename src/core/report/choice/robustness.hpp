@@ -19,6 +19,7 @@ struct Headroom {
   std::optional<double> factor = {};  ///< What the choice is shown to have.
   // What the worse worlds vary.
   bool has_faults = false, has_groups = false, has_round_trips = false;
+  bool has_rate_limit = true;  ///< Otherwise only detection times were judged there.
 };
 
 /// Watched nodes with equal links and faults.
@@ -26,6 +27,7 @@ struct GroupRate {
   std::vector<std::string> names;
   Estimate monthly;                   ///< False alarms of one node.
   Standing standing = Standing::met;  ///< Against the targets that hold for each node.
+  bool is_too_slow = false;           ///< That standing is one of the detection time.
 };
 
 /// One fault makes false alarms of several nodes.
@@ -48,6 +50,7 @@ struct Robustness {
   std::vector<GroupRate> groups;     ///< The worst first. Empty if they are alike or unknown.
   std::optional<Incident> incident;
   std::optional<TimeoutTie> tie;
+  std::string conditions;  ///< Only for `tune`: the axes whose worst case the figures are.
   // Only for a grid.
   std::optional<GridPoint> without_headroom;  ///< The choice without headroom, if that is another.
   std::vector<GridPoint> worse_line;          ///< The choice and its neighbours in a worse world.

@@ -10,6 +10,7 @@
 #include "report/choice/grid_gap.hpp"
 #include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
+#include "report/grid/grid_roles.hpp"
 #include "report/text/conclusion_words.hpp"
 
 namespace flatline::report {
@@ -33,6 +34,27 @@ bool is_today(const Conclusion& c, const GridPoint& point) {
 
 std::string name_in_table(const Conclusion& c, const GridPoint& point) {
   return setting_name(c.grid, point) + (is_today(c, point) ? ", now" : "");
+}
+
+// The name of today's setting if the grid lacks it, and all its values are plain numbers.
+std::string name_of_untried(const Conclusion& c) {
+  const Grid& grid = c.grid;
+  const auto is_it = [&](const GridPoint& point) { return is_today(c, point); };
+  if (c.asked.survives || std::any_of(grid.points.begin(), grid.points.end(), is_it)) return "";
+  const std::vector<ColumnFacts>& columns = facts_about(grid).columns;
+  std::vector<std::string> parts;
+  for (std::size_t p = 0; p < columns.size(); ++p) {
+    std::optional<GridValue> today = columns[p].today;
+    const auto is_set = [&](const GridPoint& point) {
+      return point.detector == 0 && grid.id_of(point, p) != 0;
+    };
+    if (!today || std::none_of(grid.points.begin(), grid.points.end(), is_set)) continue;
+    if (std::isnan(today->number)) return "";
+    today->said = columns[p].parameter.is_time ? exact_time(today->number) : today->text;
+    parts.insert(p == grid.interval ? parts.end() : parts.begin(),
+                 knob_name(grid, p, *today, false));
+  }
+  return joined(parts, ", ");
 }
 
 void add_setting_row(const Conclusion& c, const std::string& name, const GridPoint& point,
@@ -143,10 +165,15 @@ PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
   if (!c.asked.limits.empty()) table.columns.emplace_back("targets");
   if (!c.by_condition.empty()) add_conditions(c, most, table);
   if (!c.by_condition.empty() || is_single || !c.choice.best) return table;
-  for (const GridPoint& point : settings_to_list(c, are_few, most)) {
+  constexpr std::size_t kChoiceAndNeighbours = 3;
+  const std::string untried = most > kChoiceAndNeighbours ? name_of_untried(c) : "";
+  for (const GridPoint& point : settings_to_list(c, are_few, most - (untried.empty() ? 0 : 1))) {
     if (point.index == c.choice.best->index) table.marked = {table.rows.size()};
     add_setting_row(c, name_in_table(c, point), point, table);
   }
+  if (!untried.empty())
+    table.rows.emplace_back(std::vector<std::string>{untried + ", now", "not tried"})
+        .resize(table.columns.size());
   return table;
 }
 

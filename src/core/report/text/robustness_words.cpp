@@ -39,10 +39,13 @@ std::string headroom_sentence(const Robustness& found, bool has_others) {
                             : "";
   const Headroom& headroom = *found.headroom;
   if (!headroom.obstacle.empty()) return "Headroom is not known: " + headroom.obstacle + ".";
-  const std::string scope = format_scope(headroom), tail = scope.empty() ? "." : ", " + scope + ".";
+  const std::string scope = format_scope(headroom);
+  const std::string tail =
+      (scope.empty() ? "." : ", " + scope + ".") +
+      (headroom.has_rate_limit ? "" : " No target limits false alarms there: add --at-most.");
   if (!headroom.factor)
     return std::string("It has no headroom: ") + (has_others ? "no setting is" : "it is not") +
-           " shown to meet the targets " + scope + ".";
+           " shown to meet the targets " + (scope.empty() ? "in each group" : scope) + ".";
   if (!headroom.has_faults)
     return "Headroom finds no recurring fault or burst of loss to make worse." +
            (scope.empty() ? "" : " It meets the targets " + scope + ".");
@@ -52,7 +55,7 @@ std::string headroom_sentence(const Robustness& found, bool has_others) {
   if (*headroom.factor >= headroom.asked)
     return (headroom.asked > 1 ? "It still " : "It ") + holds + tail;
   return "It has less headroom than the " + format_number(headroom.asked) + " you asked for" +
-         (has_others ? ", and no setting shows more" : "") + ". It " + holds + tail;
+         (has_others ? ", and no setting shows that much" : "") + ". It " + holds + tail;
 }
 
 std::string group_sentence(const Robustness& found, bool is_met) {
@@ -71,7 +74,8 @@ std::string failing_group(const Robustness& found) {
   if (worst == found.groups.end() || worst->standing == Standing::met) return "";
   return "Group " + format_group(*worst) +
          (worst->standing == Standing::missed ? " misses" : " may miss") +
-         " a target that the average meets.";
+         (worst->is_too_slow ? " the time limit" : " the rate limit") +
+         ", which the average meets.";
 }
 
 std::string incident_sentence(const Robustness& found) {
