@@ -231,7 +231,7 @@ std::vector<Duration> patience_of(const Scenario& steady, const std::vector<Send
 
 Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& settings,
                    const std::vector<Duration>& patience, double negligible)
-    : steady_(steady), order_(steady.push, settings) {
+    : steady_(steady), settings_(settings), order_(steady.push, settings) {
   // A margin, because the few trial silences may miss the longest wait.
   constexpr double kMargin = 1.25, kMarginInIntervals = 2;
   const double interval_s = steady.push.interval.seconds();
@@ -265,7 +265,7 @@ bool Grouping::may_join(const Needs& own, const Needs& longest) {
 
 Group Grouping::group_of(std::vector<std::size_t> settings) const {
   std::ranges::sort(settings);
-  Group group{settings, {}, {}, kLongestTime};
+  Group group{settings, {}, {}, {}, kLongestTime};
   double lead_s = 0, memory = 0;
   Duration longest{};
   for (const std::size_t s : settings) {
@@ -277,9 +277,16 @@ Group Grouping::group_of(std::vector<std::size_t> settings) const {
   for (const std::size_t s : settings) {
     const Duration own = order_.timeouts[s];
     const Duration spare = time_of(lead_s - needs_[s].lead_s) + steady_.push.interval;
-    group.members.push_back({needs_[s].patience,
-                             own.ns > 0 ? std::min(longest - own, spare) : Duration{},
-                             order_.timeouts[order_.longer[s].value_or(s)] - own});
+    std::optional<std::size_t> longer = order_.longer[s];
+    if (longer && std::ranges::binary_search(settings, *longer)) {
+      longer =
+          static_cast<std::size_t>(std::ranges::lower_bound(settings, *longer) - settings.begin());
+    } else if (longer) {
+      group.guests.push_back(settings_[*longer]);
+      longer = settings.size() + group.guests.size() - 1;
+    }
+    group.members.push_back(
+        {needs_[s].patience, own.ns > 0 ? std::min(longest - own, spare) : Duration{}, longer});
   }
   group.episodes = episodes_for(steady_, lead_s, memory, settings.size());
   return group;

@@ -3,6 +3,7 @@
 // equally long.
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 #include "flatline/scenario/scenario.hpp"
@@ -22,9 +23,12 @@ struct Group {
     Duration patience{};
     /// Its slot lies so much earlier. All timeouts of a group then count the same silences.
     Duration earlier{};
-    Duration to_longer{};  ///< From its timeout to the next longer one; 0 if there is none.
+    /// The next longer timeout, as an index into `members`, and beyond them into `guests`.
+    std::optional<std::size_t> longer;
   };
   std::vector<Member> members;  ///< As `settings`.
+  /// Timeouts of other groups. They run along, to show which false alarms they would spare.
+  std::vector<scenario::JudgedSetting> guests;
   Episodes episodes;
   Duration wait{};  ///< Where monitors ask: the shortest time after which a check has failed.
 };
@@ -47,7 +51,7 @@ std::vector<Duration> patience_of(const scenario::Scenario& steady,
 class Grouping {
  public:
   /// `patience`: by setting. `negligible`: a rate of false alarms per month. REQUIRES: `steady`
-  /// outlives this.
+  /// and `settings` outlive this.
   Grouping(const scenario::Scenario& steady, const std::vector<scenario::JudgedSetting>& settings,
            const std::vector<Duration>& patience, double negligible);
 
@@ -68,6 +72,7 @@ class Grouping {
   [[nodiscard]] Group group_of(std::vector<std::size_t> settings) const;
 
   const scenario::Scenario& steady_;
+  const std::vector<scenario::JudgedSetting>& settings_;
   TimeoutOrder order_;
   std::vector<Needs> needs_;  // by setting
 };

@@ -239,15 +239,28 @@ struct Weighing {
   auto operator<=>(const Weighing&) const = default;
 };
 
-void add_weighings(const std::vector<qos::Mistake>& alarms, std::size_t row,
-                   const Episodes& episodes, const Group::Member& member,
+// The length of a false alarm does not tell whether a longer timeout spares it: a monitor that
+// wakes from a pause trips all its timeouts at once, and trusts again at the next moment. REQUIRES:
+// `longer` is sorted by its starts.
+bool is_spared(const qos::Mistake& alarm, const std::vector<qos::Mistake>& longer,
+               bool is_of_pair) {
+  auto other = std::ranges::lower_bound(longer, alarm.start, {}, &qos::Mistake::start);
+  for (; other != longer.end() && other->start <= alarm.end; ++other) {
+    if (!is_of_pair || other->monitor == alarm.monitor) return false;
+  }
+  return true;
+}
+
+// `longer`: the false alarms of the next longer timeout, if there is one.
+void add_weighings(const std::vector<qos::Mistake>& alarms, const std::vector<qos::Mistake>* longer,
+                   std::size_t row, bool is_of_pair, const Episodes& episodes, Duration earlier,
                    std::vector<Weighing>& out) {
   for (const qos::Mistake& alarm : alarms) {
     const SimInstant end = episodes.end(episodes.at(alarm.start));
-    const Duration left = end - member.earlier - alarm.start;
+    const Duration left = end - earlier - alarm.start;
     if (left.ns <= 0 || left > episodes.slot) continue;
     out.push_back({alarm.start, row, alarm.cause, false});
-    if (alarm.end < end && member.to_longer.ns > 0 && alarm.end - alarm.start <= member.to_longer)
+    if (alarm.end < end && longer != nullptr && is_spared(alarm, *longer, is_of_pair))
       out.push_back({alarm.end, row, alarm.cause, true});
   }
 }
@@ -261,20 +274,32 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
   const Episodes& episodes = group.episodes;
   SteeredRun run(sources, episodes, sources.beats_in(replication),
                  {world.scenario().seed, replication});
+  std::vector<scenario::JudgedSetting> with_guests = settings;
+  with_guests.insert(with_guests.end(), group.guests.begin(), group.guests.end());
   const qos::Tally tally =
-      sim::run_steered(world, settings, {replication, sources.sender, sources.sender + 1}, &run);
+      sim::run_steered(world, with_guests, {replication, sources.sender, sources.sender + 1}, &run);
   run.settle();
   const double months =
       episodes.slot.seconds() * static_cast<double>(episodes.count) / units::kSecondsPerMonth;
+  // The rows of the members come first in both lists, but the tally numbers them in another way.
+  const bool several = sim::has_several_monitors(world.scenario().push);
+  const std::vector<sim::JudgedRow> rows = sim::rows_of(settings, several),
+                                    tallied = sim::rows_of(with_guests, several);
+  std::vector<std::vector<qos::Mistake>> alarms;
+  std::vector<std::size_t> first_row;  // by setting
   WeightedAlarms out;
-  out.monthly.resize(tally.rows.size());
-  out.spared.resize(tally.rows.size());
+  for (const sim::JudgedRow& row : tallied) {
+    if (row.setting == first_row.size()) first_row.push_back(alarms.size());
+    alarms.push_back(tally.first_mistakes.of(row.tallied));
+    out.pair_rows += row.setting < settings.size() && row.tallied < tally.pair_rows ? 1U : 0U;
+  }
+  out.monthly.resize(rows.size());
+  out.spared.resize(rows.size());
   Proposals& charged = out.charged.emplace(sources.proposals.blank());
-  out.heard.resize(tally.rows.size());
-  out.suspicions.resize(tally.pair_rows);
-  out.pair_rows = tally.pair_rows;
+  out.heard.resize(rows.size());
+  out.suspicions.resize(out.pair_rows);
   const auto pairs_of = [&](std::size_t row) {
-    return row < tally.pair_rows ? static_cast<double>(sources.pairs.size()) : 1;
+    return row < out.pair_rows ? static_cast<double>(sources.pairs.size()) : 1;
   };
   const auto add = [&](const Weighing& one, double weight) {
     const double monthly = weight / (months * pairs_of(one.row));
@@ -283,18 +308,22 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
       run.add_variance(one.at, monthly * monthly * urgency[one.row], charged);
   };
   std::vector<Weighing> plain, joint;
-  const bool several = sim::has_several_monitors(world.scenario().push);
-  for (const auto& [setting, state, row] : sim::rows_of(settings, several)) {
+  for (std::size_t r = 0; r < rows.size(); ++r) {
+    const auto& [setting, state, row] = rows[r];
     // In whole runs of a pair. Rounding drops the moments before a first heartbeat.
-    const double unheard = static_cast<double>(tally.rows[row].batches.front().unknown_ns) /
-                           static_cast<double>(episodes.whole_run().ns);
+    const double unheard =
+        static_cast<double>(tally.rows[tallied[r].tallied].batches.front().unknown_ns) /
+        static_cast<double>(episodes.whole_run().ns);
     out.heard[row] = 1 - std::round(unheard) / pairs_of(row);
-    const std::vector<qos::Mistake> alarms = tally.first_mistakes.of(row);
-    out.alarms += alarms.size();
-    if (row < tally.pair_rows && sources.pairs.size() > 1)
-      out.suspicions[row] = suspicions_of(run, episodes, sources, alarms);
-    add_weighings(alarms, row, episodes, group.members[setting],
-                  state == State::majority || state == State::all ? joint : plain);
+    out.alarms += alarms[r].size();
+    if (row < out.pair_rows && sources.pairs.size() > 1)
+      out.suspicions[row] = suspicions_of(run, episodes, sources, alarms[r]);
+    const Group::Member& member = group.members[setting];
+    add_weighings(
+        alarms[r],
+        member.longer ? &alarms[first_row[*member.longer] + r - first_row[setting]] : nullptr, row,
+        row < out.pair_rows, episodes, member.earlier,
+        state == State::majority || state == State::all ? joint : plain);
     for (const Weighing& one : plain) add(one, run.weight_at(one.at));
     plain.clear();
   }

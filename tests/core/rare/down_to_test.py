@@ -99,6 +99,16 @@ class DownTo(ProgramTest):
             self.assertEqual(rates, sorted(rates, reverse=True))
             self.assertTrue(all(0.7 < rate < 1.3 for rate in rates[15:]), rates)
 
+    def test_an_alarm_that_trips_all_timeouts_at_once_counts_once(self):
+        """The monitor wakes, suspects all nodes, and trusts them in the same moment. Within 20 % of 3 a month."""
+        scenario = small(faults=[{"stall": {"nodes": "monitor", "mean_time_between": "10d", "length": "30s"}}],
+                         link={"delay": "1ms..3ms"}, down_to="1/year", sweep={"timeout": ["4s", "5s", "8s", "20s"]})
+        scenario["watch"] = {"push": {**scenario["watch"]["push"], "on_monitor_wake": "timers"}}
+        for seed in "123":
+            rates = [row[RATE] for row in self.rows(scenario, "--seed", seed, "--out", seed)]
+            self.assertEqual(rates, sorted(rates, reverse=True))
+            self.assertTrue(2.4 < rates[-1] and rates[0] < 3.6, rates)
+
     def test_timeouts_beyond_a_very_quiet_one_share_its_bound(self):
         """Episodes for eight hours would pass the limit of work, and leave the row only counted."""
         scenario = small(link={"loss": 0.01}, faults=[], down_to="1/year", sweep={"timeout": ["9s", "8h"]})
