@@ -242,6 +242,8 @@ def _assignment(key: str, value: Any) -> str:
 
 def _option(name, value):
     option = "--" + name.replace("_", "-")
+    if value is False and name in ("headroom", "down_to"):  # The scenario may ask for them.
+        value = "none"
     if value is None or isinstance(value, bool):
         return [option] if value else []
     if isinstance(value, dict):
@@ -494,6 +496,8 @@ def _rows(given: Any, *needed: str) -> list[Row]:
 
 
 def _existing(path):
+    if not path.parent.exists():
+        raise FileNotFoundError(f"there is no folder {path.parent}. Without out=, a folder ends with its result")
     if not path.is_file():
         raise FileNotFoundError(f"{path.parent} has no {path.name}: flatline has not written it, or is not done")
     return path
