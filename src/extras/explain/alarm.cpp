@@ -159,6 +159,9 @@ std::vector<std::string> alarm_summary(const ListedAlarm& alarm, const std::stri
                   std::string(name_of(alarm.state)) + "\". Others are not shown.");
   if (scenario.push.asks && scenario.push.asks->connected)
     out.emplace_back("The simulation keeps the connection open after the deadline.");
+  if (scenario.push.asks && !scenario.push.asks->connected)
+    out.push_back("An answer counts as arrived only within " +
+                  report::exact_time(scenario.push.asks->timeout.seconds()) + " of its ping.");
   if (scenario.push.gossips)
     out.emplace_back("Heartbeats travel by gossip. Their ways through other nodes are not shown.");
   if (!alarm.retraced.last_arrival)
