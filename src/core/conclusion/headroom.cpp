@@ -11,6 +11,7 @@
 #include "conclusion/worsening.hpp"
 #include "detect/program.hpp"
 #include "flatline/random/kept_laws.hpp"
+#include "rare/scripted.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {
@@ -190,9 +191,10 @@ void describe_stresses(const std::vector<sweep::World>& worlds, const Judging& j
     headroom.has_groups = headroom.has_groups || (stress.group && !judges_cluster);
     headroom.has_round_trips = headroom.has_round_trips || stress.round_trip != 1;
   }
-  for (const sweep::World& world : worlds)
-    headroom.has_faults = headroom.has_faults ||
-                          std::ranges::any_of(worsenings_of(world.scenario), &Worsening::recurs);
+  for (const sweep::World& world : worlds) {
+    headroom.has_faults |= std::ranges::any_of(worsenings_of(world.scenario), &Worsening::recurs);
+    headroom.has_one_offs |= !rare::one_offs_in(world.scenario).empty();
+  }
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <map>
 #include <set>
 #include <utility>
@@ -48,6 +49,31 @@ struct SharedFault {
   double places = 1;  // that it stands for
 };
 
+// Some places of each size, so that a few large ones are not missed. `strike_only` confines the
+// fault of `world` to one of the `places`, and gives the nodes that it strikes there.
+std::vector<SharedFault> some_places(
+    const sweep::World& world, const std::vector<std::vector<NodeId>>& places,
+    const std::function<std::vector<NodeId>(std::size_t)>& strike_only) {
+  const std::set<NodeId> monitors(world.scenario.push.to.begin(), world.scenario.push.to.end());
+  std::map<std::pair<bool, int>, std::vector<std::size_t>> by_size;  // in half octaves
+  for (std::size_t p = 0; p < places.size(); ++p) {
+    const bool has_monitor =
+        std::ranges::any_of(places[p], [&](NodeId node) { return monitors.contains(node); });
+    const auto nodes = static_cast<double>(places[p].size());
+    if (has_monitor || nodes > 1) by_size[{has_monitor, std::ilogb(nodes * nodes)}].push_back(p);
+  }
+  std::vector<SharedFault> out;
+  for (const auto& [size, alike] : by_size) {
+    const auto some = evenly(alike.size(), (kMostPlaces - 1) / by_size.size() + 1);
+    for (const std::size_t i : some) {
+      std::vector<NodeId> struck = strike_only(alike[i]);
+      out.push_back({world, std::move(struck),
+                     static_cast<double>(alike.size()) / static_cast<double>(some.size())});
+    }
+  }
+  return out;
+}
+
 std::vector<SharedFault> places_of_fault(sweep::World world, std::size_t number) {
   const auto all = list_of(world.scenario.world.faults);
   for (std::size_t other = all.size(); other-- > 0;) {
@@ -55,26 +81,27 @@ std::vector<SharedFault> places_of_fault(sweep::World world, std::size_t number)
   }
   const auto fault = list_of(world.scenario.world.faults).front();
   const protocol::PushSettings& push = world.scenario.push;
-  const auto& partitions = world.scenario.world.faults.random_partitions;
-  if (!fault.silences() || (!partitions.empty() && partitions.front().each)) return {};
+  auto& partitions = world.scenario.world.faults.random_partitions;
+  if (!fault.silences()) return {};
+  std::vector<std::vector<NodeId>> places;
+  if (!partitions.empty() && std::exchange(partitions.front().each, false)) {
+    for (const NodeId node : fault.sides->a) places.push_back({node});
+    return some_places(world, places, [&](std::size_t p) {
+      return watched_across(push, fault.sides->a = places[p], fault.sides->b);
+    });
+  }
   if (fault.sides != nullptr)
     return {{world, watched_across(push, fault.sides->a, fault.sides->b)}};
   if (fault.together != nullptr) return {{world, watched_across(push, *fault.together)}};
-  std::vector<world::FaultTarget> targets;
-  for (const world::Place& place : fault.target->places)
-    targets.push_back({{}, fault.target->stream, {place}});
-  for (const NodeId node : fault.target->nodes) {
-    if (holds(push.to, node)) targets.push_back({{node}, fault.target->stream});
-  }
-  const std::vector<std::size_t> some = evenly(targets.size(), kMostPlaces);
-  std::vector<SharedFault> out;
-  for (const std::size_t t : some) {
-    const world::FaultTarget& own = *fault.target = targets[t];
-    out.push_back({world,
-                   watched_across(push, own.places.empty() ? own.nodes : own.places[0].nodes),
-                   static_cast<double>(targets.size()) / static_cast<double>(some.size())});
-  }
-  return out;
+  const world::FaultTarget whole = *fault.target;
+  for (const world::Place& place : whole.places) places.push_back(place.nodes);
+  for (const NodeId node : whole.nodes) places.push_back({node});
+  return some_places(world, places, [&](std::size_t p) {
+    *fault.target = p < whole.places.size()
+                        ? world::FaultTarget{{}, whole.stream, {whole.places[p]}}
+                        : world::FaultTarget{places[p], whole.stream};
+    return watched_across(push, places[p]);
+  });
 }
 
 // For each node of a trial, the number of nodes that it stands for.

@@ -5,7 +5,7 @@ import json
 import math
 
 import program
-from decisions import PAUSES, PUSH, Deciding, timeout, world
+from decisions import CUT, PAUSES, PUSH, Deciding, timeout, world
 from guessed_worlds import STARTERS, worlds_met
 from program import main
 from tiers import exhaustive, slow
@@ -108,6 +108,27 @@ class Headroom(Deciding):
             found = self.incidents(length, every="10d", **fleet, **more)
             self.assertEqual(found["nodes"], 30, length)
             self.assertAlmostEqual(found["per_month"], 3, delta=0.2)
+
+    @slow
+    def test_the_place_that_makes_most_false_alarms_gives_the_incident(self):
+        places = {f"p{p}": [f"db/{3 * p + i}" for i in range(3)] for p in range(10)}
+        names = [*list(places)[:3], "big", *list(places)[3:]]
+        stall = {"places": names, "mean_time_between": "30d", "length": "1m"}
+        found = self.ask(world(**GRID, nodes={"db": 90, "boss": 1}, faults=[{"stall": stall}],
+                               places={**places, "big": [f"db/{i}" for i in range(30, 90)]}))
+        self.assertEqual(found.json["incidents"]["nodes"], 60)
+        self.assertAlmostEqual(found.json["incidents"]["per_month"], 1, delta=0.1)
+
+    def test_a_monitor_that_is_cut_off_by_itself_makes_incidents(self):
+        cut = {"a": "boss", "b": "db", "each": True, "mean_time_between": "10d", "length": "1m"}
+        self.assertIn("all 8 nodes at once", self.ask(world(**GRID, faults=[{"partition": cut}])).text)
+
+    @slow
+    def test_headroom_under_conditions_and_with_a_one_off_fault(self):
+        found = self.ask(world(**GRID, faults=[PAUSES, CUT]), "--headroom", "1.5", "--axis", "pause_every=1h,2h",
+                         within="65s")
+        self.assertIn("if all recurring faults are 1.5 times", found.text)
+        self.assertRegex(found.text, r"under all conditions(.*\n)+  timeout \d+ s .*\n> timeout ")
 
     @slow
     def test_the_largest_headroom_is_tried_next(self):

@@ -89,7 +89,8 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
                            (advice_.basis == Basis::assumed && advice_.standing == Standing::met);
   say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
   if (const auto& found = advice_.robustness) {
-    say(out_.lead, report::group_sentence(*found, advice_.standing == Standing::met));
+    say(out_.lead, report::group_sentence(*found, one.monthly.mean.value_or(0),
+                                          advice_.standing == Standing::met));
     say(out_.lead, report::headroom_sentence(*found, advice_.candidates.size() > 1));
     say(out_.lead, report::incident_sentence(*found), Need::much);
   }

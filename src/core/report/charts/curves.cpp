@@ -248,7 +248,7 @@ std::string curves_caption(const Curves& curves) {
   if (curves.robustness != nullptr) {
     const Headroom& headroom = *curves.robustness->headroom;
     out += " The faint line has the rates of the choice's line if " +
-           format_worse_faults(headroom.asked) +
+           format_worse_faults(headroom, headroom.asked) +
            (headroom.has_groups && !grid.is_of_cluster ? ", in the hardest group" : "") +
            (headroom.has_round_trips ? ", at the hardest round trip that was tried." : ".");
   }

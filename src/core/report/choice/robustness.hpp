@@ -19,6 +19,7 @@ struct Headroom {
   std::optional<double> factor = {};  ///< What the choice is shown to have.
   // What the worse worlds vary.
   bool has_faults = false, has_groups = false, has_round_trips = false;
+  bool has_one_offs = false;   ///< They are left out there.
   bool has_rate_limit = true;  ///< Otherwise only detection times were judged there.
 };
 

@@ -241,7 +241,7 @@ ReportPage page_of(const Report& report) {
   if (!conclusion.doubts.margins.empty()) body += shown({margins_chart(conclusion)});
   if (settings.tables.empty() || !conclusion.by_condition.empty())
     body += short_table_html(short_table(conclusion, kListedSettings),
-                             !conclusion.by_condition.empty());
+                             !conclusion.by_condition.empty() && !conclusion.asked.preferred);
   body += tables_html(grid, limit_tables(curves), "limits", "Which setting for your target");
   const std::string heading = "Every setting, and what its messages cost";
   body += tables_html(grid, settings, "heat_map", heading);

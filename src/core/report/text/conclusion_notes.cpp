@@ -115,8 +115,9 @@ std::string gray_caution(const Grid& grid) {
 
 std::string average_note(const Conclusion& c) {
   const UnlikeNodes& unlike = c.asked.unlike;
-  if (!robustness_of(c).groups.empty())
-    return group_sentence(robustness_of(c), c.choice.ground == Ground::met);
+  if (const auto& best = c.choice.best; best && !robustness_of(c).groups.empty())
+    return group_sentence(robustness_of(c), best->cluster_rate.mean / best->watched / kOnceAMonth,
+                          c.choice.ground == Ground::met);
   if (unlike.count == 0 || c.grid.is_of_cluster) return "";
   return "That rate is the average over " + plural(unlike.count, "node") +
          " whose links or faults differ. To see the worst, " +

@@ -112,6 +112,25 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::
   return shown;
 }
 
+// The choice, its neighbours and today's setting, each with its worst figures.
+void add_worst_cases(const Conclusion& c, std::size_t most, PageTable& table) {
+  const GridPoint& choice = *c.choice.best;
+  const std::vector<GridPoint> line = line_around(c.grid, choice, 1, 1);
+  std::vector<GridPoint> shown{choice};
+  for (const GridPoint& point : settings_of(c.grid)) {
+    const auto is_it = [&](const GridPoint& one) { return is_same_setting(c.grid, one, point); };
+    if (shown.size() < most && !is_it(choice) &&
+        (is_today(c, point) || std::ranges::any_of(line, is_it)))
+      shown.push_back(point);
+  }
+  std::stable_sort(shown.begin(), shown.end(), is_sooner);
+  for (const GridPoint& point : shown) {
+    if (point.index == choice.index) table.marked = {table.rows.size()};
+    add_setting_row(c, name_in_table(c, point), point, table);
+  }
+  table.columns.front() = "setting, under all conditions";
+}
+
 void add_conditions(const Conclusion& c, std::size_t most, PageTable& table) {
   const Grid& grid = c.grid;
   const std::optional<GridPoint>& choice = c.choice.best;
@@ -122,6 +141,7 @@ void add_conditions(const Conclusion& c, std::size_t most, PageTable& table) {
     is_one_setting = is_one_setting && one.choice.settings == 1;
   }
   if (!is_one_setting && choice) {
+    if (most == 1) add_worst_cases(c, most, table);
     if (most < 2) return;
     table.marked = {0};
     add_setting_row(c, "all conditions: " + name_in_table(c, *choice), *choice, table);
@@ -163,7 +183,12 @@ PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
   if (c.asked.survives) table.columns.emplace_back("survives\npauses of");
   if (!c.input.source.replayed) table.columns.emplace_back("messages\na second");
   if (!c.asked.limits.empty()) table.columns.emplace_back("targets");
-  if (!c.by_condition.empty()) add_conditions(c, most, table);
+  // The best setting of a single condition has no headroom, so it is no rival of such a choice.
+  if (!c.by_condition.empty() && c.asked.preferred && !is_single) {
+    add_worst_cases(c, most, table);
+  } else if (!c.by_condition.empty()) {
+    add_conditions(c, most, table);
+  }
   if (!c.by_condition.empty() || is_single || !c.choice.best) return table;
   constexpr std::size_t kChoiceAndNeighbours = 3;
   const std::string untried = most > kChoiceAndNeighbours ? name_of_untried(c) : "";

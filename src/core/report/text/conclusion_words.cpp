@@ -240,7 +240,7 @@ class ConclusionWriter {
     if (found.headroom) add(Priority::essential, headroom);
     add(Priority::essential, outlasting_sentences(c_));
     // Only the margins show that a choice is fragile, and a terminal has printed the rest by then.
-    if (!found.headroom) add(Priority::important, headroom);
+    if (!found.headroom) add(Priority::essential, headroom);
     add(Priority::important, incident_sentence(found));
     add(Priority::important, tie_sentence(found));
     if (const auto& other = found.without_headroom)

@@ -27,9 +27,9 @@ std::string format_group(const GroupRate& group) {
 
 }  // namespace
 
-std::string format_worse_faults(double factor) {
-  return "all faults are " + (factor == 2 ? "twice" : format_number(factor) + " times") +
-         " as frequent and as long";
+std::string format_worse_faults(const Headroom& headroom, double factor) {
+  return (headroom.has_one_offs ? "all recurring faults are " : "all faults are ") +
+         (factor == 2 ? "twice" : format_number(factor) + " times") + " as frequent and as long";
 }
 
 std::string headroom_sentence(const Robustness& found, bool has_others) {
@@ -49,21 +49,24 @@ std::string headroom_sentence(const Robustness& found, bool has_others) {
   if (!headroom.has_faults)
     return "Headroom finds no recurring fault or burst of loss to make worse." +
            (scope.empty() ? "" : " It meets the targets " + scope + ".");
-  const std::string holds = *headroom.factor > 1
-                                ? "meets the targets if " + format_worse_faults(*headroom.factor)
-                                : "meets the targets with the faults as given";
+  const std::string holds =
+      *headroom.factor > 1
+          ? "meets the targets if " + format_worse_faults(headroom, *headroom.factor)
+          : "meets the targets with the faults as given";
   if (*headroom.factor >= headroom.asked)
     return (headroom.asked > 1 ? "It still " : "It ") + holds + tail;
   return "It has less headroom than the " + format_number(headroom.asked) + " you asked for" +
          (has_others ? ", and no setting shows that much" : "") + ". It " + holds + tail;
 }
 
-std::string group_sentence(const Robustness& found, bool is_met) {
+std::string group_sentence(const Robustness& found, double average, bool is_met) {
   if (found.groups.empty()) return "";
   const GroupRate& worst = found.groups.front();
   const Estimate rate{worst.monthly.mean * kOnceAMonth, worst.monthly.lo * kOnceAMonth,
                       worst.monthly.hi * kOnceAMonth};
   const std::string failing = is_met ? failing_group(found) : "";
+  // The groups have simulations of their own, so chance can put all below the average.
+  if (failing.empty() && worst.monthly.mean < average) return "No group has measurably more.";
   return (rate.has_mean() ? "For a node of the worst group, " + format_group(worst) + ", it is "
                           : "For a node of any group, it is ") +
          times_said(rate) + (failing.empty() ? "." : ". " + failing);

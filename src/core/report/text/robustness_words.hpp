@@ -10,15 +10,15 @@ namespace flatline::report {
 
 /// `has_others`: the setting was chosen among several.
 std::string headroom_sentence(const Robustness& found, bool has_others);
-/// `is_met`: the average over all nodes meets the targets.
-std::string group_sentence(const Robustness& found, bool is_met);
+/// `average`: the false alarms per node and month of all nodes. `is_met`: they meet the targets.
+std::string group_sentence(const Robustness& found, double average, bool is_met);
 /// Its last sentence, for an average that meets them.
 std::string failing_group(const Robustness& found);
 std::string incident_sentence(const Robustness& found);
 std::string tie_sentence(const Robustness& found);
 
 /// "all faults are 1.5 times as frequent and as long"
-std::string format_worse_faults(double factor);
+std::string format_worse_faults(const Headroom& headroom, double factor);
 
 /// A JSON object with "headroom", "groups" and "incidents".
 std::string robustness_json(const Robustness& found);
