@@ -278,7 +278,7 @@ Group Grouping::group_of(std::vector<std::size_t> settings) const {
     const Duration own = order_.timeouts[s];
     const Duration spare = time_of(lead_s - needs_[s].lead_s) + steady_.push.interval;
     std::optional<std::size_t> longer = order_.longer[s];
-    if (longer && std::ranges::binary_search(settings, *longer)) {
+    if (longer && std::binary_search(settings.begin(), settings.end(), *longer)) {
       longer =
           static_cast<std::size_t>(std::ranges::lower_bound(settings, *longer) - settings.begin());
     } else if (longer) {

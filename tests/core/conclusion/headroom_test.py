@@ -104,7 +104,8 @@ class Headroom(Deciding):
     @slow
     def test_long_and_repeated_cuts_make_incidents(self):
         fleet = {"nodes": {"db": 30, "boss": 1}, "watch": {"push": {**PUSH["push"], "interval": "1s"}}}
-        for length, more in (("2h", {}), ({"exponential": {"mean": "5h"}}, {}), ("1m", {"at": "1h", "duration": "30d"})):
+        repeated = {"at": "1h", "duration": "30d"}
+        for length, more in (("2h", {}), ({"exponential": {"mean": "5h"}}, {}), ("1m", repeated)):
             found = self.incidents(length, every="10d", **fleet, **more)
             self.assertEqual(found["nodes"], 30, length)
             self.assertAlmostEqual(found["per_month"], 3, delta=0.2)

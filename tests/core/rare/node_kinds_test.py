@@ -22,7 +22,7 @@ class NodeKinds(ProgramTest):
                 # Groups that share a queue cannot be simulated one by one.
                 is_coupled = any("shared" in link.get("queue", {}) for link in scenario.get("links", []))
                 self.assertEqual("faults differ" in text, value != 1 and is_coupled, scenario)
-                self.assertEqual(" group, " in text, value != 1 and not is_coupled, scenario)
+                self.assertEqual(" group" in text, value != 1 and not is_coupled, scenario)
 
 
 if __name__ == "__main__":
