@@ -11,8 +11,10 @@
 
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/results/store.hpp"
+#include "sweep/cores.hpp"
 
 extern char** environ;
 
@@ -46,27 +48,30 @@ std::string convert(const std::string& from, const std::string& to) {
 }  // namespace
 
 std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
-                                    bool quiet, bool required) {
+                                    bool quiet, unsigned jobs, bool required) {
   namespace fs = std::filesystem;
-  const std::string scratch = folder + "/.flatline-png-" + std::to_string(::getpid());
-  std::vector<results::OwnFile> pictures;
-  std::string problem;
-  for (const std::string& svg : page.paths) {
-    if (!svg.ends_with(".svg")) continue;
+  std::vector<std::string> charts = page.paths;
+  std::erase_if(charts, [](const std::string& path) { return !path.ends_with(".svg"); });
+  std::vector<results::OwnFile> pictures(charts.size());
+  std::vector<std::string> problems(charts.size());
+  sweep::Cores(std::max(1U, jobs) - 1).for_each(charts.size(), [&](std::size_t i) {
+    const std::string &svg = charts[i], scratch = folder + "/.flatline-png-" +
+                                                  std::to_string(::getpid()) + "-" +
+                                                  std::to_string(i);
     std::error_code error;
-    problem = convert(fs::absolute(svg, error).string(), scratch);
+    problems[i] = convert(fs::absolute(svg, error).string(), scratch);
     auto png = results::read_file(scratch);
     fs::remove(scratch, error);
-    if (problem.empty() && !png) problem = "rsvg-convert made no picture of " + svg;
-    if (!problem.empty()) break;  // What does not work once will not work the next time.
-    const bool follows_earlier =
-        std::find(page.set_aside.begin(), page.set_aside.end(), svg) != page.set_aside.end();
-    pictures.push_back(
-        {fs::path(svg).stem().string() + ".png", std::move(png).value(), true, follows_earlier});
-  }
+    if (problems[i].empty() && !png) problems[i] = "rsvg-convert made no picture of " + svg;
+    if (problems[i].empty())
+      pictures[i] = {fs::path(svg).stem().string() + ".png", std::move(png).value(), true,
+                     holds(page.set_aside, svg)};
+  });
+  std::erase_if(pictures, [](const results::OwnFile& one) { return one.name.empty(); });
+  std::erase(problems, "");
   const auto written = results::OwnFiles(folder, "pictures").replace(pictures);
-  if (required && !problem.empty())
-    fail(kInputOutput, "the charts in " + folder + " are written as SVG, but " + problem);
+  if (required && !problems.empty())
+    fail(kInputOutput, "the charts in " + folder + " are written as SVG, but " + problems.front());
   if (required && !written) fail(kInputOutput, written.problems());
   if (!written) return {};
   tell_of(written.value(), quiet);

@@ -13,7 +13,7 @@ namespace flatline::cli {
 /// page. Gives the paths of those that were made; one that fails is left out, or with `required`
 /// throws Failure(kInputOutput).
 std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
-                                    bool quiet, bool required = false);
+                                    bool quiet, unsigned jobs = 1, bool required = false);
 
 /// Where to get pictures, as the end of a refusal, if `format` is one for pictures; else empty.
 std::string picture_hint(const std::string& format);

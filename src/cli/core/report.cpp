@@ -95,7 +95,8 @@ int report_command(const Command& command, const Arguments& arguments) {
   const report::WrittenPage written = study::write_report(folder, conclusion);
   tell_of(written.files, quiet);
   const bool wants_png = values.contains("png");
-  const std::vector<std::string> pictures = write_pngs(folder, written.files, quiet, wants_png);
+  const std::vector<std::string> pictures =
+      write_pngs(folder, written.files, quiet, view.jobs, wants_png);
   const std::string remark = study::remark_on_edition(folder);
   if (!remark.empty() && !quiet) print_remark(remark);
   if (view.summary) {

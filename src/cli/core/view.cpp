@@ -118,7 +118,7 @@ std::string offer_page(const std::string& folder, const report::Conclusion& conc
   try {
     const report::WrittenPage written = study::write_report(folder, conclusion);
     tell_of(written.files, view.quiet);
-    write_pngs(folder, written.files, view.quiet);
+    write_pngs(folder, written.files, view.quiet, view.jobs);
     return "Curves: " + written.html;
   } catch (const Failure&) {
     // The results are safe, so their conclusion should not be lost with the page.
