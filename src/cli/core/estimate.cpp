@@ -6,6 +6,7 @@
 
 #include "cli/core/programs.hpp"
 #include "conclusion/doubts.hpp"
+#include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/report/units.hpp"
@@ -98,22 +99,29 @@ std::vector<std::size_t> samples_of(const sweep::Plan& plan) {
   return samples;
 }
 
-// The seconds that a planned nanosecond of an estimate takes here, by the beginning of one. A few
-// rows can be far harder than the others, so this corrects the plan only within limits.
+// The seconds that a planned nanosecond of an estimate takes here, by the beginnings of a few. Some
+// rows can be far harder than the others, so a mere beginning corrects the plan only within limits.
 double seconds_per_planned_ns(const sweep::Plan& plan) {
-  constexpr double kTrialSeconds = 0.6, kAsPlanned = 1e-9, kMostOff = 3;
+  constexpr double kTrialSeconds = 0.5, kAsPlanned = 1e-9, kMostOff = 3;
+  constexpr std::size_t kMostWorlds = 3;
   if (!plan.base.down_to) return kAsPlanned;
-  const sweep::World world = plan.world(plan.worlds.size() / 2);
-  const double planned = sweep::planned_estimate_ns(world), begin = core_seconds();
-  double done = 0;
-  const auto go_on = [&](double share) {
-    done = share;
-    return core_seconds() - begin < kTrialSeconds;
-  };
-  const bool is_whole = sweep::Estimated::of(world, go_on).has_value();
-  const double each = (core_seconds() - begin) / std::max(1.0, (is_whole ? 1 : done) * planned);
-  if (is_whole && planned > 0) return each;
-  return done > 0 ? std::clamp(each, kAsPlanned / kMostOff, kAsPlanned * kMostOff) : kAsPlanned;
+  double all_planned = 0, all_seconds = 0;
+  for (const std::size_t w : evenly(plan.worlds.size(), kMostWorlds)) {
+    const sweep::World world = plan.world(w);
+    const double planned = sweep::planned_estimate_ns(world), begin = core_seconds();
+    double done = 0;
+    const auto go_on = [&](double share) {
+      done = share;
+      return core_seconds() - begin < kTrialSeconds;
+    };
+    const bool is_whole = sweep::Estimated::of(world, go_on).has_value();
+    const double seconds = core_seconds() - begin, usual = planned * kAsPlanned;
+    all_planned += planned;
+    all_seconds += is_whole   ? seconds
+                   : done > 0 ? std::clamp(seconds / done, usual / kMostOff, usual * kMostOff)
+                              : usual;
+  }
+  return all_planned > 0 ? all_seconds / all_planned : kAsPlanned;
 }
 
 double estimates_ns(const sweep::Plan& plan) {
