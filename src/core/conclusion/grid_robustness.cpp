@@ -154,16 +154,23 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
   const GridPoint& best = *c.choice.best;
   const sweep::World worst = sweep::world_of_cell(plan, static_cast<std::size_t>(best.cell));
   if (detect::is_program(*worst.cells.front().judged.info)) return;
-  if (c.grid.conditions.size() <= kMostWorlds) {
+  const auto add_groups = [&] {
+    if (c.grid.conditions.size() > kMostWorlds) return;
     std::vector<sweep::World> worlds;
     for (const std::size_t cell : cells_of_setting(c.grid, best))
       worlds.push_back(sweep::world_of_cell(plan, cell));
     out.groups = group_rates(worlds, judging, c.grid.state, effort);
-  }
-  if (!best.rate.has_mean()) return;
-  out.incident = incident_in(worst, c.grid.state, best.time.mean,
-                             best.cluster_rate.mean / best.watched / report::kOnceAMonth);
-  if (effort.has_details && !is_proved(c.choice) && !c.asked.survives)
+  };
+  const auto add_incident = [&] {
+    if (best.rate.has_mean())
+      out.incident = incident_in(worst, c.grid.state, best.time.mean,
+                                 best.cluster_rate.mean / best.watched / report::kOnceAMonth);
+  };
+  // An incident takes one thread, so the groups run beside it.
+  sweep::Cores(effort.jobs > 1 ? 1 : 0).for_each(2, [&](std::size_t job) {
+    job == 0 ? add_groups() : add_incident();
+  });
+  if (effort.has_details && best.rate.has_mean() && !is_proved(c.choice) && !c.asked.survives)
     out.tie = tie_in(worst, c.grid.state, effort);
 }
 

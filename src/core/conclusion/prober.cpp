@@ -68,7 +68,7 @@ Probed Prober::probe(const std::vector<Worsening>& worse, double factor) const {
 
 Probed Prober::judge(const sweep::World& world, int steps) const {
   const auto found = rerun(world, wanted_for(judging_, world.scenario, ceiling_ / spread_),
-                           {stop_, cores_, steps});
+                           {stop_, cores_, steps}, judging_);
   if (!found) return {};
   const std::vector<report::Row>& rows = found->front();
   const LotJudge lot(rows, judging_);
@@ -78,6 +78,8 @@ Probed Prober::judge(const sweep::World& world, int steps) const {
     const TargetJudged judged = lot.judge({0, rows.size()}, t);
     is_met = is_met && judged.standing == Standing::met;
     if (!judging_.targets[t].is_rate() || !judged.measured.hi) continue;
+    if (world.scenario.down_to && fails_a_time_limit(rows, judging_))
+      continue;  // It is only counted.
     // In a sweep the setting shares its estimate with others, which may leave a wider interval.
     const double most = std::max(*judged.measured.hi, spread_ * judged.measured.mean.value_or(0));
     load = std::fmax(load, most / judging_.targets[t].most / ceiling_);

@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "conclusion/lot_judge.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
@@ -55,6 +56,15 @@ RowsOfCells measured_rows(const sweep::World& world, const qos::Tally& tally,
 }
 
 }  // namespace
+
+bool fails_a_time_limit(const std::vector<report::Row>& rows, const Judging& judging) {
+  for (std::size_t t = 0; t < judging.targets.size(); ++t) {
+    if (!judging.targets[t].is_rate() &&
+        LotJudge(rows, judging).judge({0, rows.size()}, t).standing != Standing::met)
+      return true;
+  }
+  return false;
+}
 
 bool is_plain_in(const sweep::World& world) {
   if (world.scenario.team) return false;
@@ -111,7 +121,8 @@ std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
 }
 
 std::optional<RowsOfCells> rerun(const sweep::World& world,
-                                 const std::vector<sweep::WantedRate>& wanted, RerunBudget budget) {
+                                 const std::vector<sweep::WantedRate>& wanted, RerunBudget budget,
+                                 const Judging& judging) {
   const bool estimates = world.scenario.down_to && !wanted.empty();
   if (estimates && !rare::obstacle_in(world.scenario).empty()) return std::nullopt;
   const sweep::Plan plan = sweep::plan_of({world});
@@ -125,7 +136,9 @@ std::optional<RowsOfCells> rerun(const sweep::World& world,
           sweep::Outcome::finished ||
       !tally)
     return std::nullopt;
-  if (!estimates) return measured_rows(world, *tally, std::nullopt);
+  RowsOfCells counted = measured_rows(world, *tally, std::nullopt);
+  const auto is_slow = [&](const auto& rows) { return fails_a_time_limit(rows, judging); };
+  if (!estimates || std::ranges::all_of(counted, is_slow)) return counted;
   const auto go_on = [&](double) {
     return --budget.steps > 0 && (budget.stop == nullptr || !*budget.stop);
   };

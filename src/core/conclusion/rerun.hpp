@@ -40,10 +40,13 @@ void prepare_rerun(sweep::World& world, const Judging& judging);
 std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
                                           const scenario::Scenario& scenario, double share = 1);
 
+bool fails_a_time_limit(const std::vector<report::Row>& rows, const Judging& judging);
+
 /// If the scenario has "down_to", the `wanted` rates are estimated. Empty if that is impossible, or
-/// if the budget ends.
+/// if the budget ends. If all cells fail a time limit of `judging`, their rates are only counted.
 std::optional<RowsOfCells> rerun(const sweep::World& world,
-                                 const std::vector<sweep::WantedRate>& wanted, RerunBudget budget);
+                                 const std::vector<sweep::WantedRate>& wanted, RerunBudget budget,
+                                 const Judging& judging = {});
 
 /// An empty `state` is the one that a cluster acts on.
 const report::Row& row_in_state(const std::vector<report::Row>& rows, const std::string& state);
