@@ -303,7 +303,9 @@ std::optional<report::Incident> incident_in(const sweep::World& world, const std
   const auto watched = static_cast<double>(watched_in_all(world.scenario));
   out.has_all_nodes = std::round(out.nodes) == watched;
   const double share = alarms(out) / (watched * monthly * report::kOnceAMonth);
-  if (std::round(out.nodes) < kFewestOfIncident || share < kNotableShare || share > kMostNoise)
+  // A rate of pairs is the average over the monitors, which may have their incidents one by one.
+  const double most = kMostNoise * static_cast<double>(world.scenario.push.most_monitors());
+  if (std::round(out.nodes) < kFewestOfIncident || share < kNotableShare || share > most)
     return std::nullopt;
   return out;
 }

@@ -71,6 +71,13 @@ class Headroom(Deciding):
         each = self.ask(world(**GRID, **TWO_GROUPS), "--headroom", "1", most="10/month")
         self.assertEqual(each.choice["set"], ["timeout=18s"])
 
+    def test_a_small_group_without_a_counted_alarm_may_be_the_worst(self):
+        def pauses(nodes, every):
+            return {"stall": {"nodes": nodes, "mean_time_between": every, "length": "1m"}}
+        scenario = world(**{**TWO_GROUPS, "nodes": {"db": 1, "web": 60, "boss": 1}}, sweep=None,
+                         faults=[pauses("db", "300d"), pauses("web", "10d")])
+        self.assertIn("For a node of any group, it is less than", self.ask(scenario).text)
+
     def test_only_a_shared_fault_makes_incidents(self):
         cut = {"a": "db", "b": "boss", "mean_time_between": "5d", "length": {"exponential": {"mean": "60s"}}}
         shared, own = (self.ask(world(**GRID, nodes={"db": 500, "boss": 1}, sample_nodes=10,

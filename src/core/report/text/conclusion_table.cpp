@@ -114,6 +114,7 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::
 
 // The choice, its neighbours and today's setting, each with its worst figures.
 void add_worst_cases(const Conclusion& c, std::size_t most, PageTable& table) {
+  if (most == 0) return;
   const GridPoint& choice = *c.choice.best;
   const std::vector<GridPoint> line = line_around(c.grid, choice, 1, 1);
   std::vector<GridPoint> shown{choice};
@@ -141,8 +142,7 @@ void add_conditions(const Conclusion& c, std::size_t most, PageTable& table) {
     is_one_setting = is_one_setting && one.choice.settings == 1;
   }
   if (!is_one_setting && choice) {
-    if (most == 1) add_worst_cases(c, most, table);
-    if (most < 2) return;
+    if (most < 2) return add_worst_cases(c, most, table);
     table.marked = {0};
     add_setting_row(c, "all conditions: " + name_in_table(c, *choice), *choice, table);
     for (const GridPoint& point : settings_of(grid)) {

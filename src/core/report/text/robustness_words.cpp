@@ -62,11 +62,20 @@ std::string headroom_sentence(const Robustness& found, bool has_others) {
 std::string group_sentence(const Robustness& found, double average, bool is_met) {
   if (found.groups.empty()) return "";
   const GroupRate& worst = found.groups.front();
-  const Estimate rate{worst.monthly.mean * kOnceAMonth, worst.monthly.lo * kOnceAMonth,
-                      worst.monthly.hi * kOnceAMonth};
   const std::string failing = is_met ? failing_group(found) : "";
+  double most = 0;
+  for (const GroupRate& group : found.groups) most = std::fmax(most, group.monthly.hi);
   // The groups have simulations of their own, so chance can put all below the average.
-  if (failing.empty() && worst.monthly.mean < average) return "No group has measurably more.";
+  constexpr double kNoise = 1.5;
+  const bool is_below = worst.monthly.mean < average;
+  if (failing.empty() && is_below && most <= kNoise * average)
+    return "No group has measurably more.";
+  // A small group with few counted alarms may be the worst all the same.
+  const bool is_known = !is_below && most <= kNoise * worst.monthly.hi;
+  const Estimate rate =
+      is_known ? Estimate{worst.monthly.mean * kOnceAMonth, worst.monthly.lo * kOnceAMonth,
+                          worst.monthly.hi * kOnceAMonth}
+               : Estimate{kAbsent, kAbsent, most * kOnceAMonth};
   return (rate.has_mean() ? "For a node of the worst group, " + format_group(worst) + ", it is "
                           : "For a node of any group, it is ") +
          times_said(rate) + (failing.empty() ? "." : ". " + failing);
