@@ -62,6 +62,16 @@ class Products(ConnectionTest):
         self.assertIn("ServerAliveCountMax 6", self.tuned("ssh", *FEW, "--survives", "80s")["snippet"])
 
     @slow
+    def test_signalr_sets_the_interval_of_the_server_too(self):
+        # An idle client pings only after a message from the server.
+        lines = self.tuned("signalr", *FEW, "--within", "10s")["snippet"]
+        server = float(re.search(r"KeepAliveInterval = TimeSpan.FromSeconds\((.*)\)", lines)[1])
+        self.assertIn(f"keepAliveIntervalInMilliseconds = {1000 * server:.0f};", lines)
+        timeout = float(re.search(r"ClientTimeoutInterval = TimeSpan.FromSeconds\((.*)\)", lines)[1])
+        self.assertIn(f"serverTimeoutInMilliseconds = {1000 * timeout:.0f};", lines)
+        self.assertGreaterEqual(timeout, 2 * server)
+
+    @slow
     def test_the_scenario_of_an_answer_has_its_wait(self):
         self.succeed("tune", "websocket", *FEW, "--survives", "38s", "--out", "page", "-q")
         scenario = json.loads((self.folder / "page" / "scenario.json").read_text())
