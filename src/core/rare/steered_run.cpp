@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <deque>
+#include <memory>
 #include <utility>
 
 #include "base/time_units.hpp"
@@ -74,7 +75,7 @@ class SteeredRun final : public world::Steering {
         *step = product = {step->sent, product.one_link * step->one_link,
                            product.all_links * step->all_links,
                            product.failed_checks * step->failed_checks};
-      episodes_[e].steps = {first, step};
+      episodes_[e].steps = {std::to_address(first), static_cast<std::size_t>(step - first)};
     }
     weighed_steps_.resize(attempts_.size());
   }
